@@ -81,6 +81,7 @@ operations:
     summary: List my recent API calls
     description: The newest 5,000 calls of each key, for half a year at most.
     permission: {zh: 查看自己的接口调用, en: List own API calls, roles: [customer]}
+    queryName: AgencyCallQuery
     parameters:
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
       - name: limit
@@ -129,6 +130,7 @@ operations:
     route: GET /api/v1/agency/funds
     summary: List my top-ups and deductions
     permission: {zh: 查看自己的充值和扣款, en: List own top-ups and deductions, roles: [customer]}
+    queryName: AgencyFundsQuery
     parameters:
       - {name: kind, in: query, required: false, description: Only those that match., schema: {type: string}}
       - name: from
@@ -151,6 +153,7 @@ operations:
     route: GET /api/v1/agency/entries
     summary: List my ledger entries
     permission: {zh: 查看自己的代理账目, en: List own ledger entries, roles: [customer]}
+    queryName: AgencyEntryQuery
     parameters:
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
       - name: limit
@@ -193,6 +196,8 @@ operations:
     summary: Top up my balance online
     description: For active members. The balance is credited when the provider confirms the payment. The same key gives the same top-up.
     permission: {zh: 在线充值, en: Top up own balance online, roles: [customer]}
+    queuePriority: money
+    pool: none
     audit: status_only
     parameters: [IdempotencyKey]
     body: NewAgencyTopUp
@@ -234,6 +239,7 @@ operations:
     route: GET /api/v1/agency/days
     summary: List my daily balances
     permission: {zh: 查看自己的每日余额, en: List own daily balances, roles: [customer]}
+    queryName: AgencyDaysQuery
     parameters:
       - {name: from, in: query, required: true, description: The first day., schema: {type: string, format: date}}
       - {name: until, in: query, required: true, description: The last day., schema: {type: string, format: date}}
@@ -343,8 +349,8 @@ schemas:
       addresses: {type: array, items: {type: string}}
       always_200: {type: boolean}
       enabled: {type: boolean}
-      created_at: {type: string, format: date-time}
-      used_at: {type: [string, "null"], format: date-time}
+      callback_url: {type: [string, "null"], description: The default for tasks that name no callback address.}
+      requests_per_minute: {type: integer, description: The key's rate limit.}
       warnings:
         type: array
         description: "Why the key cannot be used as configured: md5_not_allowed."
@@ -355,8 +361,8 @@ schemas:
             name: {type: string}
             text_zh: {type: string}
             text_en: {type: string}
-      callback_url: {type: [string, "null"], description: The default for tasks that name no callback address.}
-      requests_per_minute: {type: integer, description: The key's rate limit.}
+      created_at: {type: string, format: date-time}
+      used_at: {type: [string, "null"], format: date-time}
 
   AgencyKeys:
     type: object
@@ -366,64 +372,24 @@ schemas:
 
   NewAgencyKey:
     type: object
-    required:
-      [
-        key_id,
-        name,
-        prefix,
-        tier,
-        style,
-        may_omit_time,
-        addresses,
-        always_200,
-        enabled,
-        created_at,
-        used_at,
-        api_key,
-        secret,
-        webhook_secret,
-        callback_url,
-        requests_per_minute
-      ]
+    x-extends: AgencyKey
+    required: [api_key, secret, webhook_secret]
     properties:
-      key_id: {type: string}
-      name: {type: string}
-      prefix: {type: string, description: The first letters of the api_key.}
-      tier: {type: string, enum: [md5, hmac, raw]}
-      style: {type: string, enum: [kv_key, kv_append, top]}
-      may_omit_time: {type: boolean}
-      addresses: {type: array, items: {type: string}}
-      always_200: {type: boolean}
-      enabled: {type: boolean}
-      created_at: {type: string, format: date-time}
-      used_at: {type: [string, "null"], format: date-time}
       api_key: {type: string}
       secret: {type: string, description: The secret is shown once.}
       webhook_secret: {type: string, description: The secret is shown once.}
-      warnings:
-        type: array
-        description: "Why the key cannot be used as configured: md5_not_allowed."
-        items:
-          type: object
-          required: [name, text_zh, text_en]
-          properties:
-            name: {type: string}
-            text_zh: {type: string}
-            text_en: {type: string}
-      callback_url: {type: [string, "null"], description: The default for tasks that name no callback address.}
-      requests_per_minute: {type: integer, description: The key's rate limit.}
 
   AgencyKeyWish:
     type: object
     properties:
-      name: {type: string, minLength: 1, maxLength: 64}
+      name: {type: string, minLength: 1, maxLength: 64, x-max-bytes: 256}
       tier: {type: string, enum: [md5, hmac, raw]}
       style: {type: string, enum: [kv_key, kv_append, top]}
       may_omit_time: {type: boolean}
-      addresses: {type: array, items: {type: string, description: '"192.0.2.0/24"'}, maxItems: 64}
+      addresses: {type: array, items: {type: string, description: '"192.0.2.0/24"', x-empty: allowed}, maxItems: 64, x-unindexed: true}
       always_200: {type: boolean, description: HTTP status 200 whatever the code.}
       enabled: {type: boolean}
-      callback_url: {type: [string, "null"], description: "The default callback address; empty or null: none."}
+      callback_url: {type: [string, "null"], description: "The default callback address; empty or null: none.", x-empty: allowed}
 
   AgencySecretWish:
     type: object
@@ -468,8 +434,11 @@ schemas:
               fault_en
             ]
           properties:
+            call_id: {type: string}
             at: {type: string, format: date-time}
+            user: {type: string, description: Empty if the key is unknown.}
             key_id: {type: string}
+            key_name: {type: [string, "null"]}
             operation: {type: string}
             request_id: {type: string}
             peer: {type: string}
@@ -477,22 +446,25 @@ schemas:
             code: {type: integer, description: As it was answered.}
             true_code: {type: integer, description: "The actual reason, which is not disclosed to the caller."}
             fault: {type: [string, "null"]}
-            task_id: {type: [string, "null"]}
-            milliseconds: {type: integer}
-            call_id: {type: string}
-            user: {type: string, description: Empty if the key is unknown.}
-            key_name: {type: [string, "null"]}
             fault_zh: {type: [string, "null"]}
             fault_en: {type: [string, "null"]}
+            task_id: {type: [string, "null"]}
+            milliseconds: {type: integer}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
 
   SignedRequest:
     type: object
     required: [method, target]
     properties:
-      method: {type: string}
+      method: {type: string, x-max-bytes: 256}
       target: {type: string, description: Path and query as they were sent.}
-      headers: {type: array, items: {type: array, items: {type: string}, minItems: 2, maxItems: 2}, maxItems: 64}
+      headers:
+        {
+          type: array,
+          items: {type: array, items: {type: string, x-empty: allowed}, minItems: 2, maxItems: 2, x-unindexed: true},
+          maxItems: 64,
+          x-unindexed: true
+        }
       body: {type: string}
       text: {type: string, description: "What was signed, without the secret."}
 
@@ -502,14 +474,13 @@ schemas:
     properties:
       fault:
         oneOf:
-          - type: object
-            required: [name, text_zh, text_en, code]
-            properties:
-              name: {type: string}
-              text_zh: {type: string}
-              text_en: {type: string}
-              code: {type: integer}
+          - {$ref: AgencySignatureFault}
           - {type: "null"}
+      fault_when_sent:
+        oneOf:
+          - {$ref: AgencySignatureFault}
+          - {type: "null"}
+        description: The fault at the time of the request's own timestamp.
       text: {type: string, description: What we sign.}
       differs_at: {type: [integer, "null"], description: The first byte where the given text is another one.}
       likely:
@@ -521,17 +492,6 @@ schemas:
               text_zh: {type: string}
               text_en: {type: string}
           - {type: "null"}
-      fault_when_sent:
-        oneOf:
-          - type: object
-            required: [name, text_zh, text_en, code]
-            properties:
-              name: {type: string}
-              text_zh: {type: string}
-              text_en: {type: string}
-              code: {type: integer}
-          - {type: "null"}
-        description: The fault at the time of the request's own timestamp.
 
   AgencyFunds:
     type: object
@@ -553,10 +513,10 @@ schemas:
               description: 'CNY, four digits behind the point: "12.3400".'
             staff: {type: string}
             task_id: {type: [string, "null"]}
-            remark: {type: string}
             passed_on:
               type: boolean
               description: A branch administrator's own side of money that they gave to or took from a user.
+            remark: {type: string}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
 
   AgencyEntries:
@@ -598,7 +558,7 @@ schemas:
   AgencyJoining:
     type: object
     properties:
-      scope: {type: string, description: The agency.}
+      scope: {type: string, description: The agency., x-max-bytes: 160}
 
   AgencyTopUp:
     type: object
@@ -618,6 +578,7 @@ schemas:
       payable_until: {type: [string, "null"], format: date-time}
       paid_at: {type: [string, "null"], format: date-time}
       way:
+        x-name: PaymentWay
         type: [object, "null"]
         description: How to pay it; only in the answer that opens it.
         required: [kind, text, svg]
@@ -648,8 +609,8 @@ schemas:
     type: object
     required: [amount, method]
     properties:
-      amount: {type: string, description: 'CNY, from 10 to 50000, with at most two decimals: "100.50".'}
-      method: {type: string, enum: [alipay, wechat_pay, stripe, sandbox]}
+      amount: {type: string, description: 'CNY, from 10 to 50000, with at most two decimals: "100.50".', x-max-bytes: 160}
+      method: {type: string, enum: [alipay, wechat_pay, stripe, sandbox], x-max-bytes: 160, x-unchecked: [enum]}
       device:
         type: string
         enum: [computer, phone]
@@ -668,15 +629,7 @@ schemas:
       charged: {type: [string, "null"], description: "`on_success`, `always` or `free`."}
       tiers:
         type: array
-        items:
-          type: object
-          required: [from, fee]
-          properties:
-            from: {type: integer, description: Tasks before this one in the month.}
-            fee:
-              type: string
-              pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+        items: {$ref: AgencyPriceTier}
       until: {type: [string, "null"], format: date-time}
 
   AgencyPriceList:
@@ -693,3 +646,11 @@ schemas:
           properties:
             office: {type: string}
             prices: {type: array, items: {$ref: AgencyListedPrice}}
+  AgencySignatureFault:
+    type: object
+    required: [name, text_zh, text_en, code]
+    properties:
+      name: {type: string}
+      code: {type: integer}
+      text_zh: {type: string}
+      text_en: {type: string}

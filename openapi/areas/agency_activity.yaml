@@ -49,7 +49,7 @@ operations:
         in: query
         required: false
         description: Only those that I have not read.
-        schema: {type: boolean}
+        schema: {type: boolean, x-unchecked: [type]}
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
       - name: limit
         in: query
@@ -94,10 +94,10 @@ operations:
     description: "Sends one signed callback with `test: true`, under the rules of real callbacks, and waits up to 15 seconds. A failed delivery
       is a result, not an error. Ten tests a minute per account."
     permission: {zh: 发送测试回调, en: Send a test callback, roles: [customer]}
-    audit: with_summary
+    audit: by_handler
     askedAgain: another
     parameters: [{name: id, in: path, required: true, description: A key_id., schema: {type: string}}]
-    body: AgencyCallbackTestRequest
+    body: {required: false, schema: AgencyCallbackTestRequest}
     responses:
       200: {description: Done., schema: AgencyCallbackTest}
     errors:
@@ -119,6 +119,7 @@ operations:
     summary: My operation log
     description: My agency entries of the audit log.
     permission: {zh: 查看自己的操作日志, en: Read own operation log, roles: [customer]}
+    queryName: AgencyOperationQuery
     parameters:
       - name: outcome
         in: query
@@ -149,6 +150,7 @@ operations:
     route: GET /api/v1/agency/terminal-events
     summary: Status changes of the terminals in my offices
     permission: {zh: 查看可用终端的状态日志, en: Read the status log of own terminals, roles: [customer]}
+    queryName: AgencyTerminalEventQuery
     parameters:
       - {name: terminal, in: query, required: false, description: A terminal_id., schema: {type: string}}
       - {name: office, in: query, required: false, description: An office number., schema: {type: string}}
@@ -181,6 +183,7 @@ operations:
     route: GET /api/v1/agency/statistics
     summary: Get my task statistics
     permission: {zh: 查看自己的任务统计, en: View own task statistics, roles: [customer]}
+    queryName: AgencyStatisticsQuery
     parameters:
       - name: by
         in: query
@@ -214,7 +217,7 @@ operations:
         in: query
         required: false
         description: Only tasks that ended in this state.
-        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED]}
+        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED], x-unchecked: [enum]}
       - name: zone
         in: query
         required: false
@@ -229,6 +232,8 @@ operations:
     summary: Export my tasks or ledger
     description: Takes the same filters as the corresponding list. Each user can run one export at a time.
     permission: {zh: 导出自己的任务和账目, en: Export own tasks and ledger, roles: [customer]}
+    pool: none
+    queryName: AgencyExportQuery
     parameters:
       - name: name
         in: path
@@ -264,6 +269,7 @@ operations:
         schema:
           type: string
           enum: [PENDING, ASSIGNED, RUNNING, RETRY_WAIT, UNCERTAIN, MANUAL, DONE, FAILED, CANCELLED, EXPIRED]
+          x-unchecked: [enum]
       - name: type
         in: query
         required: false
@@ -271,11 +277,12 @@ operations:
         schema:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          x-unchecked: [enum]
       - name: source
         in: query
         required: false
         description: "Of `tasks`: only those."
-        schema: {type: string, enum: [page, api, schedule, host]}
+        schema: {type: string, enum: [page, api, schedule, host], x-unchecked: [enum]}
       - name: terminal
         in: query
         required: false
@@ -312,12 +319,12 @@ operations:
         in: query
         required: false
         description: "Of `tasks` as CSV or XLSX: add the columns Result and Error. Needs the permission to download a task's result."
-        schema: {type: boolean, default: false}
+        schema: {type: boolean, default: false, x-unchecked: [type]}
       - name: outcome
         in: query
         required: false
         description: "Of `figures`: only tasks that ended in this state."
-        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED]}
+        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED], x-unchecked: [enum]}
       - name: zone
         in: query
         required: false
@@ -338,6 +345,7 @@ operations:
     description: Server-sent events `reset`, `task`, `terminal`, `money` and `inbox`. On each, reload the data concerned. The id is a position
       in the journal.
     permission: {zh: 实时接收任务动态, en: Subscribe to own task events, roles: [customer]}
+    pool: none
     responses:
       200: {description: A stream., content: {text/event-stream: {schema: {type: string}}}}
     errors: [Unauthenticated, Unavailable]
@@ -353,7 +361,7 @@ schemas:
       zone: {type: string}
       when_late: {type: string, enum: [skip, run_once, run_all]}
       on: {type: boolean}
-      task: {$ref: AgencyTaskOrder}
+      task: {$ref: AgencyTaskOrder, x-unchecked: [type]}
       next_at: {type: [string, "null"], format: date-time}
       last_at: {type: [string, "null"], format: date-time}
       last_task_id: {type: [string, "null"]}
@@ -369,12 +377,12 @@ schemas:
     type: object
     required: [name, times, task]
     properties:
-      name: {type: string, minLength: 1, maxLength: 100}
-      times: {type: string, description: 'As cron writes them ("30 8 * * 1-5"), or one time in RFC 3339.'}
-      zone: {type: string, default: Asia/Shanghai}
+      name: {type: string, minLength: 1, maxLength: 100, x-max-bytes: 160}
+      times: {type: string, description: 'As cron writes them ("30 8 * * 1-5"), or one time in RFC 3339.', x-max-bytes: 160}
+      zone: {type: string, default: Asia/Shanghai, x-max-bytes: 160}
       when_late: {type: string, enum: [skip, run_once, run_all]}
       on: {type: boolean}
-      task: {$ref: AgencyTaskOrder}
+      task: {$ref: AgencyTaskOrder, x-unchecked: [properties]}
 
   AgencyNotices:
     type: object
@@ -391,12 +399,12 @@ schemas:
             task_id: {type: [string, "null"]}
             terminal_id: {type: [string, "null"]}
             subject: {type: string}
-            at: {type: string, format: date-time}
-            read: {type: boolean}
             title_zh: {type: string}
             title_en: {type: string}
             text_zh: {type: string}
             text_en: {type: string}
+            at: {type: string, format: date-time}
+            read: {type: boolean}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
       unread: {type: integer}
 
@@ -453,7 +461,7 @@ schemas:
   AgencyCallbackTestRequest:
     type: object
     properties:
-      url: {type: string, description: "Left out: the key's `callback_url`."}
+      url: {type: [string, "null"], description: "Left out: the key's `callback_url`.", x-empty: allowed}
 
   AgencyCallbackTest:
     type: object
@@ -554,10 +562,10 @@ schemas:
             peer: {type: string}
             method: {type: string}
             path: {type: string}
-            status: {type: integer}
-            outcome: {type: string, description: "What changed, or the error code."}
             title_zh: {type: [string, "null"]}
             title_en: {type: [string, "null"]}
+            status: {type: integer}
+            outcome: {type: string, description: "What changed, or the error code."}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
 
   AgencyTerminalEvents:

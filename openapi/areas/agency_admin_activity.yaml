@@ -9,10 +9,10 @@ operations:
     description: "Sends one signed callback with `test: true`, under the rules of real callbacks, and waits up to 15 seconds. A failed delivery
       is a result, not an error. Ten tests a minute per account."
     permission: {zh: 为用户发送测试回调, en: Send a test callback for a user, roles: [support], scoped: true}
-    audit: with_summary
+    audit: by_handler
     askedAgain: another
     parameters: [{name: id, in: path, required: true, description: A key_id., schema: {type: string}}]
-    body: AgencyCallbackTestRequest
+    body: {required: false, schema: AgencyCallbackTestRequest}
     responses:
       200: {description: Done., schema: AgencyCallbackTest}
     errors:
@@ -94,6 +94,7 @@ operations:
     summary: The agency operation log
     description: The agency entries of the audit log that were made by the users and staff within my reach.
     permission: {zh: 查看代理操作日志, en: Read the agency operation log, roles: [auditor], scoped: true}
+    queryName: AgencyOperationQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - name: outcome
@@ -125,6 +126,7 @@ operations:
     route: GET /api/v1/admin/agency/terminal-events
     summary: Status changes of terminals
     permission: {zh: 查看终端状态日志, en: Read the terminals' status log, roles: [support, auditor, technician], scoped: true}
+    queryName: AgencyTerminalEventQuery
     parameters:
       - {name: terminal, in: query, required: false, description: A terminal_id., schema: {type: string}}
       - {name: office, in: query, required: false, description: An office number., schema: {type: string}}
@@ -157,6 +159,7 @@ operations:
     route: GET /api/v1/admin/agency/callbacks
     summary: List users' callbacks
     permission: {zh: 查看用户的回调, en: List users' callbacks, roles: [support, auditor], scoped: true}
+    queryName: AgencyCallbackQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - name: state
@@ -212,6 +215,7 @@ operations:
     summary: Get task statistics
     description: Over tasks of users that one administers, and those that were done in one's offices.
     permission: {zh: 查看代理统计, en: View agency statistics, roles: [finance, auditor], scoped: true}
+    queryName: AgencyStatisticsQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - name: by
@@ -246,7 +250,7 @@ operations:
         in: query
         required: false
         description: Only tasks that ended in this state.
-        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED]}
+        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED], x-unchecked: [enum]}
       - name: zone
         in: query
         required: false
@@ -261,6 +265,8 @@ operations:
     summary: Export users' tasks or ledgers
     description: Takes the same filters as the corresponding list. Each user can run one export at a time.
     permission: {zh: 导出代理任务和账目, en: Export agency tasks and ledgers, roles: [support, finance, auditor], scoped: true}
+    pool: none
+    queryName: AgencyExportQuery
     parameters:
       - name: name
         in: path
@@ -301,6 +307,7 @@ operations:
         schema:
           type: string
           enum: [PENDING, ASSIGNED, RUNNING, RETRY_WAIT, UNCERTAIN, MANUAL, DONE, FAILED, CANCELLED, EXPIRED]
+          x-unchecked: [enum]
       - name: type
         in: query
         required: false
@@ -308,11 +315,12 @@ operations:
         schema:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          x-unchecked: [enum]
       - name: source
         in: query
         required: false
         description: "Of `tasks`: only those."
-        schema: {type: string, enum: [page, api, schedule, host]}
+        schema: {type: string, enum: [page, api, schedule, host], x-unchecked: [enum]}
       - name: terminal
         in: query
         required: false
@@ -349,12 +357,12 @@ operations:
         in: query
         required: false
         description: "Of `tasks` as CSV or XLSX: add the columns Result and Error. Needs the permission to download a task's result."
-        schema: {type: boolean, default: false}
+        schema: {type: boolean, default: false, x-unchecked: [type]}
       - name: outcome
         in: query
         required: false
         description: "Of `figures`: only tasks that ended in this state."
-        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED]}
+        schema: {type: string, enum: [DONE, FAILED, CANCELLED, EXPIRED], x-unchecked: [enum]}
       - name: zone
         in: query
         required: false
@@ -378,6 +386,7 @@ operations:
       en: Subscribe to task and terminal events
       roles: [support, auditor, technician]
       scoped: true
+    pool: none
     responses:
       200: {description: A stream., content: {text/event-stream: {schema: {type: string}}}}
     errors: [Unauthenticated, Forbidden, Unavailable]
@@ -387,9 +396,9 @@ schemas:
     type: object
     required: [title, text]
     properties:
-      title: {type: string, minLength: 1, maxLength: 100}
-      text: {type: string, minLength: 1, maxLength: 2000, description: "Plain text, which may have several lines."}
-      scope: {type: string, description: "Such as `/north`. Left out: all that I administer."}
+      title: {type: string, minLength: 1, maxLength: 100, x-unchecked: [maxLength]}
+      text: {type: string, minLength: 1, maxLength: 2000, description: "Plain text, which may have several lines.", x-unchecked: [maxLength]}
+      scope: {type: string, description: "Such as `/north`. Left out: all that I administer.", x-max-bytes: 160}
 
   AgencyAnnouncement:
     type: object

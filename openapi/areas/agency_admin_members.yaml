@@ -9,7 +9,7 @@ operations:
     description: "Without `limit` and `before`: all matches, oldest first. With either: one page, newest first."
     permission: {zh: 查看代理用户, en: List agency users, roles: [support, finance, auditor], scoped: true}
     parameters:
-      - {name: q, in: query, required: false, description: A part of the username., schema: {type: string}}
+      - {name: q, in: query, required: false, description: A part of the username., schema: {type: string, x-max-bytes: 160}}
       - name: status
         in: query
         required: false
@@ -103,6 +103,7 @@ operations:
       zero (`member_has_funds`) or a shop order is open (`journeys_ahead`). Refused for one's own account (`own_account`) and for a user
       with a role, office or operation beyond the caller's (`more_privileged_account`).
     permission: {zh: 删除代理用户, en: Delete agency users, roles: [], scoped: true}
+    queuePriority: money
     audit: status_only
     parameters: [{name: name, in: path, required: true, description: A username., schema: {type: string}}]
     responses:
@@ -194,6 +195,7 @@ operations:
     route: GET /api/v1/admin/agency/funds
     summary: List top-ups and deductions
     permission: {zh: 查看充值和扣款, en: List top-ups and deductions, roles: [finance, auditor], scoped: true}
+    queryName: AgencyFundsQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - {name: kind, in: query, required: false, description: Only those that match., schema: {type: string}}
@@ -217,6 +219,7 @@ operations:
     route: GET /api/v1/admin/agency/members/{name}/entries
     summary: List a user's ledger entries
     permission: {zh: 查看用户账目, en: List users' ledger entries, roles: [finance, auditor], scoped: true}
+    queryName: AgencyEntryQuery
     parameters:
       - {name: name, in: path, required: true, description: A username., schema: {type: string}}
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
@@ -251,6 +254,7 @@ operations:
     route: GET /api/v1/admin/agency/members/{name}/days
     summary: List a user's daily balances
     permission: {zh: 查看用户每日余额, en: List users' daily balances, roles: [finance, auditor], scoped: true}
+    queryName: AgencyDaysQuery
     parameters:
       - {name: name, in: path, required: true, description: A username., schema: {type: string}}
       - {name: from, in: query, required: true, description: The first day., schema: {type: string, format: date}}
@@ -263,6 +267,7 @@ operations:
     route: GET /api/v1/admin/agency/calls
     summary: List users' recent API calls
     permission: {zh: 查看接口调用日志, en: List users' API calls, roles: [support, auditor], scoped: true}
+    queryName: AgencyCallQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
@@ -316,7 +321,8 @@ schemas:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
         description: 'CNY, four digits behind the point: "12.3400".'
-      remark: {type: string, minLength: 1, maxLength: 500}
+        x-max-bytes: 160
+      remark: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}
       task_id: {type: string}
 
   AgencyBalance:
@@ -336,101 +342,35 @@ schemas:
   AgencyMemberWish:
     type: object
     properties:
-      scope: {type: string}
+      scope: {type: string, x-max-bytes: 160}
       status: {type: string, enum: [waiting, active, disabled]}
       types:
         type: array
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+        maxItems: 8
+        x-unindexed: true
+      granted:
+        type: boolean
+        description: The membership itself grants `types`. Otherwise each type also needs a role with its permission.
       share: {type: integer, minimum: 1, maximum: 100, description: "Of the terminals, where users compete."}
       credit:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
         description: 'CNY, four digits behind the point: "12.3400".'
+        x-max-bytes: 160
       low_balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
         description: 'CNY, four digits behind the point: "12.3400".'
-      granted:
-        type: boolean
-        description: The membership itself grants `types`. Otherwise each type also needs a role with its permission.
+        x-max-bytes: 160
 
   AgencyMemberDetail:
     type: object
-    required:
-      [
-        user,
-        scope,
-        status,
-        types,
-        share,
-        offices,
-        balance,
-        held,
-        credit,
-        low_balance,
-        since,
-        operations,
-        granted,
-        managed,
-        account_disabled,
-        roles,
-        last_sign_in_at,
-        office_grants,
-        within_reach,
-        controls_account
-      ]
+    x-extends: AgencyMembership
+    required: [office_grants, within_reach, controls_account]
     properties:
-      user: {type: string}
-      scope: {type: string}
-      status: {type: string, enum: [waiting, active, disabled]}
-      types:
-        type: array
-        items:
-          type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      share: {type: integer}
-      offices: {type: array, items: {type: string}}
-      balance:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      held:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      credit:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      low_balance:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      since: {type: string, format: date-time}
-      operations:
-        type: array
-        items:
-          type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-        description: The task types that the user may submit now.
-      granted:
-        type: boolean
-        description: The membership itself grants `types`. Otherwise each type also needs a role with its permission.
-      managed: {type: boolean, description: An administrator created the account with `addMember`.}
-      account_disabled: {type: boolean, description: The account cannot sign in.}
-      roles:
-        type: array
-        description: Current roles. Of another user's, only those within the caller's part.
-        items:
-          type: object
-          required: [role, scope, until]
-          properties:
-            role: {type: string}
-            scope: {type: string}
-            until: {type: [string, "null"], format: date-time}
-      last_sign_in_at: {type: [string, "null"], format: date-time}
       email: {type: string, description: Only for callers with `putMember`. Empty if there is none.}
       last_sign_in_address:
         type: string
@@ -454,30 +394,34 @@ schemas:
     type: object
     required: [username, password]
     properties:
-      username: {type: string, description: "3 to 64 letters, digits, `.`, `_` and `-`."}
-      password: {type: string, description: 8 to 128 characters.}
-      email: {type: string}
+      username: {type: string, description: "3 to 64 letters, digits, `.`, `_` and `-`.", x-unchecked: [required, type]}
+      password: {type: string, description: 8 to 128 characters., x-unchecked: [required, type]}
+      email: {type: string, x-unchecked: [type]}
       language: {type: string, description: Of emails; `zh` by default., enum: [zh, en]}
-      scope: {type: string, description: The part that the user belongs to; by default the caller's.}
+      scope: {type: string, description: The part that the user belongs to; by default the caller's., x-max-bytes: 160}
       types:
         type: array
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
         description: All eight by default.
-      offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant.}
+        maxItems: 8
+        x-unindexed: true
+      offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant., x-unindexed: true}
       administrator: {type: boolean, description: Also grants the role `administrator` within `scope`.}
 
   AgencyMemberApproval:
     type: object
     properties:
-      scope: {type: string, description: The part that the user belongs to.}
+      scope: {type: string, description: The part that the user belongs to., x-max-bytes: 160}
       types:
         type: array
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant.}
+        maxItems: 8
+        x-unindexed: true
+      offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant., x-unindexed: true}
 
   AgencyMemberStatus:
     type: object

@@ -88,6 +88,7 @@ schemas:
     properties:
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
       name: {type: string}
+      kind: {type: string, enum: [rail, air]}
       scope: {type: string}
       station: {type: string}
       buyer: {type: string, description: As whom it buys.}
@@ -95,7 +96,6 @@ schemas:
       open: {type: boolean}
       terminals: {type: integer}
       users: {type: integer}
-      kind: {type: string, enum: [rail, air]}
 
   AgencyOffices:
     type: object
@@ -106,17 +106,17 @@ schemas:
   AgencyOfficeWish:
     type: object
     properties:
-      name: {type: string}
-      scope: {type: string}
-      station: {type: string}
-      buyer: {type: string, description: As whom it buys.}
-      contact: {type: string}
-      open: {type: boolean}
+      name: {type: string, x-max-bytes: 2000, x-empty: allowed}
+      station: {type: string, x-max-bytes: 2000, x-empty: allowed}
+      contact: {type: string, x-max-bytes: 2000, x-empty: allowed}
       kind:
         type: string
         enum: [rail, air]
         description: rail for a new office, unless it is given. An air office needs no station and no buyer. It changes only while the office has no
           terminals and no unfinished tasks.
+      scope: {type: string, x-max-bytes: 160}
+      buyer: {type: string, description: As whom it buys., x-max-bytes: 160}
+      open: {type: boolean}
 
   AgencyOfficeUser:
     type: object
@@ -138,9 +138,9 @@ schemas:
   AgencyOfficeGrant:
     type: object
     properties:
-      until: {type: string, format: date-time}
+      until: {type: string, format: date-time, x-max-bytes: 160}
       suspended: {type: boolean}
-      remark: {type: string}
+      remark: {type: string, x-max-bytes: 2000}
 
   AgencyPnrOwner:
     type: object
@@ -156,10 +156,11 @@ schemas:
     type: object
     required: [owner]
     properties:
-      owner: {type: string, description: A user who is granted the office.}
+      owner: {type: string, description: A user who is granted the office., x-max-bytes: 160}
       shared_with:
         type: array
         maxItems: 50
-        items: {type: string}
+        items: {type: string, x-empty: allowed}
         description: Other such users, who may do all that the owner may.
+        x-unindexed: true
     additionalProperties: false

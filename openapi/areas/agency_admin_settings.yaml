@@ -56,6 +56,7 @@ operations:
     route: GET /api/v1/admin/agency/settings
     summary: List agency settings
     permission: {zh: 查看代理设置, en: View agency settings, roles: [auditor, technician], scoped: true}
+    queryName: AgencySettingQuery
     parameters:
       - name: scope
         in: query
@@ -70,6 +71,7 @@ operations:
     route: PUT /api/v1/admin/agency/settings/{name}
     summary: Change an agency setting
     permission: {zh: 修改代理设置, en: Change agency settings, roles: [technician], scoped: true}
+    queryName: AgencySettingQuery
     audit: with_summary
     parameters:
       - {name: name, in: path, required: true, description: A setting's key., schema: {type: string}}
@@ -87,6 +89,7 @@ operations:
     route: DELETE /api/v1/admin/agency/settings/{name}
     summary: Reset an agency setting to its inherited value
     permission: {zh: 恢复代理默认设置, en: Reset agency settings, roles: [technician], scoped: true}
+    queryName: AgencySettingQuery
     audit: with_summary
     parameters:
       - {name: name, in: path, required: true, description: A setting's key., schema: {type: string}}
@@ -112,15 +115,7 @@ schemas:
       charged: {type: string, enum: [on_success, always, free]}
       tiers:
         type: array
-        items:
-          type: object
-          required: [from, fee]
-          properties:
-            from: {type: integer, description: Tasks before this one in the month.}
-            fee:
-              type: string
-              pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+        items: {$ref: AgencyPriceTier}
       from: {type: [string, "null"], format: date-time}
       until: {type: [string, "null"], format: date-time}
 
@@ -134,8 +129,8 @@ schemas:
     type: object
     required: [charged, tiers]
     properties:
-      user: {type: string}
-      scope: {type: string}
+      user: {type: string, x-max-bytes: 160}
+      scope: {type: string, x-max-bytes: 160}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
       type:
         type: string
@@ -147,14 +142,16 @@ schemas:
           type: object
           required: [from, fee]
           properties:
-            from: {type: integer, description: Tasks before this one in the month.}
             fee:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
               description: 'CNY, four digits behind the point: "12.3400".'
+              x-max-bytes: 160
+            from: {type: integer, description: Tasks before this one in the month., minimum: 0, maximum: 1000000000}
         maxItems: 16
-      from: {type: string, format: date-time}
-      until: {type: string, format: date-time}
+        x-unindexed: true
+      from: {type: string, format: date-time, x-max-bytes: 160}
+      until: {type: string, format: date-time, x-max-bytes: 160}
 
   AgencySetting:
     type: object
@@ -184,4 +181,13 @@ schemas:
     type: object
     required: [value]
     properties:
-      value: {type: string}
+      value: {type: string, x-max-bytes: 160}
+  AgencyPriceTier:
+    type: object
+    required: [from, fee]
+    properties:
+      from: {type: integer, description: Tasks before this one in the month.}
+      fee:
+        type: string
+        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
+        description: 'CNY, four digits behind the point: "12.3400".'

@@ -7,6 +7,7 @@ operations:
     route: GET /api/v1/admin/agency/tasks
     summary: List the tasks of the users and offices that I administer
     permission: {zh: 查看代理任务, en: List agency tasks, roles: [support, auditor], scoped: true}
+    queryName: AgencyTaskQuery
     parameters:
       - {name: user, in: query, required: false, description: Of one user only., schema: {type: string}}
       - name: state
@@ -75,6 +76,7 @@ operations:
     route: GET /api/v1/admin/agency/tasks/{id}/result
     summary: Download a task's result in parts
     permission: {zh: 下载代理任务结果, en: Download an agency task's result, roles: [support], scoped: true}
+    queryName: AgencyResultQuery
     parameters:
       - {name: id, in: path, required: true, description: A task_id., schema: {type: string}}
       - name: offset
@@ -165,6 +167,7 @@ operations:
     route: GET /api/v1/admin/agency/summary
     summary: A summary of the tasks, terminals, users and callbacks that one administers
     permission: {zh: 查看代理概览, en: View the agency dashboard, roles: [support, finance, auditor, technician], scoped: true}
+    parameters: [{name: user, in: query, required: false, description: Tasks and callbacks of one user only., schema: {type: string}}]
     responses:
       200: {description: The summary., schema: AgencyDashboard}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
@@ -174,36 +177,38 @@ schemas:
     type: object
     required: [verdict, reason]
     properties:
+      reason: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}
       verdict: {type: string, enum: [done, not_done]}
-      reason: {type: string, minLength: 1, maxLength: 500}
       fare:
         type: string
         pattern: ^[0-9]+(\.[0-9]{1,4})?$
         description: "Of `done`, needed for issue_ticket: what the tickets did cost, in CNY; 0 when another task has paid for them. What exceeds the
           held amount is taken from the user's balance or credit."
+        x-max-bytes: 64
       pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$", description: "Of `done`, needed for book_pnr: the booking that was made."}
       tickets: {type: integer, minimum: 0, maximum: 99, description: "Of `done`: how many were issued."}
       refund:
         type: string
         pattern: ^[0-9]+(\.[0-9]{1,4})?$
         description: "Of `done`, for cancel_passenger and cancel_pnr: what is credited to the user, in CNY."
+        x-max-bytes: 64
 
   AgencyMoving:
     type: object
     required: [terminal_id, reason]
     properties:
-      terminal_id: {type: string}
-      reason: {type: string, minLength: 1, maxLength: 500}
+      reason: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}
+      terminal_id: {type: string, x-max-bytes: 160}
 
   AgencyRanking:
     type: object
     required: [priority, reason]
     properties:
+      reason: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}
       priority: {type: integer, minimum: 1, maximum: 5}
-      reason: {type: string, minLength: 1, maxLength: 500}
 
   AgencyRetrying:
     type: object
     required: [reason]
     properties:
-      reason: {type: string, minLength: 1, maxLength: 500}
+      reason: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}

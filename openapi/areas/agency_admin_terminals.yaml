@@ -20,7 +20,7 @@ operations:
         in: query
         required: false
         description: Deleted terminals are listed only with `deleted`.
-        schema: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}
+        schema: {type: string, enum: [online, busy, quiet, offline, disabled, deleted], x-unchecked: [enum]}
       - {name: before, in: query, required: false, description: The `next` of the previous page., schema: {type: string}}
       - name: limit
         in: query
@@ -41,7 +41,7 @@ operations:
         in: query
         required: false
         description: With `true`, a deleted terminal is found too.
-        schema: {type: boolean}
+        schema: {type: boolean, x-unchecked: [type]}
     responses:
       200: {description: Done., schema: AgencyTerminalDetail}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
@@ -237,6 +237,7 @@ schemas:
     properties:
       terminal_id: {type: string}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
+      office_kind: {type: string, enum: [rail, air]}
       pid: {type: string}
       name: {type: string}
       kind: {type: string}
@@ -251,8 +252,12 @@ schemas:
       queue: {type: integer}
       weight: {type: integer}
       mode: {type: string, enum: [active, quiet, disabled]}
+      simple:
+        type: boolean
+        description: The terminal only polls and reports. A write that it does not report goes to manual review.
       addresses: {type: array, items: {type: string}}
       enrolled: {type: boolean}
+      status: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}
       online: {type: boolean}
       waiting: {type: integer}
       running: {type: integer}
@@ -261,18 +266,13 @@ schemas:
       produced: {type: integer}
       ticketed: {type: integer}
       seen_at: {type: [string, "null"], format: date-time}
+      screen_at: {type: [string, "null"], format: date-time, description: When it last sent a screen.}
       version: {type: string}
       system: {type: string}
       cpu: {type: integer}
       memory: {type: integer}
       disk: {type: integer}
       commands: {type: integer, description: "Typed at its host, ever."}
-      office_kind: {type: string, enum: [rail, air]}
-      simple:
-        type: boolean
-        description: The terminal only polls and reports. A write that it does not report goes to manual review.
-      status: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}
-      screen_at: {type: [string, "null"], format: date-time, description: When it last sent a screen.}
 
   AgencyTerminals:
     type: object
@@ -299,148 +299,53 @@ schemas:
 
   AgencyTerminalDetail:
     type: object
-    required:
-      [
-        terminal_id,
-        office,
-        pid,
-        name,
-        kind,
-        remark,
-        group,
-        types,
-        slots,
-        queue,
-        weight,
-        mode,
-        addresses,
-        enrolled,
-        online,
-        waiting,
-        running,
-        done,
-        failed,
-        produced,
-        ticketed,
-        seen_at,
-        version,
-        system,
-        cpu,
-        memory,
-        disk,
-        commands,
-        queue_now,
-        tasks,
-        produced_pnrs,
-        ticketed_pnrs,
-        history,
-        office_kind,
-        simple,
-        status,
-        screen_at,
-        in_review
-      ]
+    x-extends: AgencyTerminal
+    required: [queue_now, tasks, produced_pnrs, ticketed_pnrs, history, in_review]
     properties:
-      terminal_id: {type: string}
-      office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
-      pid: {type: string}
-      name: {type: string}
-      kind: {type: string}
-      remark: {type: string}
-      group: {type: string}
-      types:
-        type: array
-        items:
-          type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      slots: {type: integer}
-      queue: {type: integer}
-      weight: {type: integer}
-      mode: {type: string, enum: [active, quiet, disabled]}
-      addresses: {type: array, items: {type: string}}
-      enrolled: {type: boolean}
-      online: {type: boolean}
-      waiting: {type: integer}
-      running: {type: integer}
-      done: {type: integer}
-      failed: {type: integer}
-      produced: {type: integer}
-      ticketed: {type: integer}
-      seen_at: {type: [string, "null"], format: date-time}
-      version: {type: string}
-      system: {type: string}
-      cpu: {type: integer}
-      memory: {type: integer}
-      disk: {type: integer}
-      commands: {type: integer, description: "Typed at its host, ever."}
       queue_now: {type: array, items: {$ref: AgencyTask}}
-      tasks: {type: array, items: {$ref: AgencyTask}}
-      produced_pnrs:
-        type: array
-        items:
-          type: object
-          required: [pnr, task_id, tickets, at]
-          properties:
-            pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$"}
-            task_id: {type: string}
-            tickets: {type: integer}
-            at: {type: string, format: date-time}
-      ticketed_pnrs:
-        type: array
-        items:
-          type: object
-          required: [pnr, task_id, tickets, at]
-          properties:
-            pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$"}
-            task_id: {type: string}
-            tickets: {type: integer}
-            at: {type: string, format: date-time}
-      history:
-        type: array
-        items:
-          type: object
-          required: [at, what, mode]
-          properties:
-            at: {type: string, format: date-time}
-            what: {type: string, enum: [changed, online, offline]}
-            mode: {type: string, enum: [active, quiet, disabled]}
-      more_in:
-        type: array
-        description: The names of the lists in this object that reached their limit.
-        items: {type: string}
-      office_kind: {type: string, enum: [rail, air]}
-      simple:
-        type: boolean
-        description: The terminal only polls and reports. A write that it does not report goes to manual review.
-      status: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}
-      screen_at: {type: [string, "null"], format: date-time, description: When it last sent a screen.}
       in_review:
         type: array
         description: Its tasks that are being verified or wait for a person.
         items: {$ref: AgencyTask}
+      tasks: {type: array, items: {$ref: AgencyTask}}
+      produced_pnrs:
+        type: array
+        items: {$ref: AgencyTerminalPnr}
+      ticketed_pnrs:
+        type: array
+        items: {$ref: AgencyTerminalPnr}
+      history:
+        type: array
+        items: {$ref: AgencyTerminalChange}
+      more_in:
+        type: array
+        description: The names of the lists in this object that reached their limit.
+        items: {type: string}
 
   AgencyTerminalWish:
     type: object
     properties:
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
-      pid: {type: string, description: "1 to 16 capital letters and digits, unique in its office."}
-      name: {type: string}
-      kind: {type: string, default: host, description: What drives it.}
-      remark: {type: string}
-      group: {type: string}
+      pid: {type: string, description: "1 to 16 capital letters and digits, unique in its office.", x-max-bytes: 2000, x-empty: allowed}
+      name: {type: string, x-max-bytes: 2000, x-empty: allowed}
+      kind: {type: string, default: host, description: What drives it., x-max-bytes: 2000, x-empty: allowed}
+      remark: {type: string, x-max-bytes: 2000, x-empty: allowed}
+      group: {type: string, x-max-bytes: 2000, x-empty: allowed}
+      slots: {type: integer, minimum: 1, maximum: 16}
+      queue: {type: integer, minimum: 1, maximum: 100}
+      weight: {type: integer, minimum: 1, maximum: 100}
       types:
         type: array
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      slots: {type: integer, minimum: 1, maximum: 16}
-      queue: {type: integer, minimum: 1, maximum: 100}
-      weight: {type: integer, minimum: 1, maximum: 100}
+        maxItems: 8
+        x-unindexed: true
       mode: {type: string, enum: [active, quiet, disabled]}
-      addresses: {type: array, items: {type: string}, maxItems: 64}
       simple:
         type: boolean
         description: The terminal only polls and reports. A write that it does not report goes to manual review.
+      addresses: {type: array, items: {type: string, x-empty: allowed}, maxItems: 64, x-unindexed: true}
 
   AgencyInvitation:
     type: object
@@ -489,14 +394,7 @@ schemas:
     properties:
       pnrs:
         type: array
-        items:
-          type: object
-          required: [pnr, task_id, tickets, at]
-          properties:
-            pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$"}
-            task_id: {type: string}
-            tickets: {type: integer}
-            at: {type: string, format: date-time}
+        items: {$ref: AgencyTerminalPnr}
       next: {type: [string, "null"], description: Pass as `before` for the next page; null on the last.}
 
   AgencyTerminalHistory:
@@ -505,11 +403,20 @@ schemas:
     properties:
       history:
         type: array
-        items:
-          type: object
-          required: [at, what, mode]
-          properties:
-            at: {type: string, format: date-time}
-            what: {type: string, enum: [changed, online, offline]}
-            mode: {type: string, enum: [active, quiet, disabled]}
+        items: {$ref: AgencyTerminalChange}
       next: {type: [string, "null"], description: Pass as `before` for the next page; null on the last.}
+  AgencyTerminalPnr:
+    type: object
+    required: [pnr, task_id, tickets, at]
+    properties:
+      pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$"}
+      task_id: {type: string}
+      tickets: {type: integer}
+      at: {type: string, format: date-time}
+  AgencyTerminalChange:
+    type: object
+    required: [at, what, mode]
+    properties:
+      at: {type: string, format: date-time}
+      what: {type: string, enum: [changed, online, offline]}
+      mode: {type: string, enum: [active, quiet, disabled]}

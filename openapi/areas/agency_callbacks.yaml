@@ -7,6 +7,7 @@ operations:
     route: GET /api/v1/agency/callbacks
     summary: List my callbacks
     permission: {zh: 查看自己的回调, en: List own callbacks, roles: [customer]}
+    queryName: AgencyCallbackQuery
     parameters:
       - name: state
         in: query
@@ -78,30 +79,14 @@ schemas:
     properties:
       callbacks:
         type: array
-        items:
-          type: object
-          required: [task_id, url, state, attempts, created_at, next_at, user, last_status]
-          properties:
-            task_id: {type: string}
-            url: {type: string}
-            state: {type: string, enum: [waiting, delivered, given_up, stopped]}
-            attempts: {type: integer}
-            created_at: {type: string, format: date-time}
-            next_at: {type: [string, "null"], format: date-time}
-            user: {type: string}
-            last_status: {type: [integer, "null"], description: "Of the newest attempt; 0: there was no answer."}
+        items: {$ref: AgencyCallbackSummary}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
 
   AgencyCallback:
     type: object
-    required: [task_id, url, state, attempts, created_at, next_at, tries, user, last_status]
+    x-extends: AgencyCallbackSummary
+    required: [tries]
     properties:
-      task_id: {type: string}
-      url: {type: string}
-      state: {type: string, enum: [waiting, delivered, given_up, stopped]}
-      attempts: {type: integer}
-      created_at: {type: string, format: date-time}
-      next_at: {type: [string, "null"], format: date-time}
       tries:
         type: array
         items:
@@ -113,15 +98,13 @@ schemas:
             status: {type: integer, description: "0: there was no answer."}
             said: {type: string}
       more: {type: boolean, description: "`tries` reached its limit of 1,000."}
-      user: {type: string}
-      last_status: {type: [integer, "null"], description: "Of the newest attempt; 0: there was no answer."}
 
   AgencyReplayWish:
     type: object
     required: [from, until]
     properties:
-      from: {type: string, format: date-time}
-      until: {type: string, format: date-time, description: Not itself.}
+      from: {type: string, format: date-time, x-max-bytes: 40}
+      until: {type: string, format: date-time, description: Not itself., x-max-bytes: 40}
 
   AgencyReplay:
     type: object
@@ -139,14 +122,26 @@ schemas:
           type: object
           required: [url, failing_since, disabled_at, user]
           properties:
+            user: {type: string}
             url: {type: string}
             failing_since: {type: string, format: date-time}
             disabled_at: {type: [string, "null"], format: date-time}
-            user: {type: string}
       more: {type: boolean, description: "The list reached its limit of 1,000."}
 
   AgencyEndpoint:
     type: object
     required: [url]
     properties:
+      url: {type: string, x-max-bytes: 2048}
+  AgencyCallbackSummary:
+    type: object
+    required: [task_id, url, state, attempts, created_at, next_at, user, last_status]
+    properties:
+      task_id: {type: string}
+      user: {type: string}
       url: {type: string}
+      last_status: {type: [integer, "null"], description: "Of the newest attempt; 0: there was no answer."}
+      state: {type: string, enum: [waiting, delivered, given_up, stopped]}
+      attempts: {type: integer}
+      created_at: {type: string, format: date-time}
+      next_at: {type: [string, "null"], format: date-time}

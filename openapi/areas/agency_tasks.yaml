@@ -40,6 +40,7 @@ operations:
     route: GET /api/v1/tasks
     summary: List my tasks, newest first
     permission: {zh: 查看自己的代理任务, en: List own tasks, roles: [customer]}
+    queryName: AgencyTaskQuery
     parameters:
       - name: state
         in: query
@@ -108,6 +109,7 @@ operations:
     summary: Download my task's result in parts
     description: For results that are too long to include in the task.
     permission: {zh: 下载自己的代理任务结果, en: Download own task's result, roles: [customer]}
+    queryName: AgencyResultQuery
     parameters:
       - {name: id, in: path, required: true, description: A task_id., schema: {type: string}}
       - name: offset
@@ -167,6 +169,7 @@ operations:
     summary: Send a host command
     description: Each workplace has a session of its own.
     permission: {zh: 使用主机会话, en: Use a host command session, roles: [customer]}
+    pool: none
     askedAgain: key_in_body
     parameters:
       - name: name
@@ -186,6 +189,7 @@ operations:
       `Authorization` here, offers the protocols `chepiao.host` and `bearer.TOKEN`; it must be one of this server's. After sign-out, the
       next message gets an error and the WebSocket closes.
     permission: {zh: 通过 WebSocket 使用主机会话, en: Use a host command session over a WebSocket, roles: [customer]}
+    pool: none
     parameters:
       - name: name
         in: path
@@ -253,7 +257,7 @@ schemas:
         required: [key_id]
         properties:
           key_id: {type: string, description: "An enabled API key of mine, which signs the callback."}
-          url: {type: string, description: "Left out: the key's `callback_url`."}
+          url: {type: [string, "null"], description: "Left out: the key's `callback_url`.", x-empty: allowed}
         description: Has the result sent to a program. Not for schedules.
 
   AgencyTask:
@@ -297,6 +301,7 @@ schemas:
       status: {type: string, enum: [待分配, 已分配, 执行中, 已完成, 失败]}
       priority: {type: integer}
       terminal_id: {type: [string, "null"]}
+      terminal_name: {type: [string, "null"], description: "The terminal's name, or else its PID."}
       office: {type: [string, "null"]}
       pnr: {type: [string, "null"]}
       request_id: {type: string}
@@ -317,7 +322,6 @@ schemas:
       started_at: {type: [string, "null"], format: date-time}
       ended_at: {type: [string, "null"], format: date-time}
       deadline: {type: [string, "null"], format: date-time}
-      terminal_name: {type: [string, "null"], description: "The terminal's name, or else its PID."}
 
   AgencyTasks:
     type: object
@@ -328,30 +332,9 @@ schemas:
 
   AgencyTaskDetail:
     type: object
+    x-extends: AgencyTask
     required:
       [
-        task_id,
-        user,
-        type,
-        source,
-        state,
-        status,
-        priority,
-        terminal_id,
-        office,
-        pnr,
-        request_id,
-        part_of,
-        parts,
-        attempts,
-        fee,
-        fee_paid,
-        fare_paid,
-        tickets,
-        created_at,
-        started_at,
-        ended_at,
-        deadline,
         params,
         result,
         result_bytes,
@@ -359,7 +342,6 @@ schemas:
         timeline,
         tries,
         remarks,
-        terminal_name,
         choices,
         fare_most,
         retry_id,
@@ -369,38 +351,6 @@ schemas:
         fare_reported
       ]
     properties:
-      task_id: {type: string, description: T17}
-      user: {type: string}
-      type:
-        type: string
-        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      source: {type: string, enum: [page, api, schedule, host]}
-      state:
-        type: string
-        enum: [PENDING, ASSIGNED, RUNNING, RETRY_WAIT, UNCERTAIN, MANUAL, DONE, FAILED, CANCELLED, EXPIRED]
-      status: {type: string, enum: [待分配, 已分配, 执行中, 已完成, 失败]}
-      priority: {type: integer}
-      terminal_id: {type: [string, "null"]}
-      office: {type: [string, "null"]}
-      pnr: {type: [string, "null"]}
-      request_id: {type: string}
-      part_of: {type: [string, "null"], description: Of a task that several terminals do.}
-      parts: {type: integer}
-      attempts: {type: integer}
-      fee: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: 'CNY, four digits behind the point: "12.3400".'}
-      fee_paid:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      fare_paid:
-        type: string
-        pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
-      tickets: {type: integer}
-      created_at: {type: string, format: date-time}
-      started_at: {type: [string, "null"], format: date-time}
-      ended_at: {type: [string, "null"], format: date-time}
-      deadline: {type: [string, "null"], format: date-time}
       params: {}
       result: {description: "What the terminal reported; null when there is none, or when it is longer than 256 KiB."}
       result_bytes: {type: integer}
@@ -451,7 +401,6 @@ schemas:
         type: array
         description: The names of the lists in this object that reached their limit.
         items: {type: string}
-      terminal_name: {type: [string, "null"], description: "The terminal's name, or else its PID."}
       choices:
         type: [object, "null"]
         description: The fields beside `params` that the task was submitted with; null if all had their defaults.
@@ -465,7 +414,11 @@ schemas:
             description: "One of these does it; left out: any."
           for_each: {type: boolean, description: "Every one of `terminals` does it, as a task of its own."}
           group: {type: string, description: Of terminals.}
+        x-unchecked: [type]
       fare_most: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: "The amount held for tickets, in CNY."}
+      fare_reported:
+        type: [string, "null"]
+        description: The fare that the terminal reported, in CNY; null if it reported none.
       retry_id: {type: [string, "null"], description: The task that retried this one.}
       log:
         type: array
@@ -476,9 +429,6 @@ schemas:
         description: The task's ledger entries; null without the permission to list its user's entries.
         items: {$ref: AgencyEntry}
       has_callback: {type: boolean, description: Whether the task has a callback that the caller may view.}
-      fare_reported:
-        type: [string, "null"]
-        description: The fare that the terminal reported, in CNY; null if it reported none.
 
   HostCommand:
     type: object
@@ -489,7 +439,8 @@ schemas:
         minLength: 1
         maxLength: 4096
         description: "One or several commands: docs/agencies/host-commands.md."
-      idempotencyKey: {type: string, minLength: 1, maxLength: 128}
+        x-max-bytes: 4096
+      idempotencyKey: {type: string, minLength: 1, maxLength: 128, x-max-bytes: 128}
       leaseId:
         type: string
         description: "Terminals only: the lease of the task whose command log gets this command. Needed only while the terminal holds several."
@@ -502,7 +453,7 @@ schemas:
       page: {type: integer}
       pages: {type: integer}
       code: {type: string, description: '"ok", or why not.'}
-      data: {type: object, additionalProperties: true, description: "The same, for programs."}
+      data: {type: object, additionalProperties: true, description: "The same, for programs.", x-unchecked: [type]}
 
   AgencyTaskQuote:
     type: object
@@ -520,7 +471,7 @@ schemas:
     type: object
     required: [text]
     properties:
-      text: {type: string, minLength: 1, maxLength: 1000, description: '"查明天北京到上海的高铁". At most 1,000 bytes.'}
+      text: {type: string, minLength: 1, maxLength: 1000, description: '"查明天北京到上海的高铁". At most 1,000 bytes.', x-max-bytes: 1000}
       kind:
         type: string
         enum: [rail, air]
@@ -566,6 +517,7 @@ schemas:
           properties:
             terminal_id: {type: string}
             office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
+            office_kind: {type: string, enum: [rail, air]}
             pid: {type: string}
             name: {type: string}
             group: {type: string}
@@ -579,7 +531,6 @@ schemas:
             online: {type: boolean}
             waiting: {type: integer, description: Tasks that it has yet to begin.}
             running: {type: integer}
-            office_kind: {type: string, enum: [rail, air]}
 
   AgencyOwnOffices:
     type: object
@@ -593,11 +544,11 @@ schemas:
           properties:
             office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
             name: {type: string}
+            kind: {type: string, enum: [rail, air]}
             station: {type: string}
             until: {type: [string, "null"], format: date-time, description: When my access ends; null if it is permanent.}
             terminals: {type: integer}
             online: {type: integer, description: How many there are.}
-            kind: {type: string, enum: [rail, air]}
 
   AgencyCommandLog:
     type: object
@@ -624,14 +575,15 @@ schemas:
         type: string
         enum: [cancel, retry, priority, reassign]
         description: "`priority` and `reassign` are for staff."
-      task_ids: {type: array, minItems: 1, maxItems: 100, uniqueItems: true, items: {type: string}}
       priority: {type: integer, minimum: 1, maximum: 5, description: "With `priority`: 1 is the most urgent."}
-      terminal_id: {type: string, description: With `reassign`.}
+      terminal_id: {type: string, description: With `reassign`., x-max-bytes: 160}
       reason:
         type: string
         minLength: 1
         maxLength: 500
         description: "With `priority` and `reassign`: kept as a remark on each task."
+        x-max-bytes: 500
+      task_ids: {type: array, minItems: 1, maxItems: 100, uniqueItems: true, items: {type: string}}
 
   AgencyTaskBatchResults:
     type: object
@@ -649,10 +601,10 @@ schemas:
             code:
               type: string
               description: "Unless `ok`: a problem code, such as `unknown_job`, `task_ended` or `task_outcome_unknown`."
-            field: {type: string, description: What the code refers to.}
-            retry_id: {type: string, description: "Of a retry: the task that does the work."}
             detail: {type: string, description: The code in English.}
             detail_zh: {type: string, description: The code in Chinese.}
+            field: {type: string, description: What the code refers to.}
+            retry_id: {type: string, description: "Of a retry: the task that does the work."}
 
   AgencyDashboard:
     type: object
@@ -677,6 +629,28 @@ schemas:
             description: 'CNY, four digits behind the point: "12.3400".'
           low: {type: boolean}
         description: The caller's own; null for a caller who is no member.
+      low_balances:
+        type: [object, "null"]
+        required: [total, users]
+        properties:
+          total: {type: integer}
+          users:
+            type: array
+            description: The five with the least.
+            items:
+              type: object
+              required: [user, balance, low_balance]
+              properties:
+                user: {type: string}
+                balance:
+                  type: string
+                  pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
+                  description: 'CNY, four digits behind the point: "12.3400".'
+                low_balance:
+                  type: string
+                  pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
+                  description: 'CNY, four digits behind the point: "12.3400".'
+        description: "For staff: active users below their warning threshold."
       tasks:
         type: [object, "null"]
         required: [today_begins, today, success_rate, latency, open, queued, hours, in_review, failures]
@@ -727,25 +701,11 @@ schemas:
           in_review:
             type: array
             description: The newest five tasks in manual review.
-            items:
-              type: object
-              required: [task, error]
-              properties:
-                task: {$ref: AgencyTask}
-                error:
-                  type: string
-                  description: The start of the terminal's error text; empty without the permission to view the task.
+            items: {$ref: AgencyRecentTask}
           failures:
             type: array
             description: The newest five failed or expired tasks of the last 24 hours.
-            items:
-              type: object
-              required: [task, error]
-              properties:
-                task: {$ref: AgencyTask}
-                error:
-                  type: string
-                  description: The start of the terminal's error text; empty without the permission to view the task.
+            items: {$ref: AgencyRecentTask}
       offices:
         type: [array, "null"]
         items:
@@ -757,28 +717,6 @@ schemas:
             terminals: {type: integer, description: Without disabled ones.}
             online: {type: integer}
             busy: {type: integer}
-      low_balances:
-        type: [object, "null"]
-        required: [total, users]
-        properties:
-          total: {type: integer}
-          users:
-            type: array
-            description: The five with the least.
-            items:
-              type: object
-              required: [user, balance, low_balance]
-              properties:
-                user: {type: string}
-                balance:
-                  type: string
-                  pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-                  description: 'CNY, four digits behind the point: "12.3400".'
-                low_balance:
-                  type: string
-                  pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-                  description: 'CNY, four digits behind the point: "12.3400".'
-        description: "For staff: active users below their warning threshold."
       callbacks:
         type: [object, "null"]
         required: [waiting, given_up, stopped, counted_to]
@@ -803,3 +741,11 @@ schemas:
       task_id: {type: [string, "null"]}
       type: {type: [string, "null"], description: Of the task.}
       terminal_id: {type: [string, "null"], description: Where the task ended.}
+  AgencyRecentTask:
+    type: object
+    required: [task, error]
+    properties:
+      task: {$ref: AgencyTask}
+      error:
+        type: string
+        description: The start of the terminal's error text; empty without the permission to view the task.

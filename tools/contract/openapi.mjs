@@ -4,7 +4,7 @@ import { lookUp } from './source.mjs'
 /** @typedef {import('./source.mjs').Node} Node */
 
 // These direct the server's reader and writer, and say nothing to a client.
-const serverKeywords = new Set(['x-name', 'x-max-bytes', 'x-unchecked', 'x-empty', 'x-rendered'])
+const serverKeywords = new Set(['x-name', 'x-max-bytes', 'x-unchecked', 'x-empty', 'x-rendered', 'x-extends', 'x-unindexed'])
 
 /** @param {Node} operation @param {Node} errors @returns {Node} */
 function published(operation, errors) {

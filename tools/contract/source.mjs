@@ -67,5 +67,9 @@ export function readContract(folder) {
     Object.assign(schemas, area.schemas)
     return { name, operations, schemas: names }
   })
+  for (const schema of Object.values(schemas).filter((each) => each['x-extends'])) {
+    const base = lookUp(schemas, schema['x-extends'])
+    Object.assign(schema, { required: [...base.required, ...schema.required], properties: { ...base.properties, ...schema.properties } })
+  }
   return { root, areas, operations: areas.flatMap((area) => area.operations), schemas, parameters: root.parameters }
 }

@@ -54,6 +54,7 @@ export class Structs {
       if (keyword === 'required') out.mayBeAbsent = true
       else if (keyword === 'additionalProperties') out.isOpen = true
       else if (keyword === 'type') out = { mayBeAbsent: out.mayBeAbsent }
+      else if (keyword === 'properties') out = { ...out, properties: undefined, additionalProperties: undefined }
       else delete out[keyword]
     }
     return out
@@ -90,13 +91,14 @@ export class Structs {
       bytes_max: schema['x-max-bytes'],
       choices: isText && schema.enum ? JSON.stringify(schema.enum.filter((each) => each !== null).join('\n')) : undefined,
       empty_is_absent: schema['x-empty'] === 'absent' || undefined,
+      is_unindexed: schema['x-unindexed'],
     })
     const element = schema.type === 'array' ? schema.items ?? {} : !schema.properties && schema.additionalProperties
     return typeof element === 'object' ? [own, ...this.#constraints(element, false)] : [own]
   }
 
   /** @param {string} name @param {Node} schema @returns {string} its type */
-  #define(name, { properties = {}, required = [], isOpen, isQuery }) {
+  #define(name, { properties = {}, required = [], isOpen, isQuery, 'x-extends': base }) {
     const definition = JSON.stringify([properties, required, isOpen])
     if (this.#definitions.get(name) === definition) return `contract::${name}`
     if (this.#definitions.has(name)) throw new Error(`two different schemas are called ${name}: give one an x-name`)
@@ -104,7 +106,9 @@ export class Structs {
 
     let [members, reads, writes] = ['', '', '']
     if (!isOpen) reads += `    in.only({${Object.keys(properties).map((field) => `"${field}"`).join(', ')}});\n`
+    if (base) [members, writes] = [`  contract::${base} base;\n`, '    this->base.write_fields(out);\n']
     for (const [field, given] of Object.entries(properties)) {
+      if (base && field in this.schemas[base].properties) continue
       const schema = this.#normalized(given)
       const member = memberOf(field)
       const type = this.typeOf(given, name + pascalCase(field))
@@ -119,7 +123,7 @@ export class Structs {
       writes += `    out.${presence}("${field}", this->${member});\n`
     }
     const method = (signature, body) => `\n  void ${signature} {\n${body}  }\n`
-    const code = `struct ${name} {\n${members}${method('read_fields([[maybe_unused]] auto& in)', reads)}`
+    const code = `struct ${name} {\n${members}${base ? '' : method('read_fields([[maybe_unused]] auto& in)', reads)}`
       + `${isQuery ? '' : method('write_fields([[maybe_unused]] auto& out) const', writes)}};\n`
     this.headers.set(name, `#pragma once\n\n${includesFor(code)}#include "server/contract/values.h"\n\n`
       + `namespace chepiao::api::contract {\n\n${code}\n}\n`)

@@ -5,14 +5,14 @@
 
 #include "agency/service/cloud.h"
 #include "agency/service/member_removal.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 #include "platform/base/failure.h"
 
 namespace chepiao::agency {
 
 bool erase_account_data(api::agency_cloud& service, account_id account) {
   try {
-    auto const erased = api::cloud::told_by<void>(
+    auto const erased = await_result<void>(
         [&](auto done) { service.tasks.tasks().erase(account, std::move(done)); });
     if (!erased) {
       return false;

@@ -9,7 +9,7 @@ struct agency_cloud;
 namespace chepiao::agency {
 
 // Erases the task payloads, host bookings, call log and membership of a deleted account. Blocks.
-// Returns false if a step failed; the next agencies::tidy() retries that for a member.
+// Returns false if a step failed; the next agency_service::tidy() retries that for a member.
 bool erase_account_data(api::agency_cloud&, account_id);
 
 }  // namespace chepiao::agency

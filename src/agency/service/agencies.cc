@@ -49,13 +49,14 @@ milliseconds write_traces(agency_cloud& all) {
 
 }  // namespace
 
-agencies::agencies(agency_parts parts) : rooms_{std::make_unique<agency_cloud>(std::move(parts))} {}
+agency_service::agency_service(agency_parts parts)
+    : rooms_{std::make_unique<agency_cloud>(std::move(parts))} {}
 
-agencies::~agencies() {
+agency_service::~agency_service() {
   stop();
 }
 
-void agencies::start() {
+void agency_service::start() {
   rooms_->tasks.start();
   rooms_->tracer.start([all = rooms_.get()] { return write_traces(*all); });
   tell_terms(*rooms_);
@@ -64,11 +65,11 @@ void agencies::start() {
   }
 }
 
-void agencies::end_long_polls() {
+void agency_service::end_long_polls() {
   rooms_->tasks.terminals().end_long_polls();
 }
 
-void agencies::stop() {
+void agency_service::stop() {
   rooms_->changes.close();
   rooms_->mailer.stop();
   rooms_->tasks.stop();
@@ -76,7 +77,7 @@ void agencies::stop() {
   write_traces(*rooms_);
 }
 
-void agencies::write_down() {
+void agency_service::write_down() {
   rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
   try {
@@ -86,7 +87,7 @@ void agencies::write_down() {
   }
 }
 
-std::string agencies::tidy() {
+std::string agency_service::tidy() {
   auto gone = 0;
   auto const records = rooms_->back.now();
   for (auto const& [user, member] : records->members->members) {
@@ -101,7 +102,7 @@ std::string agencies::tidy() {
   return fmt::format("{} erased accounts forgotten", gone);
 }
 
-void agencies::backup_to(std::filesystem::path const& folder) {
+void agency_service::backup_to(std::filesystem::path const& folder) {
   rooms_->back.file.backup_to(folder);
   rooms_->host_sessions.backup_to(folder);
   auto const own = folder / "agency";
@@ -115,7 +116,7 @@ void agencies::backup_to(std::filesystem::path const& folder) {
   rooms_->traces.backup_to(own);
 }
 
-void agencies::clock_moved() {
+void agency_service::clock_moved() {
   rooms_->tasks.clock_moved();
 }
 

@@ -44,13 +44,13 @@ struct agency_parts {
 
 // Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given
 // outlives it.
-class agencies {
+class agency_service {
  public:
   // Throws what the constructors of back_office, bureau and the host sessions throw.
-  explicit agencies(agency_parts);
-  ~agencies();  // stop()
-  agencies(agencies const&) = delete;
-  agencies& operator=(agencies const&) = delete;
+  explicit agency_service(agency_parts);
+  ~agency_service();  // stop()
+  agency_service(agency_service const&) = delete;
+  agency_service& operator=(agency_service const&) = delete;
 
   // After the pipeline.
   void start();

@@ -7,14 +7,14 @@
 #include "agency/directory/terminal_refusals.h"
 #include "agency/service/cloud.h"
 #include "agency/service/settings_in_force.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::agency {
 
 result<void> apply_member_limits(api::agency_cloud& service,
                                  offices::member const& member,
                                  account_id staff) {
-  TRY(api::cloud::told_by<void>([&](auto done) {
+  TRY(await_result<void>([&](auto done) {
     service.tasks.money().set_credit(
         {.user = member.account, .limit = member.credit, .staff = staff}, std::move(done));
   }));
@@ -38,7 +38,7 @@ result<offices::change> save_member(api::agency_cloud& service,
 
 result<void> apply_terminal_terms(api::agency_cloud& service, terminal_id id) {
   auto const terms = service.back.now()->terminals->find_or_deleted(id)->details.terms;
-  TRY(api::cloud::told_by<void>([&](auto done) {
+  TRY(await_result<void>([&](auto done) {
     service.tasks.terminals().put({.terminal = id, .terms = terms}, std::move(done));
   }));
   auto const version =
@@ -50,8 +50,8 @@ result<void> apply_terminal_terms(api::agency_cloud& service, terminal_id id) {
 result<offices::change> delete_terminal(api::agency_cloud& service,
                                         terminal_id id,
                                         offices::editor const& editor) {
-  auto const retired = api::cloud::told_by<void>(
-      [&](auto done) { service.tasks.terminals().retire(id, std::move(done)); });
+  auto const retired =
+      await_result<void>([&](auto done) { service.tasks.terminals().retire(id, std::move(done)); });
   if (!retired) {
     return retired.error().code == refusal_code::job_running
                ? refuse(refusal_code::terminal_has_tasks)

@@ -8,8 +8,8 @@
 #include "platform/base/result.h"
 
 // Directory changes that the dispatcher must follow, since it enforces credit limits and terminal
-// terms from its own journal. All block. After a crash between the two writes, agencies::start()
-// brings the dispatcher up to date.
+// terms from its own journal. All block. After a crash between the two writes,
+// agency_service::start() brings the dispatcher up to date.
 
 namespace chepiao::api {
 struct agency_cloud;

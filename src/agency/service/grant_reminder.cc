@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -32,7 +32,7 @@ void grant_reminder::look(agency_cloud& all, instant now) {
     }
   }
   auto const is_told =
-      fresh.empty() || told_by<void>([&](auto tell) {
+      fresh.empty() || await_result<void>([&](auto tell) {
                          all.tasks.notices().remind(std::move(fresh), std::move(tell));
                        }).has_value();
   if (is_told) {  // else it is tried again

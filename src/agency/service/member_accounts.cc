@@ -10,16 +10,14 @@
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
 #include "agency/service/task_permission.h"
-#include "agency/service/told_by.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/personal_data.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::agency {
 namespace {
-
-using api::cloud::told_by;
 
 offices::editor office_grantor(api::agency_cloud& service, account_id editor) {
   return {.who = editor,
@@ -71,7 +69,7 @@ result<void> enrol_new_account(api::agency_cloud& service,
   TRY(apply_member_limits(service, member, editor.who));
   TRY(grant_missing_offices(service, member.account, request.rights, editor.who));
   if (request.is_administrator) {
-    TRY(told_by<std::uint64_t>([&](auto done) {
+    TRY(await_result<std::uint64_t>([&](auto done) {
       service.with.people.access().change(administrator_role_for(member), editor.who,
                                           std::move(done));
     }));
@@ -93,7 +91,7 @@ result<void> set_account_disabled(api::agency_cloud& service,
                                   account_id account,
                                   bool disabled,
                                   account_id editor) {
-  return told_by<void>([&](auto done) {
+  return await_result<void>([&](auto done) {
     service.with.people.customers().set_disabled(editor, account, disabled, std::move(done));
   });
 }
@@ -118,12 +116,12 @@ result<account_id> create_member(api::agency_cloud& service,
              service.with.time.now())) {
     return refuse(refusal_code::not_allowed, "administrator");
   }
-  member.account = TRY(told_by<account_id>(
+  member.account = TRY(await_result<account_id>(
       [&](auto done) { people.customers().create(std::move(request.account), std::move(done)); }));
   if (auto const enrolled = enrol_new_account(service, member, request, editor); !enrolled) {
     // Frees the name for another attempt.
-    std::ignore =
-        told_by<void>([&](auto done) { people.personal().erase(member.account, std::move(done)); });
+    std::ignore = await_result<void>(
+        [&](auto done) { people.personal().erase(member.account, std::move(done)); });
     std::ignore = service.back.members.forget(member.account);
     return std::unexpected{enrolled.error()};
   }
@@ -229,7 +227,7 @@ result<password_reset> reset_member_password(api::agency_cloud& service,
   if (!controls_account(service, member, editor.who)) {
     return refuse(refusal_code::account_not_managed);
   }
-  return told_by<password_reset>([&](auto done) {
+  return await_result<password_reset>([&](auto done) {
     service.with.people.customers().reset_password(editor.who, member.account, std::move(done));
   });
 }

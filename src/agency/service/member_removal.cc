@@ -7,10 +7,10 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/service/cloud.h"
 #include "agency/service/member_accounts.h"
-#include "agency/service/told_by.h"
 #include "agency/tasks/top_up_records.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::agency {
 namespace {
@@ -62,7 +62,7 @@ result<void> prepare_removal(api::agency_cloud& service,
   auto const book = access.book();
   for (auto const& each : book->grants()) {
     if (ends_with_membership(each, member)) {
-      TRY(api::cloud::told_by<std::uint64_t>(
+      TRY(await_result<std::uint64_t>(
           [&](auto done) { access.change(take_role{each.number}, editor.who, std::move(done)); }));
     }
   }

@@ -10,10 +10,10 @@
 
 #include "agency/service/cloud.h"
 #include "agency/service/notice_text.h"
-#include "agency/service/told_by.h"
 #include "agency/tasks/notice_preferences.h"
 #include "identity/accounts/account_desk.h"
 #include "notify/outbox/letter.h"
+#include "platform/base/await_result.h"
 #include "platform/base/failure.h"
 
 namespace chepiao::agency {
@@ -51,7 +51,7 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
 // False: the outbox cannot take it now. An address that it rejects will never work.
 bool hand_to_outbox(outbound::letter_box& outbox, outbound::letter email) {
   auto const posted =
-      api::cloud::told_by<void>([&](auto done) { outbox.post(std::move(email), std::move(done)); });
+      await_result<void>([&](auto done) { outbox.post(std::move(email), std::move(done)); });
   return posted || posted.error().code == refusal_code::invalid_field;
 }
 
@@ -71,7 +71,7 @@ bool send_email_batch(api::agency_cloud& all) {
     return false;
   }
   auto const was_full = sent.size() == kEmailsPerRun;
-  auto const marked = api::cloud::told_by<void>(
+  auto const marked = await_result<void>(
       [&](auto done) { queue.mark_sent(std::move(sent), now + kEmailInterval, std::move(done)); });
   return was_full && marked;
 }

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -13,7 +13,7 @@ namespace {
 result<void> tell_rules(agency_cloud& all) {
   auto const lock = std::lock_guard{all.telling_settings};
   auto const rules = all.back.now()->settings->dispatch_rules();
-  return told_by<void>([&](auto tell) { all.tasks.set_rules(rules, std::move(tell)); });
+  return await_result<void>([&](auto tell) { all.tasks.set_rules(rules, std::move(tell)); });
 }
 
 void tell_window(agency_cloud& all) {
@@ -67,7 +67,7 @@ std::vector<bureau::low_mark> low_marks(offices::records const& now, std::option
 
 result<void> tell_low_marks(agency_cloud& all, std::optional<account_id> of) {
   auto const lock = std::lock_guard{all.telling_settings};
-  return told_by<void>([&](auto tell) {
+  return await_result<void>([&](auto tell) {
     all.tasks.money().warn_below(low_marks(*all.back.now(), of), std::move(tell));
   });
 }

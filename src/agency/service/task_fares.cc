@@ -13,7 +13,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/outcome.h"
 #include "agency/service/reported_amount.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 #include "platform/text/amount_text.h"
 #include "platform/text/json_members.h"
 #include "sales/command/refusals.h"
@@ -47,11 +47,11 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
                            .amount = TRY(to_task_units(payout.amount, payout.money)),
                            .task = task->id};
   auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
-  TRY(told_by<void>([&](auto tell) {
+  TRY(await_result<void>([&](auto tell) {
     all.tasks.money().change(refund, name, task->pnr ? std::string{task->pnr->text()} : "",
                              std::move(tell));
   }));
-  return told_by<void>([&](auto tell) {
+  return await_result<void>([&](auto tell) {
     all.with.sales.submit_operation(
         settle_payout{.payment = payout.payment, .number = payout.number, .reference = "agency"},
         std::move(tell));
@@ -99,7 +99,7 @@ result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_req
     return std::nullopt;
   }
   auto held = lock(asked.pnr);
-  auto const hold = TRY(told_by<std::optional<bureau::fare_hold>>([&](auto tell) {
+  auto const hold = TRY(await_result<std::optional<bureau::fare_hold>>([&](auto tell) {
     all_.tasks.fares().begin_payment(terminal_of(asked.typist), asked.pnr, asked.buyer,
                                      std::move(tell));
   }));
@@ -120,15 +120,15 @@ result<std::optional<task_fares::paid_fare>> task_fares::paid_by(bureau::task_ro
     return std::nullopt;
   }
   auto& sales = all_.with.sales;
-  auto const payment = told_by<payment_view>([&](auto tell) {
+  auto const payment = await_result<payment_view>([&](auto tell) {
     sales.find_payment(payment_of_task(task.user, task.id), *buyer, std::move(tell));
   });
   if (!payment) {
     if (payment.error().code == refusal_code::unknown_payment) return std::nullopt;
     return std::unexpected{payment.error()};
   }
-  auto const order =
-      told_by<order_view>([&](auto tell) { sales.find_order(payment->order, std::move(tell)); });
+  auto const order = await_result<order_view>(
+      [&](auto tell) { sales.find_order(payment->order, std::move(tell)); });
   return paid_fare{.amount = TRY(to_task_units(payment->amount, payment->money)),
                    .tickets = static_cast<std::uint8_t>(order ? order->tickets.size() : 0)};
 }
@@ -219,7 +219,7 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
   }
   said.stops_at_fares = false;
   // Waits for the answer under the lock: the next holder must find this task in the books as ended.
-  tell(told_by<agency::report_standing>(
+  tell(await_result<agency::report_standing>(
       [&](auto done) { all_.tasks.terminals().report(std::move(said), std::move(done)); }));
 }
 
@@ -241,7 +241,7 @@ result<void> task_fares::settle(agency::settle_task word,
       return refuse(refusal_code::not_payable);
     }
   }
-  TRY(told_by<void>([&](auto tell) {
+  TRY(await_result<void>([&](auto tell) {
     all_.tasks.tasks().decide(word, std::move(reason), std::move(tell), refund);
   }));
   return task && task->pnr && task->type == agency::task_type::issue_ticket
@@ -260,7 +260,7 @@ result<void> task_fares::credit_refunds_since(bureau::task_row const& ticketing)
   for (auto const& each : cancellations.rows | std::views::reverse) {  // oldest first
     if (each.id > ticketing.id) {
       auto const reported = refund_in_result(all_.tasks.tasks().result_part(each.id, 0));
-      TRY(told_by<void>([&](auto tell) {
+      TRY(await_result<void>([&](auto tell) {
         all_.tasks.fares().credit_late_refund(each.id, reported, std::move(tell));
       }));
     }
@@ -295,7 +295,7 @@ result<void> task_fares::check_may_ticket(account_id user, agency::locator pnr) 
 
 result<void> task_fares::credit_refunds() {
   for (auto from = std::optional{payment_id{}}; from;) {
-    auto const some = TRY(told_by<money_under_way>([&](auto tell) {
+    auto const some = TRY(await_result<money_under_way>([&](auto tell) {
       all_.with.sales.find_money(*from, pipeline::kMoneyAtOnce, std::move(tell));
     }));
     for (auto const& payout : some.due) {

@@ -10,7 +10,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/service/publishing.h"
-#include "agency/service/told_by.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::agency {
 namespace {
@@ -87,7 +87,7 @@ result<task_retry> republish_task(api::agency_cloud& service, bureau::task_row c
     return task_retry{.task = last.id};
   }
   auto retry = TRY(prepare_retry(service, last));
-  auto const accepted = TRY(api::cloud::told_by<bureau::published_task>(
+  auto const accepted = TRY(await_result<bureau::published_task>(
       [&](auto done) { service.tasks.tasks().publish(std::move(retry), std::move(done)); }));
   return task_retry{.task = accepted.task, .is_new = true};
 }

@@ -1,47 +1,48 @@
-#include "server/agency/announcements.h"
-
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
-#include <boost/json.hpp>
 
 #include "agency/directory/text_rule.h"
 #include "agency/service/cloud.h"
-#include "agency/service/numbers.h"
-#include "agency/service/told_by.h"
 #include "agency/tasks/announcement_store.h"
+#include "contract/agency_admin_activity.h"
 #include "identity/accounts/access_control.h"
-#include "server/agency/staff_scopes.h"
-#include "server/agency/task_text.h"
-#include "server/common/json_body.h"
+#include "platform/base/await_result.h"
+#include "platform/text/text.h"
+#include "server/agency/access.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/fields.h"
 
-namespace chepiao::api::cloud {
+// Announcements to agency users. Staff see those whose whole audience is within their reach.
+
+namespace chepiao::api::agencies {
 namespace {
-
-namespace json = boost::json;
 
 // In characters.
 constexpr auto kAnnouncementTitleMax = std::size_t{100};
 constexpr auto kAnnouncementTextMax = std::size_t{2'000};
-constexpr auto kPastedBlanks = " \t\r\n";
 
-json::object announcement_json(asking const& a, bureau::announcement const& one) {
-  return {{"announcement_id", std::to_string(one.id)},
-          {"title", one.title},
-          {"text", one.text},
-          {"scopes", json::value_from(scope_names(one.scopes))},
-          {"author", a.all.with.people.username_of(one.author).value_or("")},
-          {"recipients", one.recipients},
-          {"at", time_text(a.all, one.at)}};
+contract::AgencyAnnouncement announcement_json(request_context const& c,
+                                               bureau::announcement const& one) {
+  return {.announcement_id = std::to_string(one.id),
+          .title = one.title,
+          .text = one.text,
+          .scopes = contract::list_of(scope_names(one.scopes)),
+          .author = c.accounts.username_of(one.author).value_or(""),
+          .recipients = one.recipients,
+          .at = time_json(c, one.at)};
 }
 
 // Lines may end as on any system, and a tab counts as a space.
-result<std::string> read_announcement_text(json_fields const& fields) {
-  auto const given = trimmed(trim(TRY(fields.text("text", kBodyBytesMax)), kPastedBlanks));
+result<std::string> announcement_text(std::string_view given) {
   auto out = std::string{};
   for (auto i = std::size_t{0}; i < given.size(); ++i) {
     if (given.substr(i, 2) != "\r\n") {
@@ -55,30 +56,30 @@ result<std::string> read_announcement_text(json_fields const& fields) {
 }
 
 // The scope that the body names, or else all that the caller administers.
-result<std::vector<scope>> read_audience(asking const& a, json_fields const& fields) {
-  if (fields.has("scope")) {
-    auto const named = scope::parse(trimmed(TRY(fields.text("scope", kWordMax))));
-    if (!named) return refuse(refusal_code::invalid_field, "scope");
-    if (!a.over.covers(*named)) return refuse(refusal_code::not_allowed, "scope");
-    return std::vector{*named};
+result<std::vector<scope>> announcement_audience(request_context const& c,
+                                                 optional_text const& name) {
+  if (name) {
+    auto const named = TRY(parsed(trimmed(*name), scope::parse, "scope"));
+    if (caller_reach(c).covers(named)) return std::vector{named};
+  } else if (auto all = caller_scopes(c); !all.empty()) {
+    return all;
   }
-  auto out = scopes_with(a.all, a.who, "publishAgencyAnnouncement");
-  if (out.empty()) return refuse(refusal_code::not_allowed, "scope");
-  return out;
+  return refuse(refusal_code::not_allowed, "scope");
 }
 
 // The active users there, and the agency staff there, who need not be users themselves.
-std::vector<account_id> recipients_within(asking const& a, offices::reach const& audience) {
+std::vector<account_id> recipients_within(request_context const& c,
+                                          offices::reach const& audience) {
   auto out = std::set<account_id>{};
-  auto const records = a.all.back.now();
+  auto const records = c.agencies->back.now();
   for (auto const* const each : records->members_within(audience)) {
     if (each->status == offices::member_status::active) {
       out.insert(each->account);
     }
   }
-  auto const book = a.all.with.people.access().book();
+  auto const book = c.accounts.access().book();
   auto const sees_tasks = permission_of("listAgencyTasks");
-  auto const now = a.all.with.time.now();
+  auto const now = c.time.now();
   for (auto const& each : book->grants()) {
     if (audience.covers(each.where) && book->may(each.holder, sees_tasks, each.where, now)) {
       out.insert(each.holder);
@@ -87,51 +88,55 @@ std::vector<account_id> recipients_within(asking const& a, offices::reach const&
   return {out.begin(), out.end()};
 }
 
-result<bureau::announcement> visible_announcement(asking const& a,
+result<bureau::announcement> visible_announcement(request_context const& c,
                                                   std::optional<std::uint64_t> id) {
-  auto found = id ? a.all.tasks.announcements().find(*id) : std::nullopt;
-  if (!found || !covers_scopes(a.over, found->scopes)) return refuse(refusal_code::not_found);
+  auto found = id ? c.agencies->tasks.announcements().find(*id) : std::nullopt;
+  if (!found || !covers_scopes(caller_reach(c), found->scopes))
+    return refuse(refusal_code::not_found);
   return *std::move(found);
+}
+
+result<contract::AgencyAnnouncements> list_announcements(
+    request_context const& c, contract::ListAgencyAnnouncementsQuery const& query) {
+  auto const reach = caller_reach(c);
+  auto const place = TRY(page_at(query.before, query.limit));
+  auto const found = c.agencies->tasks.announcements().list(
+      [&](std::string_view scopes) { return covers_scopes(reach, scopes); }, place);
+  return contract::AgencyAnnouncements{.announcements = rows_json(c, found.rows, announcement_json),
+                                       .next = cursor_json(found.next)};
+}
+
+result<contract::AgencyAnnouncement> publish_announcement(
+    request_context const& c, contract::AgencyAnnouncementDraft const& body) {
+  auto draft = bureau::announcement{.author = c.caller};
+  draft.title = pasted_text(body.title);
+  TRY(offices::check_text(draft.title, 1, kAnnouncementTitleMax, "title"));
+  draft.text = TRY(announcement_text(pasted_text(body.text)));
+  auto const audience = TRY(announcement_audience(c, body.scope));
+  draft.scopes = scopes_text(audience);
+  auto recipients = recipients_within(c, offices::reach{audience});
+  auto const id = TRY(await_result<std::uint64_t>([&](auto done) {
+    c.agencies->tasks.announcements().publish(std::move(draft), std::move(recipients),
+                                              std::move(done));
+  }));
+  auto const stored = TRY(visible_announcement(c, id));
+  c.audit_summary = fmt::format("announcement {}: published to {}", id, stored.scopes);
+  return announcement_json(c, stored);
+}
+
+result<void> withdraw_announcement(request_context const& c) {
+  auto const id = TRY(visible_announcement(c, number_in(c.path()))).id;
+  c.audit_summary = fmt::format("announcement {}: withdrawn", id);
+  return await_result<void>(
+      [&](auto done) { c.agencies->tasks.announcements().withdraw(id, std::move(done)); });
 }
 
 }  // namespace
 
-result<told> list_announcements(asking const& a) {
-  auto const found = a.all.tasks.announcements().list(
-      [&](std::string_view scopes) { return covers_scopes(a.over, scopes); },
-      TRY(place_in(a.request)));
-  auto rows = json::array{};
-  for (auto const& each : found.rows) {
-    rows.push_back(announcement_json(a, each));
-  }
-  return told{.body = paged("announcements", std::move(rows), found.next)};
+void add_announcement_endpoints(endpoint_table& table) {
+  add_scoped<op::listAgencyAnnouncements>(table, list_announcements);
+  add_scoped<op::publishAgencyAnnouncement>(table, publish_announcement);
+  add_scoped<op::withdrawAgencyAnnouncement>(table, withdraw_announcement);
 }
 
-result<told> publish_announcement(asking const& a) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"title", "text", "scope"}));
-  auto draft = bureau::announcement{.author = a.who};
-  draft.title = trimmed(trim(TRY(fields.text("title", kBodyBytesMax)), kPastedBlanks));
-  TRY(offices::check_text(draft.title, 1, kAnnouncementTitleMax, "title"));
-  draft.text = TRY(read_announcement_text(fields));
-  auto const audience = TRY(read_audience(a, fields));
-  draft.scopes = scopes_text(audience);
-  auto recipients = recipients_within(a, offices::reach{audience});
-  auto const id = TRY(told_by<std::uint64_t>([&](auto done) {
-    a.all.tasks.announcements().publish(std::move(draft), std::move(recipients), std::move(done));
-  }));
-  auto const stored = TRY(visible_announcement(a, id));
-  return told{.body = announcement_json(a, stored),
-              .status = 201,
-              .changed = fmt::format("announcement {}: published to {}", id, stored.scopes)};
-}
-
-result<told> withdraw_announcement(asking const& a) {
-  auto const id = TRY(visible_announcement(a, number_in(a.capture()))).id;
-  TRY(told_by<void>([&](auto done) { a.all.tasks.announcements().withdraw(id, std::move(done)); }));
-  return told{.changed = fmt::format("announcement {}: withdrawn", id)};
-}
-
-}  // namespace chepiao::api::cloud
+}  // namespace chepiao::api::agencies

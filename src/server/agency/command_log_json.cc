@@ -5,10 +5,8 @@
 
 #include <boost/json.hpp>
 
-#include "agency/service/numbers.h"
 #include "platform/text/json_fields.h"
 #include "platform/text/json_members.h"
-#include "server/agency/task_text.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -61,23 +59,6 @@ result<std::vector<bureau::log_entry>> read_reported_log(boost::json::object con
       break;
     }
     out.push_back(TRY(read_log_entry(entry, path_in("log", out.size()))));
-  }
-  return out;
-}
-
-boost::json::array command_log_json(agency_cloud const& all,
-                                    std::vector<bureau::attempt_log> const& logs) {
-  auto out = boost::json::array{};
-  for (auto const& log : logs) {
-    auto entries = boost::json::array{};
-    for (auto const& entry : log.entries) {
-      entries.push_back(boost::json::object{
-          {"at", time_text(all, entry.at)}, {"command", entry.command}, {"screen", entry.screen}});
-    }
-    out.push_back(boost::json::object{{"lease_id", text_of(log.lease)},
-                                      {"recorded_by", log.is_reported ? "terminal" : "server"},
-                                      {"truncated", log.is_truncated},
-                                      {"entries", std::move(entries)}});
   }
   return out;
 }

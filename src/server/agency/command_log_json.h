@@ -2,15 +2,10 @@
 
 #include <vector>
 
-#include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
 #include "agency/tasks/command_log.h"
 #include "platform/base/result.h"
-
-namespace chepiao::api {
-struct agency_cloud;
-}
 
 // JSON form of a task's command log.
 
@@ -20,7 +15,5 @@ namespace chepiao::api::cloud {
 // that is too long is cut, because a refused report would leave its task unfinished. Refusal:
 // invalid_field.
 result<std::vector<bureau::log_entry>> read_reported_log(boost::json::object const& report);
-
-boost::json::array command_log_json(agency_cloud const&, std::vector<bureau::attempt_log> const&);
 
 }  // namespace chepiao::api::cloud

@@ -1,99 +1,41 @@
 #pragma once
 
-#include "server/agency/native.h"
+namespace chepiao::api {
+class endpoint_table;
+}
 
-// One function for each operation, in the file that is named above it.
+// The agencies' endpoints. None has a priority: they neither sell seats nor wait for the command
+// queue.
 
-namespace chepiao::api::cloud {
+namespace chepiao::api::agencies {
 
-// task_desk.cc
-result<told> publish_task(asking const&);
-result<told> quote_task(asking const&);
-result<told> list_tasks(asking const&);
-result<told> get_task(asking const&);
-result<told> cancel_task(asking const&);
+// All of the following. Only while agencies are on.
+void add_endpoints(endpoint_table&);
 
-// decision_desk.cc
-result<told> settle_task(asking const&);
-result<told> move_task(asking const&);
-result<told> rank_task(asking const&);
-result<told> retry_task(asking const&);
+void add_activity_log_endpoints(endpoint_table&);
+void add_announcement_endpoints(endpoint_table&);
+void add_api_key_endpoints(endpoint_table&);
+void add_callback_endpoints(endpoint_table&);
+void add_callback_trial_endpoints(endpoint_table&);
+void add_change_stream_endpoints(endpoint_table&);
+void add_dashboard_endpoints(endpoint_table&);
+void add_funds_endpoints(endpoint_table&);
+void add_host_command_endpoints(endpoint_table&);
+void add_member_endpoints(endpoint_table&);
+void add_member_account_endpoints(endpoint_table&);
+void add_notice_endpoints(endpoint_table&);
+void add_office_endpoints(endpoint_table&);
+void add_price_endpoints(endpoint_table&);
+void add_report_endpoints(endpoint_table&);
+void add_schedule_endpoints(endpoint_table&);
+void add_setting_endpoints(endpoint_table&);
+void add_signed_task_endpoints(endpoint_table&);
+void add_task_endpoints(endpoint_table&);
+void add_task_action_endpoints(endpoint_table&);
+void add_terminal_activity_endpoints(endpoint_table&);
+void add_terminal_admin_endpoints(endpoint_table&);
+void add_terminal_list_endpoints(endpoint_table&);
+void add_terminal_protocol_endpoints(endpoint_table&);
+void add_top_up_endpoints(endpoint_table&);
 
-// proposal_desk.cc
-result<told> propose_tasks(asking const&);
-
-// result_desk.cc
-result<told> get_task_result(asking const&);
-
-// export_desk.cc
-result<told> export_table(asking const&);
-
-// workplace_desk.cc
-result<told> list_own_terminals(asking const&);
-result<told> list_own_offices(asking const&);
-
-// terminal_desk.cc
-result<told> list_terminals(asking const&);
-result<told> get_terminal(asking const&);
-result<told> add_terminal(asking const&);
-result<told> change_terminal(asking const&);
-result<told> invite_terminal(asking const&);
-result<told> watch_terminal(asking const&);
-result<told> unwatch_terminal(asking const&);
-result<told> get_screens(asking const&);
-result<told> ask_for_screen(asking const&);
-
-// office_desk.cc
-result<told> list_offices(asking const&);
-result<told> put_office(asking const&);
-result<told> list_office_grants(asking const&);
-result<told> grant_office(asking const&);
-result<told> take_office(asking const&);
-
-// member_desk.cc
-result<told> get_membership(asking const&);
-result<told> join(asking const&);
-result<told> list_members(asking const&);
-result<told> put_member(asking const&);
-
-// key_desk.cc
-result<told> list_keys(asking const&);
-result<told> add_key(asking const&);
-result<told> change_key(asking const&);
-result<told> drop_key(asking const&);
-result<told> renew_secret(asking const&);
-result<told> check_signature(asking const&);
-
-// price_desk.cc
-result<told> list_prices(asking const&);
-result<told> add_price(asking const&);
-result<told> change_price(asking const&);
-result<told> drop_price(asking const&);
-result<told> list_settings(asking const&);
-result<told> set_setting(asking const&);
-result<told> clear_setting(asking const&);
-
-// money_desk.cc
-result<told> change_funds(asking const&);
-result<told> list_funds(asking const&);
-result<told> list_entries(asking const&);
-result<told> list_days(asking const&);
-
-// callback_desk.cc
-result<told> list_callbacks(asking const&);
-result<told> get_callback(asking const&);
-result<told> replay_callback(asking const&);
-result<told> replay_callbacks(asking const&);
-result<told> list_endpoints(asking const&);
-result<told> enable_endpoint(asking const&);
-
-// schedule_desk.cc
-result<told> list_schedules(asking const&);
-result<told> add_schedule(asking const&);
-result<told> change_schedule(asking const&);
-result<told> drop_schedule(asking const&);
-
-// figures_desk.cc
-result<told> get_statistics(asking const&);
-
-}  // namespace chepiao::api::cloud
+}  // namespace chepiao::api::agencies

@@ -1,33 +1,39 @@
-#include "server/agency/member_accounts.h"
-
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include <fmt/format.h>
-#include <boost/json.hpp>
 
-#include "agency/directory/limits.h"
+#include "agency/directory/amount.h"
+#include "agency/service/account_erasure.h"
 #include "agency/service/cloud.h"
+#include "agency/service/directory_updates.h"
 #include "agency/service/member_accounts.h"
+#include "agency/service/member_removal.h"
+#include "contract/agency_account.h"
+#include "contract/agency_admin_members.h"
 #include "identity/accounts/access_control.h"
-#include "identity/accounts/personal_text.h"
-#include "server/agency/member_json.h"
-#include "server/agency/read_types.h"
-#include "server/agency/task_text.h"
-#include "server/common/json_body.h"
+#include "identity/accounts/field_reasons.h"
+#include "server/agency/access.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/fields.h"
+#include "server/agency/members.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/account_erasure.h"
 
-namespace chepiao::api::cloud {
+// Applying for, creating, approving, changing and deleting agency users.
+
+namespace chepiao::api::agencies {
 namespace {
 
-namespace json = boost::json;
-
-// The widest part that the caller administers.
-scope default_member_scope(asking const& a) {
-  auto const book = a.all.with.people.access().book();
+// The widest scope that the caller administers.
+scope default_member_scope(request_context const& c) {
+  auto const book = c.accounts.access().book();
+  auto const reach = caller_reach(c);
   scope const* widest = nullptr;
   for (auto const& each : book->grants()) {
-    if (each.holder == a.who && a.over.covers(each.where) &&
+    if (each.holder == c.caller && reach.covers(each.where) &&
         (widest == nullptr || each.where.contains(*widest))) {
       widest = &each.where;
     }
@@ -35,46 +41,14 @@ scope default_member_scope(asking const& a) {
   return widest != nullptr ? *widest : scope{};
 }
 
-// What is left out stays as in `rights`.
-result<agency::member_rights> read_member_rights(json_fields const& fields,
-                                                 agency::member_rights rights) {
-  if (fields.has("scope")) {
-    auto const where = scope::parse(TRY(fields.text("scope", kWordMax)));
-    if (!where) return refuse(refusal_code::invalid_field, "scope");
-    rights.where = *where;
-  }
-  if (fields.has("types")) {
-    rights.types = TRY(read_types(fields, "types"));
-  }
-  if (fields.has("offices")) {
-    for (auto const& each : *TRY(fields.list("offices", 0, offices::kOfficesPerUserMax))) {
-      auto const number =
-          each.is_string() ? agency::office_no::parse(each.get_string()) : std::nullopt;
-      if (!number) return refuse(refusal_code::invalid_field, "offices");
-      rights.offices.push_back(*number);
-    }
+// What is left out stays as it is.
+result<agency::member_rights> edited_rights(auto const& body, agency::member_rights rights) {
+  if (body.scope) rights.where = TRY(parsed(*body.scope, scope::parse, "scope"));
+  if (body.types) rights.types = TRY(parse_task_types(*body.types));
+  for (auto const& each : body.offices.value_or(text_list{})) {
+    rights.offices.push_back(TRY(parsed(each, agency::office_no::parse, "offices")));
   }
   return rights;
-}
-
-result<agency::new_member> read_new_member(asking const& a) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only(
-      {"username", "password", "email", "language", "scope", "types", "offices", "administrator"}));
-  auto out = agency::new_member{};
-  out.account.username = TRY(personal_text(fields, "username"));
-  out.account.password = TRY(personal_text(fields, "password"));
-  if (fields.has("email")) {
-    out.account.email = TRY(personal_text(fields, "email"));
-  }
-  auto const language = fields.has("language") ? TRY(fields.text("language", 2)) : "zh";
-  if (language != "zh" && language != "en") return refuse(refusal_code::invalid_field, "language");
-  out.account.speaks = language == "en" ? outbound::language::en : outbound::language::zh;
-  out.rights = TRY(read_member_rights(fields, {.where = default_member_scope(a)}));
-  out.is_administrator = fields.has("administrator") && TRY(fields.flag("administrator"));
-  return out;
 }
 
 // For the audit log.
@@ -85,102 +59,128 @@ std::string with_offices(std::string text, agency::member_rights const& rights) 
   return text;
 }
 
-// Unlike `offices` of a member, this has suspended and expired grants too.
-json::array office_grants_json(asking const& a, account_id user) {
-  auto out = json::array{};
-  auto const records = a.all.back.now();
-  auto const grants = records->offices->grants.find(user);
-  if (grants != records->offices->grants.end()) {
-    for (auto const& [number, grant] : grants->second) {
-      out.push_back(json::object{{"office", number.text()},
-                                 {"until", time_text(a.all, grant.until)},
-                                 {"suspended", grant.is_suspended}});
-    }
+// As typed: identity checks the text and gives its own reasons.
+result<std::string> account_field(std::optional<boost::json::value> const& value,
+                                  char const* field) {
+  if (!value || !value->is_string() || value->get_string().empty()) {
+    return refuse_field(field_reason::text_missing, field);
   }
-  return out;
+  return std::string{value->get_string()};
 }
 
-}  // namespace
-
-result<offices::member> member_in_path(asking const& a) {
-  auto const account = TRY(member_named(a, a.capture()));
-  auto const records = a.all.back.now();
-  auto const* const member = records->members->find(account);
-  if (member == nullptr) return refuse(refusal_code::unknown_account);
-  return *member;
+result<contract::AgencyMembership> join_agencies(request_context const& c,
+                                                 contract::AgencyJoining const& body) {
+  auto const where = TRY(parsed_if(body.scope, scope::parse, "scope")).value_or(scope{});
+  auto const name = c.accounts.username_of(c.caller);
+  if (!name) return refuse(refusal_code::unauthenticated);
+  TRY(c.agencies->back.members.join(c.caller, *name, where));
+  auto const member = TRY(stored_member(c, c.caller));
+  TRY(agency::apply_member_limits(*c.agencies, member, c.caller));
+  return member_json(c, member);
 }
 
-result<told> add_member(asking const& a) {
-  auto const request = TRY(read_new_member(a));
-  auto const account = TRY(agency::create_member(a.all, request, a.by()));
+result<contract::AgencyMembership> add_member(request_context const& c,
+                                              contract::NewAgencyMember const& body) {
+  auto request = agency::new_member{};
+  request.account.username = TRY(account_field(body.username, "username"));
+  request.account.password = TRY(account_field(body.password, "password"));
+  if (body.email) request.account.email = TRY(account_field(body.email, "email"));
+  request.account.speaks = body.language == "en" ? outbound::language::en : outbound::language::zh;
+  request.rights = TRY(edited_rights(body, {.where = default_member_scope(c)}));
+  request.is_administrator = body.administrator.value_or(false);
+  auto const account = TRY(agency::create_member(*c.agencies, request, caller_as_editor(c)));
   auto const created = offices::member{.where = request.rights.where,
                                        .status = offices::member_status::active,
                                        .types = request.rights.types,
                                        .is_granted = true};
   auto text =
       offices::difference("member " + offices::words_of(account), {}, described(created)).text();
-  if (request.is_administrator) {
-    text += ", role administrator";
+  if (request.is_administrator) text += ", role administrator";
+  c.audit_summary = with_offices(std::move(text), request.rights);
+  return member_json(c, TRY(stored_member(c, account)));
+}
+
+result<contract::AgencyMembership> approve_member(
+    request_context const& c, result<contract::AgencyMemberApproval> const& input) {
+  auto const member = TRY(member_in_path(c));
+  auto const body = TRY(input);
+  auto const rights = TRY(edited_rights(body, {.where = member.where, .types = member.types}));
+  auto const change = TRY(agency::approve_member(*c.agencies, member, rights, caller_as_editor(c)));
+  c.audit_summary = with_offices(change.text(), rights);
+  return member_json(c, TRY(stored_member(c, member.account)));
+}
+
+result<contract::AgencyMembership> put_member(request_context const& c,
+                                              result<contract::AgencyMemberWish> const& input) {
+  auto const account = c.accounts.account_named(c.path());
+  if (!account) return refuse(refusal_code::unknown_account);
+  auto const body = TRY(input);
+  auto const records = c.agencies->back.now();
+  auto const* const known = records->members->find(*account);
+  auto next = known != nullptr
+                  ? *known
+                  : offices::member{.account = *account,
+                                    .username = c.accounts.username_of(*account).value_or("")};
+  next.where = TRY(parsed_if(body.scope, scope::parse, "scope")).value_or(next.where);
+  next.status =
+      TRY(parsed_if(body.status, offices::member_status_named, "status")).value_or(next.status);
+  if (body.types) next.types = TRY(parse_task_types(*body.types));
+  next.is_granted = body.granted.value_or(next.is_granted);
+  if (body.share) next.share = body.share->as<std::uint8_t>();
+  next.credit = TRY(parsed_if(body.credit, offices::amount_in, "credit")).value_or(next.credit);
+  if (body.low_balance) {
+    next.low_balance = TRY(parsed(*body.low_balance, offices::amount_in, "low_balance"));
   }
-  auto body = TRY(stored_member_json(a, account));
-  return told{.body = std::move(body),
-              .status = 201,
-              .changed = with_offices(std::move(text), request.rights)};
-}
-
-result<told> get_member(asking const& a) {
-  auto const member = TRY(member_in_path(a));
-  auto const& customers = a.all.with.people.customers();
-  auto out = member_json(a, member);
-  // Personal data is for those who manage the user, not for finance or auditors.
-  if (a.all.with.people.access().may(a.who, permission_of("putMember"), member.where)) {
-    auto const account = customers.find(member.account);
-    auto const last = customers.last_sign_in_of(member.account);
-    out["email"] = account ? account->email : std::string{};
-    out["last_sign_in_address"] = last ? last->address : std::string{};
+  // Beyond the caller's reach, saving refuses without showing that the member exists.
+  auto const editor = caller_as_editor(c);
+  if (editor.over.covers(known != nullptr ? known->where : scope{}) &&
+      editor.over.covers(next.where)) {
+    TRY(agency::check_granted_types(*c.agencies, known, next, c.caller));
   }
-  out["office_grants"] = office_grants_json(a, member.account);
-  out["within_reach"] = agency::check_within_reach(a.all, member, a.by()).has_value();
-  out["controls_account"] = agency::controls_account(a.all, member, a.who);
-  return told{.body = std::move(out)};
+  c.audit_summary = TRY(agency::save_member(*c.agencies, next, known, editor)).text();
+  return member_json(c, TRY(stored_member(c, *account)));
 }
 
-result<told> approve_member(asking const& a) {
-  auto const member = TRY(member_in_path(a));
-  auto memory = json_memory{};
-  auto const body = TRY(parse_optional_body(a.request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"scope", "types", "offices"}));
-  auto const rights =
-      TRY(read_member_rights(fields, {.where = member.where, .types = member.types}));
-  auto const change = TRY(agency::approve_member(a.all, member, rights, a.by()));
-  auto approved = TRY(stored_member_json(a, member.account));
-  return told{.body = std::move(approved), .changed = with_offices(change.text(), rights)};
+result<contract::AgencyMembership> set_member_status(
+    request_context const& c, result<contract::AgencyMemberStatus> const& input) {
+  auto const member = TRY(member_in_path(c));
+  auto const is_enabled = TRY(input).status == "active";
+  c.audit_summary =
+      TRY(agency::set_member_enabled(*c.agencies, member, is_enabled, caller_as_editor(c))).text();
+  return member_json(c, TRY(stored_member(c, member.account)));
 }
 
-result<told> set_member_status(asking const& a) {
-  auto const member = TRY(member_in_path(a));
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"status"}));
-  auto const status = TRY(fields.text("status", kWordMax));
-  if (status != "active" && status != "disabled") {
-    return refuse(refusal_code::invalid_field, "status");
-  }
-  auto const change = TRY(agency::set_member_enabled(a.all, member, status == "active", a.by()));
-  auto changed = TRY(stored_member_json(a, member.account));
-  return told{.body = std::move(changed), .changed = change.text()};
+result<contract::AgencyPasswordReset> reset_member_password(request_context const& c) {
+  auto const member = TRY(member_in_path(c));
+  auto const reset = TRY(agency::reset_member_password(*c.agencies, member, caller_as_editor(c)));
+  c.audit_summary = fmt::format("member {}: password reset", offices::words_of(member.account));
+  return contract::AgencyPasswordReset{.token = reset.token,
+                                       .expires_at = time_json(c, reset.expires_at)};
 }
 
-result<told> reset_member_password(asking const& a) {
-  auto const member = TRY(member_in_path(a));
-  auto const reset = TRY(agency::reset_member_password(a.all, member, a.by()));
-  return told{
-      .body =
-          json::object{{"token", reset.token}, {"expires_at", time_text(a.all, reset.expires_at)}},
-      .status = 201,
-      .changed = fmt::format("member {}: password reset", offices::words_of(member.account))};
+// An account that its owner registered stays, and only loses its membership.
+async_result<void> delete_member(request_context const& c) {
+  auto const member = TRY(member_in_path(c));
+  auto const editor = caller_as_editor(c);
+  TRY(agency::check_removal(*c.agencies, member, editor));
+  if (member.is_managed) TRY(v1::check_no_open_orders(c, member.account));
+  TRY(agency::prepare_removal(*c.agencies, member, editor));
+  if (member.is_managed) return v1::erase_account(c, member.account);
+  agency::erase_account_data(*c.agencies, member.account);
+  if (c.agencies->back.now()->where_is(member.account)) return refuse(refusal_code::storage_failed);
+  return result<void>{};
 }
 
-}  // namespace chepiao::api::cloud
+}  // namespace
+
+void add_member_account_endpoints(endpoint_table& table) {
+  add_scoped<op::joinAgencies>(table, join_agencies);
+  add_scoped<op::addMember>(table, add_member);
+  add_scoped<op::approveMember>(table, approve_member);
+  add_scoped<op::putMember>(table, put_member);
+  add_scoped<op::setMemberStatus>(table, set_member_status);
+  add_scoped<op::resetMemberPassword>(table, reset_member_password);
+  table.add<op::deleteMember>(delete_member);
+}
+
+}  // namespace chepiao::api::agencies

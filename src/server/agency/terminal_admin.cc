@@ -1,65 +1,108 @@
-#include "server/agency/terminal_admin.h"
-
-#include <algorithm>
+#include <cstdint>
 #include <utility>
 
-#include <boost/json.hpp>
-
+#include "agency/directory/limits.h"
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
-#include "agency/service/numbers.h"
+#include "contract/agency_admin_terminals.h"
+#include "platform/base/await_result.h"
+#include "server/agency/access.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/fields.h"
 #include "server/agency/terminal_json.h"
 
-namespace chepiao::api::cloud {
+// Adding, changing, enrolling, watching and deleting terminals.
 
-result<told> list_terminal_pnrs(asking const& a) {
-  auto const terminal = TRY(terminal_in(a, deleted_terminals::shown));
-  auto const kind = a.request.query_value("kind").value_or("produced");
-  if (kind != "produced" && kind != "ticketed") {
-    return refuse(refusal_code::invalid_field, "kind");
-  }
-  auto const use = kind == "produced" ? bureau::pnr_use::produced : bureau::pnr_use::ticketed;
-  auto const place = TRY(place_in(a.request));
-  auto const found = a.all.tasks.terminals().pnrs(terminal.id, use, place);
-  return told{.body = paged("pnrs", pnrs_json(a.all, found), found.next)};
+namespace chepiao::api::agencies {
+namespace {
+
+// What is left out stays as it is. An empty text clears its field.
+result<offices::terminal_details> edited_terminal(result<contract::AgencyTerminalWish> const& input,
+                                                  offices::terminal_details details) {
+  auto const body = TRY(input);
+  auto& terms = details.terms;
+  terms.office =
+      TRY(parsed_if(body.office, agency::office_no::parse, "office")).value_or(terms.office);
+  details.pid = body.pid.value_or(details.pid);
+  details.name = body.name.value_or(details.name);
+  details.kind = body.kind.value_or(details.kind);
+  details.remark = body.remark.value_or(details.remark);
+  details.group = body.group.value_or(details.group);
+  if (body.slots) terms.slots = body.slots->as<std::uint8_t>();
+  if (body.queue) terms.queue_max = body.queue->as<std::uint8_t>();
+  if (body.weight) terms.weight = body.weight->as<std::uint8_t>();
+  if (body.types) terms.types = TRY(parse_task_types(*body.types));
+  terms.mode = TRY(parsed_if(body.mode, offices::terminal_mode_named, "mode")).value_or(terms.mode);
+  terms.is_simple = body.simple.value_or(terms.is_simple);
+  if (body.addresses) details.addresses = TRY(parse_addresses(*body.addresses));
+  return details;
 }
 
-result<told> list_terminal_history(asking const& a) {
-  auto const terminal = TRY(terminal_in(a, deleted_terminals::shown));
-  auto const place = TRY(place_in(a.request));
-  auto const found = a.all.tasks.terminals().history(terminal.id, place);
-  return told{.body = paged("history", status_changes_json(a.all, found), found.next)};
+result<contract::AgencyTerminal> add_terminal(request_context const& c,
+                                              result<contract::AgencyTerminalWish> const& input) {
+  auto details = TRY(edited_terminal(input, {.kind = "host"}));
+  auto const made = TRY(c.agencies->back.terminals.add(std::move(details), caller_as_editor(c)));
+  c.audit_summary = made.what.text();
+  TRY(agency::apply_terminal_terms(*c.agencies, made.id));
+  return terminal_json(c, made.id);
 }
 
-// Only the first bytes were checked, so a browser must never take the file for anything but a
-// picture. Every response says nosniff.
-result<told> get_screen_image(asking const& a) {
-  auto const images = a.all.images.list(TRY(terminal_in(a)).id);
-  auto const image =
-      std::ranges::find(images, number_in(a.capture(1)).value_or(0), &agency::screen_image::number);
-  auto file = image == images.end() ? std::nullopt : a.all.images.read(*image);
-  if (!file) {
-    return refuse(refusal_code::not_found);
-  }
-  auto const is_png = image->header.format == image_format::png;
-  return told{.file = http::response{
-                  .content_type = is_png ? "image/png" : "image/jpeg",
-                  .headers = {{"Cache-Control", "no-store"},
-                              {"Content-Security-Policy", "default-src 'none'; sandbox"}},
-                  .body = *std::move(file)}};
+result<contract::AgencyTerminal> change_terminal(
+    request_context const& c, result<contract::AgencyTerminalWish> const& input) {
+  auto const found = TRY(terminal_in(c));
+  auto details = TRY(edited_terminal(input, found.details));
+  c.audit_summary =
+      TRY(c.agencies->back.terminals.update(found.id, std::move(details), caller_as_editor(c)))
+          .text();
+  TRY(agency::apply_terminal_terms(*c.agencies, found.id));
+  return terminal_json(c, found.id);
 }
 
-result<told> create_terminal_secret(asking const& a) {
-  auto const id = TRY(terminal_in(a)).id;
-  auto const made =
-      TRY(a.all.back.terminals.renew_secret(id, offices::old_secret::ends_now, a.by()));
-  return told{.body = boost::json::object{{"terminal_id", text_of(id)}, {"secret", made.text}},
-              .changed = made.what.text()};
+result<contract::AgencyInvitation> invite_terminal(request_context const& c) {
+  auto const id = TRY(terminal_in(c)).id;
+  auto const made = TRY(c.agencies->back.terminals.invite(id, caller_as_editor(c)));
+  c.audit_summary = made.what.text();
+  auto const until = instant{c.time.now() + offices::kInvitationLasts};
+  return contract::AgencyInvitation{.code = made.text, .until = time_json(c, until)};
 }
 
-result<told> delete_terminal(asking const& a) {
-  auto const id = TRY(terminal_in(a)).id;
-  return told{.changed = TRY(agency::delete_terminal(a.all, id, a.by())).text()};
+result<contract::AgencyTerminalSecret> create_terminal_secret(request_context const& c) {
+  auto const id = TRY(terminal_in(c)).id;
+  auto const made = TRY(c.agencies->back.terminals.renew_secret(id, offices::old_secret::ends_now,
+                                                                caller_as_editor(c)));
+  c.audit_summary = made.what.text();
+  return contract::AgencyTerminalSecret{.terminal_id = text_of(id), .secret = made.text};
 }
 
-}  // namespace chepiao::api::cloud
+// The caller is notified when it goes offline.
+result<void> watch_terminal(request_context const& c) {
+  auto const id = TRY(terminal_in(c)).id;
+  return await_result<void>(
+      [&](auto done) { c.agencies->tasks.notices().watch(id, c.caller, std::move(done)); });
+}
+
+result<void> unwatch_terminal(request_context const& c) {
+  auto const id = TRY(terminal_in(c)).id;
+  return await_result<void>(
+      [&](auto done) { c.agencies->tasks.notices().unwatch(id, c.caller, std::move(done)); });
+}
+
+result<void> delete_terminal(request_context const& c) {
+  auto const id = TRY(terminal_in(c)).id;
+  c.audit_summary = TRY(agency::delete_terminal(*c.agencies, id, caller_as_editor(c))).text();
+  return {};
+}
+
+}  // namespace
+
+void add_terminal_admin_endpoints(endpoint_table& table) {
+  add_scoped<op::addTerminal>(table, add_terminal);
+  add_scoped<op::changeTerminal>(table, change_terminal);
+  add_scoped<op::inviteTerminal>(table, invite_terminal);
+  add_scoped<op::createTerminalSecret>(table, create_terminal_secret);
+  add_scoped<op::watchTerminal>(table, watch_terminal);
+  add_scoped<op::unwatchTerminal>(table, unwatch_terminal);
+  add_scoped<op::deleteTerminal>(table, delete_terminal);
+}
+
+}  // namespace chepiao::api::agencies

@@ -11,12 +11,15 @@
 #include "platform/http_server/server.h"
 #include "server/agency/wire_answer.h"
 #include "server/common/answers.h"
+#include "server/endpoint/endpoint_table.h"
 
 namespace chepiao::api::cloud {
 
 // A signed request of a terminal, on its way to its answer. Any thread, one at a time.
 class terminal_call {
  public:
+  using pointer = std::shared_ptr<terminal_call>;
+
   // Null when it was refused, and is answered already.
   static std::shared_ptr<terminal_call> begin(agency_cloud&,
                                               http::request const&,
@@ -52,5 +55,22 @@ class terminal_call {
   agency::terminal_id id_{};
   std::string nonce_;
 };
+
+// Binds a handler that runs once the signature is checked. It answers the call, or returns a
+// refusal.
+template <typename Operation>
+void add_terminal_call(endpoint_table& table,
+                       result<void> (*handle)(agency_cloud&,
+                                              http::request const&,
+                                              terminal_call::pointer const&)) {
+  auto& all = *table.environment->leader->agencies;
+  table.add_raw<Operation>(
+      [&all, handle](http::request const& request, reply_to reply) {
+        auto const call = terminal_call::begin(all, request, std::move(reply));
+        if (!call) return;
+        if (auto const taken = handle(all, request, call); !taken) call->refuse(taken.error());
+      },
+      [&all](http::request const& head) { return terminal_call::refuse_at_headers(all, head); });
+}
 
 }  // namespace chepiao::api::cloud

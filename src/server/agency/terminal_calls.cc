@@ -1,6 +1,5 @@
-#include "server/agency/terminal_calls.h"
-
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,11 +12,15 @@
 #include "agency/service/numbers.h"
 #include "agency/service/settings_in_force.h"
 #include "agency/service/terminal_parameters.h"
+#include "contract/agency_signed.h"
 #include "sales/command/refusals.h"
-#include "server/agency/read_types.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/fields.h"
 #include "server/agency/terminal_body.h"
 #include "server/agency/terminal_call.h"
 #include "server/common/json_body.h"
+
+// The terminals' protocol; see docs/agencies/terminals.md. Only enrolment is not signed.
 
 namespace chepiao::api::cloud {
 namespace {
@@ -114,13 +117,14 @@ void answer_heartbeat(terminal_call& call,
 json::object terms_text(agency_cloud const& all, agency::terminal_id id) {
   auto const records = all.back.now();
   auto const& details = records->terminals->find_or_deleted(id)->details;
+  auto const types = agencies::task_type_names(details.terms.types);
   return {{"terminalId", cloud::text_of(id)},
           {"officeNo", details.terms.office.text()},
           {"pid", details.pid},
           {"name", details.name},
           {"kind", details.kind},
           {"slots", details.terms.slots},
-          {"types", names_of(details.terms.types)},
+          {"types", json::array(types.begin(), types.end())},
           {"mode", offices::name_of(details.terms.mode)},
           {"simple", details.terms.is_simple},
           {"leaseSeconds",
@@ -149,11 +153,9 @@ result<json::object> enrolled(agency_cloud& all, http::request const& request) {
                       {"pid", details.pid}};
 }
 
-}  // namespace
-
-void enrol_terminal::operator()(http::request const& request, reply_to reply) const {
+void enrol_terminal(agency_cloud& all, http::request const& request, reply_to reply) {
   auto const to = std::shared_ptr{std::move(reply)};
-  auto const respond = [&all = all, to](result<json::object> const& made) {
+  auto const respond = [&all, to](result<json::object> const& made) {
     auto out = wire_answer{};
     if (made) {
       out.data = *made;
@@ -164,47 +166,39 @@ void enrol_terminal::operator()(http::request const& request, reply_to reply) co
     }
     to->respond(written(out, all.with.time.now()));
   };
-  auto const taken = all.desk.run(
-      urgency::browse, [&all = all, request, respond] { respond(enrolled(all, request)); });
+  auto const taken =
+      all.desk.run(urgency::browse, [&all, request, respond] { respond(enrolled(all, request)); });
   if (!taken) {
     respond(refuse(refusal_code::overloaded));
   }
 }
 
-void register_terminal::operator()(http::request const& request, reply_to reply) const {
-  if (auto const call = terminal_call::begin(all, request, std::move(reply))) {
-    auto const noted = note_program(all, call->id(), request);
-    noted ? call->answer({.data = terms_text(all, call->id())}) : call->refuse(noted.error());
-  }
+result<void> register_terminal(agency_cloud& all,
+                               http::request const& request,
+                               terminal_call::pointer const& call) {
+  TRY(note_program(all, call->id(), request));
+  call->answer({.data = terms_text(all, call->id())});
+  return {};
 }
 
-void give_task::operator()(http::request const& request, reply_to reply) const {
-  auto const call = terminal_call::begin(all, request, std::move(reply));
-  if (!call) {
-    return;
-  }
-  auto asked = read_question(all, call->id(), request);
-  if (!asked) {
-    return call->refuse(asked.error());
-  }
-  asked->poll.every = poll_interval(*all.back.now(), call->id());
-  all.tasks.terminals().take(std::move(asked->poll), [call, wants_list = asked->wants_list](
-                                                         result<bureau::poll_answer> const& got) {
+result<void> give_task(agency_cloud& all,
+                       http::request const& request,
+                       terminal_call::pointer const& call) {
+  auto asked = TRY(read_question(all, call->id(), request));
+  asked.poll.every = poll_interval(*all.back.now(), call->id());
+  all.tasks.terminals().take(std::move(asked.poll), [call, wants_list = asked.wants_list](
+                                                        result<bureau::poll_answer> const& got) {
     got ? call->answer(answer_of(*got, wants_list)) : call->refuse(got.error());
   });
+  return {};
 }
 
-void take_report::operator()(http::request const& request, reply_to reply) const {
-  auto const call = terminal_call::begin(all, request, std::move(reply));
-  if (!call) {
-    return;
-  }
-  auto body = read_report(all, call->id(), request);
-  if (!body) {
-    return call->refuse(body.error());
-  }
-  body->report.stops_at_fares = true;
-  terminal_call::later(call, [&all = all, call, body = *std::move(body)] {
+result<void> take_report(agency_cloud& all,
+                         http::request const& request,
+                         terminal_call::pointer const& call) {
+  auto body = TRY(read_report(all, call->id(), request));
+  body.report.stops_at_fares = true;
+  terminal_call::later(call, [&all, call, body = std::move(body)] {
     auto const screen = store_screen(all, call->id(), body.screen);
     all.tasks.terminals().report(body.report, [&all, call, said = body.report,
                                                screen](result<agency::report_standing> const& r) {
@@ -217,36 +211,27 @@ void take_report::operator()(http::request const& request, reply_to reply) const
       });
     });
   });
+  return {};
 }
 
-void take_part::operator()(http::request const& request, reply_to reply) const {
-  auto const call = terminal_call::begin(all, request, std::move(reply));
-  if (!call) {
-    return;
-  }
-  auto part = read_part(request, call->id());
-  if (!part) {
-    return call->refuse(part.error());
-  }
-  all.tasks.terminals().add_part(*std::move(part), [call](result<std::uint64_t> const& bytes) {
+result<void> take_part(agency_cloud& all,
+                       http::request const& request,
+                       terminal_call::pointer const& call) {
+  auto part = TRY(read_part(request, call->id()));
+  all.tasks.terminals().add_part(std::move(part), [call](result<std::uint64_t> const& bytes) {
     bytes ? call->answer({.data = json::object{{"bytes", *bytes}}}) : call->refuse(bytes.error());
   });
+  return {};
 }
 
-void take_heartbeat::operator()(http::request const& request, reply_to reply) const {
-  auto const call = terminal_call::begin(all, request, std::move(reply));
-  if (!call) {
-    return;
-  }
-  auto body = note_heartbeat(all, call->id(), request);
-  if (!body) {
-    return call->refuse(body.error());
-  }
+result<void> take_heartbeat(agency_cloud& all,
+                            http::request const& request,
+                            terminal_call::pointer const& call) {
+  auto body = TRY(note_heartbeat(all, call->id(), request));
   // The leases are extended first: they must not wait for the disk.
   all.tasks.terminals().heartbeat(
-      call->id(), std::move(body->leases),
-      [&all = all, call,
-       screen = std::move(body->screen)](result<bureau::terminal_signals> const& got) {
+      call->id(), std::move(body.leases),
+      [&all, call, screen = std::move(body.screen)](result<bureau::terminal_signals> const& got) {
         if (!got) {
           call->refuse(got.error());
         } else if (screen && *screen == nullptr) {
@@ -257,6 +242,19 @@ void take_heartbeat::operator()(http::request const& request, reply_to reply) co
           });
         }
       });
+  return {};
 }
 
+}  // namespace
 }  // namespace chepiao::api::cloud
+
+void chepiao::api::agencies::add_terminal_protocol_endpoints(endpoint_table& table) {
+  using namespace cloud;
+  auto const all = std::ref(*table.environment->leader->agencies);
+  table.add_raw<op::enrolTerminal>(std::bind_front(enrol_terminal, all));
+  add_terminal_call<op::registerTerminal>(table, register_terminal);
+  add_terminal_call<op::giveTask>(table, give_task);
+  add_terminal_call<op::reportResult>(table, take_report);
+  add_terminal_call<op::takeResultPart>(table, take_part);
+  add_terminal_call<op::takeHeartbeat>(table, take_heartbeat);
+}

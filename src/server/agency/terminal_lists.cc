@@ -1,31 +1,36 @@
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
-#include <boost/json.hpp>
 
 #include "agency/service/cloud.h"
-#include "agency/service/numbers.h"
+#include "contract/agency_admin_terminals.h"
+#include "contract/agency_tasks.h"
 #include "platform/text/ascii.h"
 #include "platform/text/half_width.h"
 #include "platform/text/text_fold.h"
+#include "server/agency/access.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/fields.h"
 #include "server/agency/terminal_json.h"
+#include "server/endpoint/paging.h"
 
-// The staff's list of terminals, with search, filters and paging.
+// Lists of terminals: a user's, and the staff's with search, filters and paging.
 
-namespace chepiao::api::cloud {
+namespace chepiao::api::agencies {
 namespace {
 
-namespace json = boost::json;
-
-constexpr auto kLiveStatuses =
-    std::to_array<std::string_view>({"online", "busy", "quiet", "offline", "disabled"});
+constexpr auto kTerminalStatuses =
+    std::to_array<std::string_view>({"online", "busy", "quiet", "offline", "disabled", "deleted"});
+constexpr auto kTerminalSearchBytesMax = std::size_t{160};
 
 // An empty member does not filter.
 struct terminal_filter {
@@ -39,27 +44,22 @@ std::string searchable(std::string_view text) {
   return folded(half_width(text));
 }
 
-result<terminal_filter> terminal_filter_in(http::request const& request) {
-  auto const given = [&](std::string_view name) {
-    return trim(request.query_value(name).value_or(""), kWhitespace);
-  };
-  auto out = terminal_filter{
-      .office = upper_case(given("office")), .group = given("group"), .status = given("status")};
-  if (!out.office.empty() && !agency::office_no::parse(out.office)) {
-    return refuse(refusal_code::invalid_field, "office");
-  }
-  if (!out.status.empty() && out.status != "deleted" &&
-      std::ranges::find(kLiveStatuses, out.status) == kLiveStatuses.end()) {
+// The filter refers to the query.
+result<terminal_filter> terminal_filter_of(contract::ListTerminalsQuery const& query) {
+  auto const given = [](optional_text const& text) { return text ? trim(*text, kWhitespace) : ""; };
+  auto out = terminal_filter{.office = upper_case(given(query.office)),
+                             .group = given(query.group),
+                             .status = given(query.status)};
+  if (!out.office.empty()) TRY(parsed(out.office, agency::office_no::parse, "office"));
+  if (!out.status.empty() && std::ranges::count(kTerminalStatuses, out.status) == 0) {
     return refuse(refusal_code::invalid_field, "status");
   }
-  if (given("q").size() > kWordMax) {
+  if (given(query.q).size() > kTerminalSearchBytesMax) {
     return refuse(refusal_code::invalid_field, "q");
   }
-  auto const search = searchable(given("q"));
-  for (auto start = std::size_t{0}; start < search.size();) {
-    auto const end = std::min(search.find(' ', start), search.size());
-    out.words.push_back(search.substr(start, end - start));
-    start = end + 1;
+  auto const search = searchable(given(query.q));
+  for (auto const word : std::views::split(search, ' ')) {
+    out.words.emplace_back(word.begin(), word.end());
   }
   return out;
 }
@@ -94,64 +94,83 @@ std::vector<offices::terminal const*> deleted_within(offices::records const& rec
 }
 
 // What a page needs for its filters.
-json::object terminal_facets(std::vector<offices::terminal const*> const& all,
-                             terminal_filter const& filter,
-                             std::map<agency::terminal_id, bureau::terminal_row>& work) {
-  auto counts = json::object{};
-  for (auto const status : kLiveStatuses) {
-    counts[status] = 0;
-  }
+contract::AgencyTerminalsFacets terminal_facets(std::vector<offices::terminal const*> const& all,
+                                                terminal_filter const& filter,
+                                                terminal_work& work) {
+  auto counts = std::map<std::string_view, int>{};
   auto office_numbers = std::set<std::string_view>{};
   auto groups = std::set<std::string_view>{};
   for (auto const* const each : all) {
     office_numbers.insert(each->details.terms.office.text());
     groups.insert(each->details.group);
-    if (is_searched_for(*each, filter)) {
-      ++counts.at(terminal_status(*each, work[each->id])).as_int64();
-    }
+    if (is_searched_for(*each, filter)) ++counts[terminal_status(*each, work[each->id])];
   }
   groups.erase("");
-  return {{"counts", std::move(counts)},
-          {"offices", json::array(office_numbers.begin(), office_numbers.end())},
-          {"groups", json::array(groups.begin(), groups.end())}};
+  return {.counts = {.online = counts["online"],
+                     .busy = counts["busy"],
+                     .quiet = counts["quiet"],
+                     .offline = counts["offline"],
+                     .disabled = counts["disabled"]},
+          .offices = contract::list_of(office_numbers),
+          .groups = contract::list_of(groups)};
+}
+
+// In order of id. Without `limit` the answer is the whole list and nothing else.
+result<contract::AgencyTerminals> list_terminals(request_context const& c,
+                                                 contract::ListTerminalsQuery const& query) {
+  auto const filter = TRY(terminal_filter_of(query));
+  auto const cursor = TRY(parsed_if(query.before, number_in, "before")).value_or(0);
+  auto const reach = caller_reach(c);
+  auto const records = c.agencies->back.now();
+  auto work = work_by_terminal(c);
+  auto const live = records->terminals_within(reach);
+  auto matches = filter.status == "deleted" ? deleted_within(*records, reach) : live;
+  std::erase_if(matches, [&](offices::terminal const* each) {
+    return std::to_underlying(each->id) <= cursor || !is_searched_for(*each, filter) ||
+           (!filter.status.empty() && filter.status != terminal_status(*each, work[each->id]));
+  });
+  auto page = paginate(
+      matches, {query.limit.value_or(matches.size())},
+      [&](auto const* each) { return terminal_json(c, *each, work[each->id]); },
+      [](auto const* each) { return text_of(each->id); });
+  auto out = contract::AgencyTerminals{.terminals = std::move(page.items)};
+  if (query.limit) {
+    out.next.emplace(page.next);
+    out.facets = terminal_facets(live, filter, work);
+  }
+  return out;
+}
+
+result<contract::AgencyOwnTerminals> list_own_terminals(request_context const& c) {
+  auto const records = c.agencies->back.now();
+  auto work = work_by_terminal(c);
+  auto out = contract::AgencyOwnTerminals{};
+  for (auto const* const each : visible_terminals(c, {}, *records)) {
+    auto const& d = each->details;
+    if (d.terms.mode == agency::terminal_mode::disabled) continue;
+    auto const& row = work[each->id];
+    out.terminals.push_back(
+        {.terminal_id = text_of(each->id),
+         .office = d.terms.office.text(),
+         .office_kind = offices::name_of(records->offices->kind_of(d.terms.office)),
+         .pid = d.pid,
+         .name = d.name,
+         .group = d.group,
+         .types = task_type_names(d.terms.types),
+         .mode = offices::name_of(d.terms.mode),
+         .slots = d.terms.slots,
+         .online = row.is_online,
+         .waiting = row.waiting,
+         .running = row.running});
+  }
+  return out;
 }
 
 }  // namespace
 
-// In order of id. Without `limit` the answer is the whole list and nothing else.
-result<told> list_terminals(asking const& a) {
-  auto const filter = TRY(terminal_filter_in(a.request));
-  auto const place = TRY(place_in(a.request));
-  auto const is_paged = a.request.query_value("limit").has_value();
-  auto const records = a.all.back.now();
-  auto work = std::map<agency::terminal_id, bureau::terminal_row>{};
-  for (auto const& each : a.all.tasks.terminals().list()) {
-    work.emplace(each.id, each);
-  }
-  auto const live = records->terminals_within(a.over);
-  auto const candidates = filter.status == "deleted" ? deleted_within(*records, a.over) : live;
-  auto rows = json::array{};
-  auto last = std::uint64_t{0};
-  auto has_more = false;
-  for (auto const* const each : candidates) {
-    auto const& row = work[each->id];
-    if (std::to_underlying(each->id) <= place.before || !is_searched_for(*each, filter) ||
-        (!filter.status.empty() && filter.status != terminal_status(*each, row))) {
-      continue;
-    }
-    has_more = is_paged && rows.size() == place.limit;
-    if (has_more) {
-      break;
-    }
-    rows.push_back(terminal_json(a.all, *each, row));
-    last = std::to_underlying(each->id);
-  }
-  if (!is_paged) {
-    return told{.body = json::object{{"terminals", std::move(rows)}}};
-  }
-  auto out = paged("terminals", std::move(rows), has_more ? last : 0);
-  out.as_object()["facets"] = terminal_facets(live, filter, work);
-  return told{.body = std::move(out)};
+void add_terminal_list_endpoints(endpoint_table& table) {
+  add_scoped<op::listTerminals>(table, list_terminals);
+  add_scoped<op::listOwnTerminals>(table, list_own_terminals);
 }
 
-}  // namespace chepiao::api::cloud
+}  // namespace chepiao::api::agencies

@@ -17,9 +17,6 @@ struct agency_cloud;
 
 namespace chepiao::api::cloud {
 
-// What a screenshot adds to a body: base64, with room for line breaks and escaped slashes.
-constexpr auto kEncodedImageBytesMax = agency::kImageBytesMax * 3 / 2;
-
 // A checked PNG or JPEG that is not stored yet.
 struct pending_image {
   image_header header{};

@@ -35,7 +35,8 @@ reader reader::member(std::string_view name, constraints const* limits) const {
 }
 
 reader reader::element(std::size_t index) const {
-  return {&value_->get_array()[index], path_in(path_, index), limits_ + 1, kind_, outcome_};
+  auto path = limits_->is_unindexed ? path_ : path_in(path_, index);
+  return {&value_->get_array()[index], std::move(path), limits_ + 1, kind_, outcome_};
 }
 
 bool reader::expect(bool holds) const {

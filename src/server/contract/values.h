@@ -78,6 +78,7 @@ struct constraints {
   std::size_t bytes_max = std::numeric_limits<std::size_t>::max();
   std::string_view choices = {};  // one a line; empty: any text
   bool empty_is_absent = false;
+  bool is_unindexed = false;  // the path of a list's element has no [index]
 };
 
 // convert(element) for each element, with strings as `text` and integers as `integer`.

@@ -67,6 +67,7 @@ class recording_reply final : public http::responder {
       auto out = std::move(of.entry);
       out.status = answer.status;
       if (of.mode == audit_mode::with_summary) {
+        if (out.status == 204) out.status = 200;  // as the agencies' operation log shows it
         out.outcome = answer.summary;
         return out;
       }

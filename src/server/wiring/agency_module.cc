@@ -31,7 +31,7 @@ void agency_module::start() {
   if (!overrides_.with_agencies) {
     return;
   }
-  service_ = std::make_unique<api::agencies>(dependencies_);
+  service_ = std::make_unique<api::agency_service>(dependencies_);
   service_->start();
   if (overrides_.with_timers) {
     runner_.start([this] {

@@ -28,13 +28,13 @@ class agency_module final : public server_module {
   void close() { service_.reset(); }
 
   // Both are null before start(), and in a test without agencies.
-  api::agencies* service() const { return service_.get(); }
+  api::agency_service* service() const { return service_.get(); }
   api::agency_cloud* state() const { return service_ ? &service_->rooms() : nullptr; }
 
  private:
   server_overrides const& overrides_;
   api::agency_parts dependencies_;
-  std::unique_ptr<api::agencies> service_;
+  std::unique_ptr<api::agency_service> service_;
   bell_thread runner_{"agencies"};
 };
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
-#include "agency/service/told_by.h"
 #include "identity/accounts/api_clients.h"
+#include "platform/base/await_result.h"
 #include "retail/waiting_room/sale_gate.h"
 #include "test/server/small_server.h"
 
@@ -158,7 +158,7 @@ void shop::advance(milliseconds by) {
     agencies().clock_moved();
     // The writer runs its due timers before any request. Without this wait, a test that polls and
     // advances in a loop can use up its attempts during one slow flush.
-    std::ignore = api::cloud::told_by<bool>([this](auto done) {
+    std::ignore = await_result<bool>([this](auto done) {
       agencies().rooms().tasks.terminals().has_open_tasks({}, std::move(done));
     });
   }

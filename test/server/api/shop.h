@@ -132,7 +132,7 @@ class shop {
   void restart();
   // Starts again, and sells for agencies from then on.
   void open_agencies();
-  api::agencies& agencies() { return *backend_->agencies.service(); }
+  api::agency_service& agencies() { return *backend_->agencies.service(); }
   // Starts again with another timetable.
   void reimport(small_world);
 

@@ -1,0 +1,91 @@
+#pragma once
+
+#include <algorithm>
+#include <bitset>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "agency/directory/records.h"
+#include "agency/dispatch/task.h"
+#include "agency/service/numbers.h"
+#include "agency/tasks/page.h"
+#include "platform/ip/address_list.h"
+#include "server/endpoint/context.h"
+
+// Conversions between the contract's fields and the agencies' types. Refusals: invalid_field.
+
+namespace chepiao::api::agencies {
+
+using cloud::id_in;
+using cloud::number_in;
+using cloud::text_of;
+using optional_text = std::optional<contract::text>;
+using text_list = std::vector<contract::text>;
+using task_types = std::bitset<agency::kTaskTypes>;
+
+// The value of parse(text), which returns an optional.
+template <typename Parse>
+auto parsed(std::string_view text, Parse const& parse, char const* field)
+    -> result<typename decltype(parse(text))::value_type> {
+  if (auto value = parse(text)) return *std::move(value);
+  return refuse(refusal_code::invalid_field, field);
+}
+
+// The same for a field that may be absent.
+template <typename Parse>
+auto parsed_if(optional_text const& text, Parse const& parse, char const* field)
+    -> result<decltype(parse(*text))> {
+  if (!text) return std::nullopt;
+  return parsed(*text, parse, field);
+}
+
+// A parser for an enum whose names are listed in its order.
+template <typename Enum>
+auto enum_parser(std::span<std::string_view const> names) {
+  return [names](std::string_view name) {
+    auto const at = std::ranges::find(names, name);
+    return at == names.end() ? std::nullopt : std::optional{static_cast<Enum>(at - names.begin())};
+  };
+}
+
+std::optional<instant> instant_of(std::optional<contract::timestamp> const&);
+result<bureau::page_place> page_at(optional_text const& before, contract::integer limit);
+result<task_types> parse_task_types(text_list const&);
+result<signing::address_list> parse_addresses(text_list const&);
+// A text as people paste it, without the blanks around it. Empty if it is absent or null.
+std::string pasted_text(std::optional<optional_text> const&);
+
+// In whole seconds, in the operator's time zone.
+contract::timestamp time_json(public_context const&, instant);
+std::optional<contract::timestamp> time_json(public_context const&, std::optional<instant>);
+optional_text cursor_json(std::uint64_t next);
+text_list task_type_names(task_types const&);
+std::string member_name(request_context const&, account_id);  // empty: no member
+
+// None for the id 0.
+template <typename Id>
+optional_text id_json(Id id) {
+  return id == Id{} ? optional_text{} : text_of(id);
+}
+template <typename Id>
+optional_text id_json(std::optional<Id> id) {
+  return id ? text_of(*id) : optional_text{};
+}
+// Of an office number, a PNR or a scope.
+template <typename Code>
+optional_text code_json(std::optional<Code> const& code) {
+  return code ? code->text() : optional_text{};
+}
+
+// convert(c, row) for each row.
+template <typename Rows, typename Convert>
+auto rows_json(request_context const& c, Rows const& rows, Convert const& convert) {
+  return contract::list_of(rows, [&](auto const& row) { return convert(c, row); });
+}
+
+}  // namespace chepiao::api::agencies
