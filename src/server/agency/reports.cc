@@ -16,6 +16,7 @@
 #include "agency/tasks/list_limits.h"
 #include "contract/agency_activity.h"
 #include "contract/agency_admin_activity.h"
+#include "contract/schemas/AgencyDaysQuery.h"
 #include "platform/render/write_table.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
