@@ -39,7 +39,8 @@ chepiao_shared_program(back_office back_office/counter back_office/dashboard bac
   back_office/order_index back_office/reporting back_office/reports back_office/shop)
 chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/reports agency/service agency/signing
   agency/tasks)
-chepiao_shared_program(server server/cluster server/event_relay server/listeners server/settings server/storage
+chepiao_shared_program(server server/contract server/endpoint
+  server/cluster server/event_relay server/listeners server/settings server/storage
   server/telemetry server/wiring)
 chepiao_shared_program(cli cli/agent cli/commands)
 

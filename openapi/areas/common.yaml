@@ -539,6 +539,7 @@ schemas:
       new_departure_id: {type: string, description: If another service runs the train that day.}
 
   CatalogImpact:
+    x-unchecked: [properties]
     type: object
     description: What a catalog version does to departures that have tickets or a waitlist.
     required: [departures, conflicts, totals, listed]

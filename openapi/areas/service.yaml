@@ -37,8 +37,9 @@ operations:
     route: GET /openapi.json
     summary: Get this OpenAPI document
     access: public
+    cache: shared
     responses:
-      200: {description: OpenAPI 3.1., schema: {type: object}}
+      200: {description: OpenAPI 3.1., schema: {type: object, x-rendered: true}}
       304: {description: Not changed since the ETag in If-None-Match.}
 
   getApiPage:

@@ -29,7 +29,7 @@ function routeRow(operation) {
     pool: named('pool_name', operation.pool),
     queue_priority: named('urgency', operation.queuePriority ?? operation.priority),
     body_max: operation.bodyLimit ?? (operation.body && usualBodyLimit),
-    is_body_required: operation.body?.required,
+    is_body_required: operation.body?.required && !operation.body['x-unchecked']?.includes('required'),
     status: successes(operation)[0][0],
     cache: named('cache_rule', operation.cache),
   })},\n`
@@ -55,7 +55,7 @@ function operationType(operation, contract, structs) {
   static constexpr auto kId = "${operation.id}";
   using query = ${query.length > 0 ? structs.queryType(operation.queryName ?? `${name}Query`, query) : 'void'};
   using body = ${body ? structs.typeOf(body, `${name}Body`) : 'void'};
-  using response = ${results.size === 1 ? `${[...results][0]};` : `http::response;  // ${[...results].join(', ')}`}
+  using response = ${results.size === 1 && operation.cache !== 'by_handler' ? `${[...results][0]};` : `http::response;  // ${[...results].join(', ')}`}
 };
 `
 }
@@ -64,13 +64,18 @@ function operationType(operation, contract, structs) {
 export function cppFiles(contract) {
   const structs = new Structs(contract.schemas)
   for (const name of Object.keys(contract.schemas)) structs.typeOf({ $ref: name }, name)
+  // tools/lint/changes.mjs follows this line like an include.
+  const origin = (area) => `// Source: "openapi/areas/${area.name}.yaml"\n`
   const files = new Map()
   for (const area of contract.areas) {
     const code = area.operations.map((each) => operationType(each, contract, structs)).join('\n')
-    files.set(`${area.name}.h`, `#pragma once\n\n${includesFor(code)}#include "platform/http_server/server.h"\n`
+    files.set(`${area.name}.h`, `${origin(area)}#pragma once\n\n${includesFor(code)}#include "platform/http_server/server.h"\n`
       + `#include "server/contract/values.h"\n\nnamespace chepiao::api::op {\n\n${code}\n}\n`)
   }
-  for (const [name, text] of structs.headers) files.set(`schemas/${name}.h`, text)
+  for (const [name, text] of structs.headers) {
+    const area = contract.areas.find((each) => each.schemas.includes(name))
+    files.set(`schemas/${name}.h`, (area ? origin(area) : '') + text)
+  }
   files.set('operations.inc', contract.operations.map(routeRow).join(''))
   files.set('permissions.inc', contract.operations.filter((each) => each.permission).map(permissionRow).join(''))
   return files

@@ -18,14 +18,14 @@ constexpr auto kSelectShifts =
 // Starts the open_key of an automatic shift. No header, and so no Idempotency-Key, holds a newline.
 constexpr auto kAutomaticKeyMark = '\n';
 
-cell note_cell(std::int64_t shift) {
+cell shift_note_cell(std::int64_t shift) {
   return {"cash_shifts.note", static_cast<std::uint64_t>(shift)};
 }
 
 // A damaged note must not hide the money of its shift.
 std::string decrypted_note(cipher const& notes, std::span<std::byte const> blob, std::int64_t id) {
   try {
-    return notes.open(blob, note_cell(id));
+    return notes.open(blob, shift_note_cell(id));
   } catch (corrupt_bytes const&) {
     return {};
   }
@@ -148,7 +148,7 @@ result<cash_shift> cash_shifts::close(std::int64_t id,
       }
       return *std::move(shift);
     }
-    auto const note = notes_.seal(closing.note, note_cell(id));
+    auto const note = notes_.seal(closing.note, shift_note_cell(id));
     run_once(db,
              "UPDATE cash_shifts SET closed_at = ?, closed_seq = ?, closed_by = ?, counted = ?, "
              "note = ?, close_key = ? WHERE id = ?",

@@ -15,7 +15,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::array texts_json(std::vector<std::string> const& texts) {
+json::array text_list_json(std::vector<std::string> const& texts) {
   auto out = json::array{};
   for (auto const& each : texts) {
     out.emplace_back(each);
@@ -41,8 +41,8 @@ json::object departure_json(departure_impact const& d) {
                           {"date", to_text(d.departure.day)},
                           {"fate", kFates.at(std::to_underlying(d.becomes))},
                           {"conflict", d.is_conflict()},
-                          {"stops_added", texts_json(d.stops_added)},
-                          {"stops_removed", texts_json(d.stops_removed)},
+                          {"stops_added", text_list_json(d.stops_added)},
+                          {"stops_removed", text_list_json(d.stops_removed)},
                           {"largest_shift_seconds", d.largest_shift.count()},
                           {"coaches_changed", d.coaches_changed},
                           {"counts", counts_json(d.counts)}};
@@ -62,7 +62,7 @@ json::object items_json(changed_items const& items) {
     auto item = json::object{{"change", kChanges.at(std::to_underlying(each.change))},
                              {"name", each.name},
                              {"key", each.key},
-                             {"fields", texts_json(each.fields)}};
+                             {"fields", text_list_json(each.fields)}};
     if (each.amount_before) {
       item["amount_before"] = count(*each.amount_before);
     }
@@ -91,10 +91,10 @@ json::object impact_json(catalog_impact const& impact) {
 }
 
 json::object difference_json(catalog_difference const& d) {
-  return {{"network", texts_json(d.network)},   {"stations", items_json(d.stations)},
-          {"services", items_json(d.services)}, {"formations", items_json(d.formations)},
-          {"fares", items_json(d.fares)},       {"rules", items_json(d.rules)},
-          {"texts", texts_json(d.texts)}};
+  return {{"network", text_list_json(d.network)}, {"stations", items_json(d.stations)},
+          {"services", items_json(d.services)},   {"formations", items_json(d.formations)},
+          {"fares", items_json(d.fares)},         {"rules", items_json(d.rules)},
+          {"texts", text_list_json(d.texts)}};
 }
 
 json::array problems_json(std::span<catalog_problem const> problems) {
@@ -146,7 +146,7 @@ json::object outcome_json(activation_outcome const& outcome) {
       {"problems", problems_json(outcome.problems)},
       {"risks", risks_json(outcome.risks)},
       {"unsellable", unsellable_json(outcome.unsellable)},
-      {"overridden", texts_json(outcome.overridden)}};
+      {"overridden", text_list_json(outcome.overridden)}};
 }
 
 }  // namespace chepiao

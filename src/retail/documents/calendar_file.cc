@@ -21,7 +21,7 @@ std::string stamp(instant at) {
   return text;
 }
 
-std::string escaped(std::string_view text) {
+std::string ics_text(std::string_view text) {
   auto out = std::string{};
   for (auto const c : text) {
     if (c == '\n') {
@@ -80,9 +80,9 @@ std::string calendar_of(paper_order const& order, instant now, paper_language la
     line(out, "DTSTAMP", stamp(now));
     line(out, "DTSTART", stamp(first.departs_at));
     line(out, "DTEND", stamp(first.arrives_at));
-    line(out, "SUMMARY", escaped(fmt::format("{} {} - {}", first.service, first.from, first.to)));
-    line(out, "LOCATION", escaped(first.from));
-    line(out, "DESCRIPTION", escaped(places));
+    line(out, "SUMMARY", ics_text(fmt::format("{} {} - {}", first.service, first.from, first.to)));
+    line(out, "LOCATION", ics_text(first.from));
+    line(out, "DESCRIPTION", ics_text(places));
     line(out, "END", "VEVENT");
   }
   line(out, "END", "VCALENDAR");

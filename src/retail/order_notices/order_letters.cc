@@ -31,7 +31,7 @@ constexpr auto kNewsMax = std::size_t{262'144};  // some 13 MB
 constexpr auto kNewsAtOnce = std::size_t{256};
 constexpr auto kRowsUntold = std::uint64_t{4096};
 // The order store waits for more to come, too; to ask it to hurry would cost the sale.
-constexpr auto kLookAgain = milliseconds{100};
+constexpr auto kRetryInterval = milliseconds{100};
 constexpr auto kPauseAfterRefusal = milliseconds{1000};
 constexpr auto kRoomWithin = seconds{10};  // a sale does not wait for a mail server
 
@@ -116,7 +116,7 @@ milliseconds order_letters::impl::work() {
   }
   auto const seq = batch.back().seq;
   if (with.projected.applied_seq() < seq) {
-    return kLookAgain;
+    return kRetryInterval;
   }
   try {
     if (post(write(batch), seq)) {

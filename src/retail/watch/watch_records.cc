@@ -9,9 +9,9 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kDatabase = "watch.db";
+constexpr auto kWatchDatabase = "watch.db";
 
-constexpr auto kTables = R"sql(
+constexpr auto kWatchTables = R"sql(
 CREATE TABLE jobs (
   id               INTEGER PRIMARY KEY,
   account          INTEGER NOT NULL,
@@ -117,13 +117,13 @@ std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
 }  // namespace
 
 store_definition watch_jobs_store() {
-  return {.name = kDatabase,
+  return {.name = kWatchDatabase,
           .postgres_name = "watch_jobs",
           .loss = "watch jobs",
           .is_in_first_release = true,
           .has_personal_data = true,
           .backup = backup_phase::by_module,
-          .migrations = {{1, kTables},
+          .migrations = {{1, kWatchTables},
                          {2, kWaitlistColumns},
                          {3, kNumberedNews, kPostgresNumberedNews}},
           .plain_blobs = {"jobs.wish"}};
@@ -261,8 +261,8 @@ std::vector<watch_job> watch_records::of(account_id account, std::size_t limit) 
 void watch_records::backup_to(std::filesystem::path const& folder) const {
   using std::filesystem::perms;
   auto const lock = std::lock_guard{mutex_};
-  sql::backup(db_, folder / kDatabase);
-  std::filesystem::permissions(folder / kDatabase, perms::owner_read | perms::owner_write);
+  sql::backup(db_, folder / kWatchDatabase);
+  std::filesystem::permissions(folder / kWatchDatabase, perms::owner_read | perms::owner_write);
 }
 
 }  // namespace chepiao

@@ -8,6 +8,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "contract/service.h"
 #include "platform/http_proxy/forwarder.h"
 #include "server/cluster/forwarded_routes.h"
 #include "server/cluster/journal_follower.h"
@@ -17,11 +18,9 @@
 #include "server/cluster/retry_after.h"
 #include "server/common/cluster_refusals.h"
 #include "server/ops/http_metrics.h"
-#include "server/ops/static_routes.h"
+#include "server/ops/ops_endpoints.h"
 #include "server/settings/public_metadata_of.h"
-#include "server/v1/metadata_routes.h"
-#include "server/v1/search_routes.h"
-#include "server/v1/terms_routes.h"
+#include "server/v1/endpoints.h"
 #include "server/wiring/route_generations.h"
 
 namespace chepiao::app {
@@ -58,9 +57,8 @@ struct follower::impl {
   std::optional<std::string> leader() const { return is_following ? locate() : std::nullopt; }
   http::handler forwarding() { return std::bind_front(&http::forwarder::forward, &forwarder); }
 
-  api::route_table catalog_rows(catalog_resources&);
-  std::vector<http::route> catalog_routes();
-  std::vector<http::route> node_routes();
+  api::endpoint_environment environment();
+  void add_node_endpoints(api::endpoint_table&) const;
   std::vector<http::route> all_routes();
   http::response metrics_response() const;
 
@@ -100,72 +98,41 @@ struct follower::impl {
   std::vector<http::route> const routes = all_routes();
 };
 
-api::route_table follower::impl::catalog_rows(catalog_resources& version) {
-  auto const& content = *version.catalog;
-  auto rows = api::v1::metadata_routes({.schedule = content.schedule(),
-                                        .prices = content.prices(),
-                                        .limits = content.limits,
-                                        .facts = version.facts,
-                                        .names = version.names,
-                                        .payments = payments.counter,
-                                        .time = time});
-  std::ranges::move(api::v1::search_routes({.schedule = content.schedule(),
-                                            .prices = content.prices(),
-                                            .limits = content.limits,
-                                            .quotas = content.quotas.get(),
-                                            .names = version.names,
-                                            .plan = version.plan,
-                                            .sales = journal.sales(),
-                                            .searches = version.searches,
-                                            .live = version.live,
-                                            .readers = readers,
-                                            .planners = planners,
-                                            .time = time}),
-                    std::back_inserter(rows));
-  std::ranges::move(api::v1::terms_routes(content.content, time), std::back_inserter(rows));
-  return rows;
+api::endpoint_environment follower::impl::environment() {
+  return {.node = {time, journal.sales(), payments.counter},
+          .leader = std::nullopt,
+          .current_version = [this] { return generations.current(); },
+          .enqueue =
+              [this](api::pool_name pool, urgency priority, auto work) {
+                return (pool == api::pool_name::planners ? planners : readers)
+                    .run(priority, std::move(work));
+              }};
 }
 
-// The middleware is outside the generations, so that a request that waits for an activation is
-// answered from the new version.
-std::vector<http::route> follower::impl::catalog_routes() {
-  auto stable = generations.add([this](catalog_resources& version) {
-    auto built = std::vector<http::route>{};
-    for (auto& row : catalog_rows(version)) {
-      built.push_back({std::move(row.method), std::move(row.pattern), std::move(row.handle)});
-    }
-    return built;
-  });
-  auto rows = catalog_rows(*generations.current());  // for their policies
-  for (auto i = std::size_t{0}; i < rows.size(); ++i) {
-    rows[i].handle = std::move(stable[i].handle);
-    stable[i] = reads.build(std::move(rows[i]));
-  }
-  return stable;
-}
-
-std::vector<http::route> follower::impl::node_routes() {
-  auto const readiness = [this](http::request const&) {
+void follower::impl::add_node_endpoints(api::endpoint_table& table) const {
+  using context = api::public_context;
+  api::ops::add_static_endpoints(table);
+  table.add<api::op::getReadiness>([this](context const&) -> result<http::response> {
     return journal.status().is_ready ? api::ops::plain_text("ready\n")
                                      : failed_check(refusal_code::catching_up);
-  };
-  auto const leadership = [](http::request const&) {
+  });
+  table.add<api::op::getLeadership>([](context const&) -> result<http::response> {
     return failed_check(refusal_code::not_leader);
-  };
-  auto out = std::vector<http::route>{
-      {"GET", "/readyz", api::synchronous(readiness)},
-      {"GET", "/leaderz", api::synchronous(leadership)},
-      {"GET", "/metrics",
-       api::synchronous([this](http::request const&) { return metrics_response(); })}};
-  for (auto& row : api::ops::static_routes()) {
-    out.push_back({std::move(row.method), std::move(row.pattern), std::move(row.handle)});
-  }
-  return out;
+  });
+  table.add<api::op::getMetrics>(
+      [this](context const&) -> result<http::response> { return metrics_response(); });
 }
 
 std::vector<http::route> follower::impl::all_routes() {
-  auto all = catalog_routes();
-  std::ranges::move(node_routes(), std::back_inserter(all));
+  auto all = std::vector<http::route>{};
+  auto searches = api::endpoint_table{environment()};
+  api::v1::add_search_endpoints(searches);
+  for (auto& row : searches.rows) {
+    all.push_back(reads.build(std::move(row)));
+  }
+  auto own = api::endpoint_table{environment()};
+  add_node_endpoints(own);
+  std::ranges::transform(own.rows, std::back_inserter(all), api::plain_route);
   std::ranges::move(api::forwarded_routes(all, forwarding()), std::back_inserter(all));
   for (auto& each : all) {
     each = metrics.wrap(std::move(each));

@@ -23,37 +23,37 @@ void add_access_endpoints(endpoint_table&, membership_lookup const&);
 void add_any_order_endpoints(endpoint_table&);
 void add_balance_endpoints(endpoint_table&);
 void add_boarding_endpoints(endpoint_table&);
-void add_departure_operation_endpoints(endpoint_table&);
-void add_email_endpoints(endpoint_table&);
-void add_job_endpoints(endpoint_table&, std::function<void()> const& wake_jobs);
-// `cluster_status` gives JSON without blocking, and is empty in embedded mode. It is read at each
-// request, so it must outlive the table.
-void add_monitoring_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
-void add_payout_endpoints(endpoint_table&);
-void add_sale_endpoints(endpoint_table&);
+// `site` is the shop's address, or empty.
+void add_catalog_export_endpoints(endpoint_table&, std::string site);
+void add_catalog_version_endpoints(endpoint_table&);
 void add_counter_after_sale_endpoints(endpoint_table&);
 void add_counter_printing_endpoints(endpoint_table&);
 void add_counter_sale_endpoints(endpoint_table&);
 void add_customer_endpoints(endpoint_table&);
 void add_dashboard_endpoints(endpoint_table&);
 void add_departure_board_endpoints(endpoint_table&);
-void add_order_search_endpoints(endpoint_table&);
-void add_report_endpoints(endpoint_table&);
-void add_report_schedule_endpoints(endpoint_table&);
-void add_shift_endpoints(endpoint_table&);
-void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
-void add_setup_endpoints(endpoint_table&, worker_pool& audit_writer);
-void add_promo_code_endpoints(endpoint_table&);
-void add_catalog_version_endpoints(endpoint_table&);
+void add_departure_operation_endpoints(endpoint_table&);
 void add_draft_endpoints(endpoint_table&);
 void add_draft_entity_endpoints(endpoint_table&);
-void add_single_departure_endpoints(endpoint_table&);
-void add_settings_endpoints(endpoint_table&);
+void add_email_endpoints(endpoint_table&);
 void add_fare_matrix_endpoints(endpoint_table&);
+void add_job_endpoints(endpoint_table&, std::function<void()> const& wake_jobs);
+// `cluster_status` gives JSON without blocking, and is empty in embedded mode. It is read at each
+// request, so it must outlive the table.
+void add_monitoring_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
+void add_order_search_endpoints(endpoint_table&);
+void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
+void add_payout_endpoints(endpoint_table&);
 void add_price_test_endpoints(endpoint_table&);
-void add_shop_endpoints(endpoint_table&);
+void add_promo_code_endpoints(endpoint_table&);
+void add_report_endpoints(endpoint_table&);
+void add_report_schedule_endpoints(endpoint_table&);
+void add_sale_endpoints(endpoint_table&);
+void add_settings_endpoints(endpoint_table&);
+void add_setup_endpoints(endpoint_table&, worker_pool& audit_writer);
+void add_shift_endpoints(endpoint_table&);
 void add_shop_editing_endpoints(endpoint_table&);
-// `site` is the shop's address, or empty.
-void add_catalog_export_endpoints(endpoint_table&, std::string site);
+void add_shop_endpoints(endpoint_table&);
+void add_single_departure_endpoints(endpoint_table&);
 
 }  // namespace chepiao::api::console

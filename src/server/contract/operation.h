@@ -40,7 +40,7 @@ enum class pool_name : std::uint8_t {
   agency_host
 };
 
-enum class cache_rule : std::uint8_t { none, shared };
+enum class cache_rule : std::uint8_t { none, shared, by_handler };
 
 struct operation {
   std::string_view id;  // also the name of its permission

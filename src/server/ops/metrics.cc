@@ -11,8 +11,14 @@
 
 #include "agency/service/figures.h"
 #include "back_office/reporting/reporting_store.h"
+#include "identity/accounts/identity.h"
 #include "identity/oidc/provider_errors.h"
+#include "notify/outbox/outbox.h"
+#include "platform/runtime/job_board.h"
+#include "platform/runtime/service_failures.h"
 #include "retail/payment/provider.h"
+#include "retail/waiting_room/waiting_hall.h"
+#include "sales/read_model/projector.h"
 #include "server/common/answers.h"
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
@@ -295,32 +301,32 @@ http::response metrics_response(metric_list const& list) {
   return response;
 }
 
-outcome get_metrics::operator()(http::request const&) const {
+http::response leader_metrics(request_context const& c, metric_sources const& sources) {
   auto list = metric_list{};
   list.counter("chepiao_clock_jumps_total", "Changes of the system clock since the start.",
-               time.jumps());
-  add_pipeline(list, sales);
+               c.time.jumps());
+  add_pipeline(list, c.sales);
   list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",
-             std::uint64_t{std::to_underlying(catalog.current()->version)});
-  add_shed(list, sales, entrance);
-  add_projection(list, projected, readers);
-  add_reporting(list, reporting);
-  add_people(list, people);
-  if (letters != nullptr) {
-    add_letters(list, letters->figures());
+             std::uint64_t{std::to_underlying(c.catalog.version)});
+  add_shed(list, c.sales, sources.shedder);
+  add_projection(list, c.projection, c.readers);
+  add_reporting(list, c.reporting);
+  add_people(list, c.accounts);
+  if (c.mail != nullptr) {
+    add_letters(list, c.mail->figures());
   }
-  add_hall(list, hall);
-  add_service_failures(list, failures);
-  if (agencies != nullptr) {
-    add_agencies(list, figures_of(*agencies));
+  add_hall(list, c.waiting_rooms);
+  add_service_failures(list, c.failures);
+  if (c.agencies != nullptr) {
+    add_agencies(list, figures_of(*c.agencies));
   }
-  if (server_figures) {
-    add_listener_metrics(list, server_figures());
+  if (sources.listener) {
+    add_listener_metrics(list, sources.listener());
   }
-  add_route_metrics(list, seen);
-  add_jobs(list, jobs);
-  if (more) {
-    more(list);
+  add_route_metrics(list, sources.requests);
+  add_jobs(list, c.jobs);
+  if (sources.more) {
+    sources.more(list);
   }
   return metrics_response(list);
 }

@@ -4,59 +4,31 @@
 #include <string>
 #include <string_view>
 
-#include "identity/accounts/identity.h"
-#include "notify/outbox/outbox.h"
-#include "platform/base/clock.h"
-#include "platform/base/result.h"
-#include "platform/http_server/server.h"
-#include "platform/runtime/job_board.h"
-#include "platform/runtime/service_failures.h"
-#include "platform/runtime/worker_pool.h"
-#include "retail/waiting_room/waiting_hall.h"
-#include "sales/live_catalog/live_catalog.h"
-#include "sales/pipeline/pipeline.h"
-#include "sales/read_model/projector.h"
+#include "server/endpoint/endpoint_table.h"
 #include "server/middleware/load_shedder.h"
 #include "server/middleware/request_metrics.h"
-#include "server/middleware/route.h"
 #include "server/telemetry/metric_list.h"
 
-// What operators and developers ask, outside /api/v1.
-
-namespace chepiao {
-class reporting_store;
-}
-
-namespace chepiao::api {
-struct agency_cloud;
-}
+// The endpoints for operators and developers, outside /api/v1. They are never shed.
 
 namespace chepiao::api::ops {
 
-using outcome = result<http::response>;
-
-struct get_metrics {
-  pipeline const& sales;
-  projector const& projected;
-  identity const& people;
-  request_metrics const& seen;
-  worker_pool const& readers;
-  clock const& time;
-  load_shedder const& entrance;
-  waiting_hall const& hall;
-  std::function<http::server_figures()> const& server_figures;
-  outbound::outbox const* letters;
-  agency_cloud const* agencies;
-  service_failures const& failures;
-  live_catalog const& catalog;
-  reporting_store const& reporting;
-  job_board const& jobs;
-  telemetry::metric_source more = {};  // of modules that this library does not know
-  outcome operator()(http::request const&) const;
+// What /metrics shows beyond the services in a request's context.
+struct metric_sources {
+  request_metrics const& requests;
+  load_shedder const& shedder;
+  std::function<http::server_figures()> const& listener;
+  telemetry::metric_source more;  // of modules that this library does not know
 };
 
-// Health, readiness, metrics and the API description. They are never shed.
-route_table ops_routes(get_metrics const&);
+// Liveness and the API description, which are the same on every node.
+void add_static_endpoints(endpoint_table&);
+// The leader's readiness and metrics.
+void add_leader_endpoints(endpoint_table&, metric_sources const&);
+
+http::response leader_metrics(request_context const&, metric_sources const&);
+// The response of a health check that passes.
+http::response plain_text(std::string_view);
 
 // The OpenAPI document as a page to read, and its style sheet.
 std::string openapi_page(std::string_view openapi);

@@ -14,6 +14,13 @@ api_resources::api_resources(module_environment const& env,
       admissions{accounts.hall_key()},
       promo_guesses{env.time, env.random} {}
 
+// A job of one pool may hand work to another, so all stop before any is destroyed.
+api_resources::~api_resources() {
+  for (auto* const pool : {&audit_writer, &signers, &printers, &planners, &readers}) {
+    pool->stop();
+  }
+}
+
 api_module::api_module(module_environment const& env,
                        pipeline& sales,
                        live_feed& feed,

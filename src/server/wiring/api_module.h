@@ -19,10 +19,10 @@
 
 namespace chepiao::app {
 
-// The signing keys and thread pools that HTTP handlers share across catalog versions. Only
-// routes.cc sees them all; a handler gets the ones it uses.
+// The signing keys and thread pools that HTTP handlers share across catalog versions.
 struct api_resources {
   api_resources(module_environment const&, pipeline&, identity const&);
+  ~api_resources();
 
   api::account_keys keys;
   api::load_shedder shedder;

@@ -7,10 +7,10 @@
 #include <spdlog/spdlog.h>
 
 #include "agency/service/account_erasure.h"
-#include "agency/service/told_by.h"
 #include "back_office/order_notes/order_notes.h"
 #include "identity/accounts/identity.h"
 #include "notify/outbox/outbox.h"
+#include "platform/base/await_result.h"
 #include "retail/watch/watchman.h"
 #include "server/jobs/guest_retention.h"
 #include "server/wiring/agency_module.h"
@@ -35,7 +35,10 @@ erasure_module::erasure_module(module_environment const& env,
                                agency_module& agencies,
                                pipeline const& sales,
                                read_model_module& read_model)
-    : env_{env},
+    : hooks{.begin = [this](account_id who, std::string email) { begin(who, std::move(email)); },
+            .erase_agency_data =
+                [this](account_id who) { agency::erase_account_data(*agencies_.state(), who); }},
+      env_{env},
       accounts_{accounts},
       records_{back_office.records},
       watch_{watch},
@@ -97,7 +100,7 @@ bool erasure_module::complete(pending_erasure const& erasure) {
   auto const drop_mail = [&](auto done) {
     mail_->forget(erasure.email, std::move(done), erasure.at);
   };
-  if (mail_ != nullptr && !erasure.email.empty() && !api::cloud::told_by<void>(drop_mail)) {
+  if (mail_ != nullptr && !erasure.email.empty() && !await_result<void>(drop_mail)) {
     return false;
   }
   auto* const agencies = agencies_.state();

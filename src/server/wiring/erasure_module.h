@@ -4,6 +4,7 @@
 
 #include "back_office/records/pending_erasures.h"
 #include "platform/runtime/bell_thread.h"
+#include "server/v1/account_erasure.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao {
@@ -35,11 +36,12 @@ class erasure_module final : public server_module {
   void start() override;
   void stop() override { worker_.stop(); }
 
+  api::erasure_hooks const hooks;
+
+ private:
   // Before the account is erased: records the erasure and erases staff's notes on the customer.
   // `email` is empty if other accounts share it. Blocks; throws sql::error.
   void begin(account_id, std::string email);
-
- private:
   milliseconds complete_pending();
   bool erase_old_guests();  // true if more are due
   bool complete(pending_erasure const&);

@@ -13,12 +13,12 @@ TEST(forwarded_routes, take_whatever_the_leader_takes) {
   auto world = shop{};
   world.open_agencies();
   auto const forwarded = api::forwarded_routes({}, {});
-  for (auto const& row : app::api_route_table(world.backend())) {
+  for (auto const& row : world.routes()) {
     auto const found = std::ranges::find_if(forwarded, [&](http::route const& each) {
       return each.method == row.method && each.pattern == row.pattern;
     });
     ASSERT_NE(found, forwarded.end()) << row.method << ' ' << row.pattern;
-    EXPECT_GE(found->body_max, row.body_max) << row.method << ' ' << row.pattern;
+    EXPECT_EQ(found->body_max, row.body_max) << row.method << ' ' << row.pattern;
   }
 }
 

@@ -1,47 +1,37 @@
 #include <algorithm>
 #include <array>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 
 #include <gtest/gtest.h>
 
 #include "server/common/caller.h"
-#include "server/middleware/authorization.h"
+#include "server/middleware/route.h"
 #include "test/server/api/contract.h"
 #include "test/server/api/shop.h"
 
 namespace chepiao::test::route_table_tests {
 namespace {
 
-api::route_table full_table(shop& world) {
-  world.open_agencies();
-  auto table = app::api_route_table(world.backend());
-  EXPECT_EQ(table.size(), world.routes().size());
-  return table;
-}
-
 TEST(route_table, asks_for_the_permission_that_the_contract_names) {
-  auto world = shop{};
   auto const contract = load_contract();
-  for (auto const& row : full_table(world)) {
-    auto method = row.method;
+  for (auto const& row : api::contract::operations()) {
+    auto method = std::string{row.method};
     std::ranges::transform(method, method.begin(),
                            [](char c) { return static_cast<char>(c | 0x20); });
     auto const& operation = contract.at("paths").at(row.pattern).at(method);
     auto const& schemes = operation.at("security").as_array();
     auto const is_public = schemes.empty() || !schemes.at(0).as_object().contains("bearer");
-    EXPECT_EQ(row.policy.access.permission,
+    EXPECT_EQ(row.is_protected() ? row.id : "",
               is_public ? "" : std::string{operation.at("operationId").as_string()})
         << row.method << ' ' << row.pattern;
   }
 }
 
 TEST(route_table, audits_every_change_by_staff) {
-  auto world = shop{};
-  for (auto const& row : full_table(world)) {
+  for (auto const& row : api::contract::operations()) {
     if (row.method != "GET" && row.pattern.starts_with("/api/v1/admin/")) {
-      EXPECT_NE(row.policy.audit.mode, api::audit_mode::none) << row.method << ' ' << row.pattern;
+      EXPECT_NE(row.audit, api::audit_mode::none) << row.method << ' ' << row.pattern;
     }
   }
 }
@@ -52,42 +42,33 @@ TEST(route_table, audits_what_the_console_reads) {
        "/cash-reconciliation", "/report", "/catalog/settings", "/price-test", "/fares", "/diagram",
        "/station-matches", "/feed", "/chart", "/departures/{id}/impact", "/passengers",
        "/manifest"});
-  auto world = shop{};
-  for (auto const& row : full_table(world)) {
+  for (auto const& row : api::contract::operations()) {
     auto const is_listed =
         std::ranges::any_of(kParts, [&](auto part) { return row.pattern.contains(part); });
     if (row.pattern.starts_with("/api/v1/admin/") &&
         (is_listed || row.pattern.ends_with("/departures"))) {
-      EXPECT_NE(row.policy.audit.mode, api::audit_mode::none) << row.method << ' ' << row.pattern;
+      EXPECT_NE(row.audit, api::audit_mode::none) << row.method << ' ' << row.pattern;
     }
   }
 }
 
 TEST(route_table, keeps_names_and_secrets_out_of_the_audit_log) {
-  auto world = shop{};
-  for (auto const& row : full_table(world)) {
+  for (auto const& row : api::contract::operations()) {
     if (row.pattern.contains("/orders/") || row.pattern.contains("/clients/")) {
-      EXPECT_NE(row.policy.audit.mode, api::audit_mode::with_response) << row.pattern;
+      EXPECT_NE(row.audit, api::audit_mode::with_response) << row.pattern;
     }
   }
 }
 
 TEST(route_table, keeps_api_clients_away_from_personal_routes) {
-  auto world = shop{};
-  for (auto const& row : full_table(world)) {
+  for (auto const& row : api::contract::operations()) {
     auto const is_personal = row.pattern.starts_with("/api/v1/me") ||
                              row.pattern.starts_with("/api/v1/sessions") ||
                              row.pattern.starts_with("/api/v1/device-sign-ins");
-    if (is_personal && !row.policy.access.permission.empty()) {
-      EXPECT_FALSE(row.policy.access.allows_api_clients) << row.method << ' ' << row.pattern;
+    if (is_personal && row.is_protected()) {
+      EXPECT_EQ(row.access, api::contract::access_rule::person) << row.method << ' ' << row.pattern;
     }
   }
-}
-
-TEST(route_table, rejects_an_unknown_permission) {
-  auto world = shop{};
-  EXPECT_THROW(api::with_authorization(world.backend().accounts.service, api::needs("fly"), {}, {}),
-               std::logic_error);
 }
 
 TEST(principal, is_looked_up_again_only_for_an_unresolved_request) {

@@ -6297,22 +6297,23 @@ export interface components {
             user: string;
         };
         AgencyCallbacks: {
-            callbacks: {
-                attempts: number;
-                /** Format: date-time */
-                created_at: string;
-                /** @description Of the newest attempt; 0: there was no answer. */
-                last_status: number | null;
-                /** Format: date-time */
-                next_at: string | null;
-                /** @enum {string} */
-                state: "waiting" | "delivered" | "given_up" | "stopped";
-                task_id: string;
-                url: string;
-                user: string;
-            }[];
+            callbacks: components["schemas"]["AgencyCallbackSummary"][];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
+        };
+        AgencyCallbackSummary: {
+            attempts: number;
+            /** Format: date-time */
+            created_at: string;
+            /** @description Of the newest attempt; 0: there was no answer. */
+            last_status: number | null;
+            /** Format: date-time */
+            next_at: string | null;
+            /** @enum {string} */
+            state: "waiting" | "delivered" | "given_up" | "stopped";
+            task_id: string;
+            url: string;
+            user: string;
         };
         AgencyCallbackTest: {
             /** @description Its `webhook-id`. */
@@ -6332,7 +6333,7 @@ export interface components {
         };
         AgencyCallbackTestRequest: {
             /** @description Left out: the key's `callback_url`. */
-            url?: string;
+            url?: string | null;
         };
         AgencyCalls: {
             calls: {
@@ -6415,11 +6416,7 @@ export interface components {
             }[] | null;
             tasks: {
                 /** @description The newest five failed or expired tasks of the last 24 hours. */
-                failures: {
-                    /** @description The start of the terminal's error text; empty without the permission to view the task. */
-                    error: string;
-                    task: components["schemas"]["AgencyTask"];
-                }[];
+                failures: components["schemas"]["AgencyRecentTask"][];
                 /** @description The last 24 hours, the current one last. */
                 hours: {
                     /** Format: date-time */
@@ -6429,11 +6426,7 @@ export interface components {
                     failed: number;
                 }[];
                 /** @description The newest five tasks in manual review. */
-                in_review: {
-                    /** @description The start of the terminal's error text; empty without the permission to view the task. */
-                    error: string;
-                    task: components["schemas"]["AgencyTask"];
-                }[];
+                in_review: components["schemas"]["AgencyRecentTask"][];
                 /** @description From submission to completion, over the newest 500 done tasks of the last 24 hours. */
                 latency: {
                     p50_ms: number;
@@ -6601,12 +6594,7 @@ export interface components {
             charged: string | null;
             /** @description CNY, for the next task. Null: there is no price, and such a task is refused. */
             fee: string | null;
-            tiers: {
-                /** @description CNY, four digits behind the point: "12.3400". */
-                fee: string;
-                /** @description Tasks before this one in the month. */
-                from: number;
-            }[];
+            tiers: components["schemas"]["AgencyPriceTier"][];
             /** @enum {string} */
             type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
             /** Format: date-time */
@@ -6928,12 +6916,7 @@ export interface components {
             office: string | null;
             price_id: string;
             scope: string;
-            tiers: {
-                /** @description CNY, four digits behind the point: "12.3400". */
-                fee: string;
-                /** @description Tasks before this one in the month. */
-                from: number;
-            }[];
+            tiers: components["schemas"]["AgencyPriceTier"][];
             type: string | null;
             /** Format: date-time */
             until: string | null;
@@ -6951,6 +6934,12 @@ export interface components {
         };
         AgencyPrices: {
             prices: components["schemas"]["AgencyPrice"][];
+        };
+        AgencyPriceTier: {
+            /** @description CNY, four digits behind the point: "12.3400". */
+            fee: string;
+            /** @description Tasks before this one in the month. */
+            from: number;
         };
         AgencyPriceWish: {
             /** @enum {string} */
@@ -6989,6 +6978,11 @@ export interface components {
         AgencyRanking: {
             priority: number;
             reason: string;
+        };
+        AgencyRecentTask: {
+            /** @description The start of the terminal's error text; empty without the permission to view the task. */
+            error: string;
+            task: components["schemas"]["AgencyTask"];
         };
         AgencyReplay: {
             /** @description How many are sent again. */
@@ -7110,6 +7104,12 @@ export interface components {
             tickets?: number;
             /** @enum {string} */
             verdict: "done" | "not_done";
+        };
+        AgencySignatureFault: {
+            code: number;
+            name: string;
+            text_en: string;
+            text_zh: string;
         };
         AgencyStatistics: {
             /** @description The list reached its limit of 10,000 rows; ask for a shorter period. */
@@ -7324,7 +7324,7 @@ export interface components {
                 /** @description An enabled API key of mine, which signs the callback. */
                 key_id: string;
                 /** @description Left out: the key's `callback_url`. */
-                url?: string;
+                url?: string | null;
             };
             /** @description Every one of `terminals` does it, as a task of its own. */
             for_each?: boolean;
@@ -7408,6 +7408,14 @@ export interface components {
             waiting: number;
             weight: number;
         };
+        AgencyTerminalChange: {
+            /** Format: date-time */
+            at: string;
+            /** @enum {string} */
+            mode: "active" | "quiet" | "disabled";
+            /** @enum {string} */
+            what: "changed" | "online" | "offline";
+        };
         AgencyTerminalDetail: {
             addresses: string[];
             /** @description Typed at its host, ever. */
@@ -7418,14 +7426,7 @@ export interface components {
             enrolled: boolean;
             failed: number;
             group: string;
-            history: {
-                /** Format: date-time */
-                at: string;
-                /** @enum {string} */
-                mode: "active" | "quiet" | "disabled";
-                /** @enum {string} */
-                what: "changed" | "online" | "offline";
-            }[];
+            history: components["schemas"]["AgencyTerminalChange"][];
             /** @description Its tasks that are being verified or wait for a person. */
             in_review: components["schemas"]["AgencyTask"][];
             kind: string;
@@ -7442,13 +7443,7 @@ export interface components {
             online: boolean;
             pid: string;
             produced: number;
-            produced_pnrs: {
-                /** Format: date-time */
-                at: string;
-                pnr: string;
-                task_id: string;
-                tickets: number;
-            }[];
+            produced_pnrs: components["schemas"]["AgencyTerminalPnr"][];
             queue: number;
             queue_now: components["schemas"]["AgencyTask"][];
             remark: string;
@@ -7469,13 +7464,7 @@ export interface components {
             tasks: components["schemas"]["AgencyTask"][];
             terminal_id: string;
             ticketed: number;
-            ticketed_pnrs: {
-                /** Format: date-time */
-                at: string;
-                pnr: string;
-                task_id: string;
-                tickets: number;
-            }[];
+            ticketed_pnrs: components["schemas"]["AgencyTerminalPnr"][];
             types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
             version: string;
             waiting: number;
@@ -7498,27 +7487,21 @@ export interface components {
             next: string | null;
         };
         AgencyTerminalHistory: {
-            history: {
-                /** Format: date-time */
-                at: string;
-                /** @enum {string} */
-                mode: "active" | "quiet" | "disabled";
-                /** @enum {string} */
-                what: "changed" | "online" | "offline";
-            }[];
+            history: components["schemas"]["AgencyTerminalChange"][];
             /** @description Pass as `before` for the next page; null on the last. */
             next: string | null;
+        };
+        AgencyTerminalPnr: {
+            /** Format: date-time */
+            at: string;
+            pnr: string;
+            task_id: string;
+            tickets: number;
         };
         AgencyTerminalPnrs: {
             /** @description Pass as `before` for the next page; null on the last. */
             next: string | null;
-            pnrs: {
-                /** Format: date-time */
-                at: string;
-                pnr: string;
-                task_id: string;
-                tickets: number;
-            }[];
+            pnrs: components["schemas"]["AgencyTerminalPnr"][];
         };
         AgencyTerminals: {
             facets?: {
@@ -11846,19 +11829,9 @@ export interface components {
         SignatureCheck: {
             /** @description The first byte where the given text is another one. */
             differs_at: number | null;
-            fault: {
-                code: number;
-                name: string;
-                text_en: string;
-                text_zh: string;
-            } | null;
+            fault: components["schemas"]["AgencySignatureFault"] | null;
             /** @description The fault at the time of the request's own timestamp. */
-            fault_when_sent: {
-                code: number;
-                name: string;
-                text_en: string;
-                text_zh: string;
-            } | null;
+            fault_when_sent: components["schemas"]["AgencySignatureFault"] | null;
             likely: {
                 name: string;
                 text_en: string;
@@ -13526,7 +13499,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["AgencyCallbackTestRequest"];
             };
@@ -14616,7 +14589,10 @@ export interface operations {
     };
     getAgencyDashboard: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Tasks and callbacks of one user only. */
+                user?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -18017,7 +17993,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": {
                     /**
@@ -18343,7 +18319,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": {
                     /**
@@ -19045,7 +19021,9 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewPayment"];
+                "application/json": {
+                    method: components["schemas"]["PaymentMethod"];
+                };
             };
         };
         responses: {
@@ -21162,7 +21140,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["AgencyCallbackTestRequest"];
             };
