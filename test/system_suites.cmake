@@ -84,6 +84,7 @@ chepiao_suite(web/components TIER quick INPUTS web SECONDS 150
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 
 chepiao_suite(tools/layers TIER quick INPUTS src COMMAND node test/dev/layers.mjs)
+chepiao_suite(tools/contract TIER quick INPUTS src COMMAND node test/dev/contract.mjs)
 chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
 chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node test/dev/tidy-cache.mjs)

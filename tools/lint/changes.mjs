@@ -29,12 +29,12 @@ export class Changes {
     return [...reached].filter((each) => this.has(each))
   }
 
-  /** A generated protobuf header stands for its .proto file. @param {string} file @returns {string[]} */
+  /** A generated header stands for its .proto or contract file. @param {string} file @returns {string[]} */
   #includedBy(file) {
     if (!this.#includes.has(file)) {
-      const names = [...readFileSync(join(this.root, file), 'utf8').matchAll(/^(?:#include|import) ["<](.+)[">]/gm)]
+      const names = [...readFileSync(join(this.root, file), 'utf8').matchAll(/^(?:#include|import|\/\/ Source:) ["<](.+)[">]/gm)]
         .map(([, name]) => name.replace(/\.pb\.h$/, '.proto'))
-      const paths = names.flatMap((name) => [dirname(file), 'src', 'proto', '.'].map((place) => join(place, name)))
+      const paths = names.flatMap((name) => [dirname(file), 'src', 'proto', 'build/include/contract', '.'].map((place) => join(place, name)))
       this.#includes.set(file, paths.filter((path) => /\.\w+$/.test(path) && existsSync(join(this.root, path))))
     }
     return this.#includes.get(file)
