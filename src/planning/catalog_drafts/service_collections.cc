@@ -439,9 +439,15 @@ class departure_collection final : public collection {
       return std::nullopt;
     }
     auto const& own = run->at("days");
-    auto const days =
+    auto days =
         own.is_object() ? own.get_object() : view.find("calendars", {text_in(*run, "calendar")});
     if (!days) return std::nullopt;
+    // Only this day matters, and an imported calendar may list more than the reader takes.
+    auto const date = boost::json::value(to_text(*day));
+    for (auto const* const name : {"added", "removed"}) {
+      auto& dates = days->at(name).as_array();
+      dates = boost::json::array(std::ranges::count(dates, date) > 0 ? 1U : 0U, date);
+    }
     auto const defined = read_days(field_reader{*days});  // refuses a calendar without days
     if (!defined || !defined->runs_on(*day)) return std::nullopt;
     return running(run->at("formation"), run->at("stops").as_array());

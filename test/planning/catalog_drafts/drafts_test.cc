@@ -196,6 +196,21 @@ TEST_F(catalog_drafts, keep_exceptions_while_their_day_is_in_the_calendar) {
   EXPECT_EQ(base.schedule->calendars.size(), 2U);
 }
 
+TEST_F(catalog_drafts, keep_a_cancellation_when_an_import_lists_very_many_dates) {
+  activate();
+  put("departures", "F1,2027-01-11", R"({"runs":false})");
+  auto const imported = std::make_shared<timetable>(*base.schedule);
+  for (auto& each : imported->calendars) {
+    for (auto i = 0; i <= 10'000; ++i) {
+      each.added.push_back(parse_service_day("2028-01-01").value() + i);
+    }
+  }
+  base.schedule = imported;
+  activate();
+  EXPECT_FALSE(runs("F1", "2027-01-11"));
+  EXPECT_TRUE(runs("F1", "2027-01-12"));
+}
+
 TEST_F(catalog_drafts, redraw_the_formations_of_a_changed_coach) {
   activate();
   put("coach-layouts", "D", R"({"blocks":[{"class":"deck","letters":"A-B","rows":5}]})");

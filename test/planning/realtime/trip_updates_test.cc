@@ -1,5 +1,5 @@
-#include "planning/realtime/stop_updates.h"
 #include "planning/realtime/trip_updates.h"
+#include "planning/realtime/stop_updates.h"
 
 #include <chrono>
 #include <memory>
