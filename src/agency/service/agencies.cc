@@ -73,6 +73,7 @@ void agency_service::stop() {
   rooms_->changes.close();
   rooms_->mailer.stop();
   rooms_->tasks.stop();
+  rooms_->desk.stop();  // its handlers use modules that stop before this one is closed
   rooms_->tracer.stop();
   write_traces(*rooms_);
 }

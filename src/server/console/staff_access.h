@@ -26,7 +26,8 @@ inline void record_view(request_context const& c, view_audit& views, std::string
                 .what = "GET " + c.request.path,
                 .asked = {},
                 .status = 200,
-                .outcome = std::move(shown)});
+                .outcome = std::move(shown)},
+               c.catalog.version);
 }
 
 }  // namespace chepiao::api::console

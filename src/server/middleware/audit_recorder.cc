@@ -41,8 +41,18 @@ class recording_reply final : public http::responder {
   // The thread that decides may be the one that answers: it does not wait for this disk.
   void respond(http::response answer) override {
     auto const last = std::make_shared<ending>(ending{std::move(request_), std::move(answer)});
+    if (last->of.mode == audit_mode::with_summary) {
+      // The summary is the only record of the change, so it must not be lost to a full queue.
+      try {
+        last->write();
+      } catch (std::exception const& e) {
+        report_failure("writing the audit log", e);
+      }
+      return;
+    }
     auto& writer = last->of.with.writer;
     if (!writer.run(urgency::money, [last] { last->write(); })) {
+      log_repeating_error("the audit log's queue is full or stopped: an outcome was not recorded");
       last->tell();  // that it was asked for is written
     }
   }
@@ -71,8 +81,7 @@ class recording_reply final : public http::responder {
         out.outcome = answer.summary;
         return out;
       }
-      if (of.mode != audit_mode::without_bodies && answer.status != 400 &&
-          answer.status != 422) {
+      if (of.mode != audit_mode::without_bodies && answer.status != 400 && answer.status != 422) {
         auto const& body = of.request.body;
         out.asked = is_utf8(body) ? kept_text(body) : std::to_string(body.size()) + " bytes";
       }
@@ -131,7 +140,9 @@ http::handler audit_recorder::wrap(audit_mode mode,
                                .outcome = {}};
     auto const pending = std::make_shared<audited_request>(audited_request{
         with, mode, rule, endpoint, std::move(entry), std::move(request), std::move(reply)});
-    if (!with.writer.run(urgency::money, [pending] { pending->begin(); })) {
+    // These share the pool of their handlers, and must leave room for them.
+    auto const priority = mode == audit_mode::with_summary ? urgency::hold : urgency::money;
+    if (!with.writer.run(priority, [pending] { pending->begin(); })) {
       pending->reply->respond(refused(refusal_code::overloaded));
     }
   };

@@ -26,7 +26,7 @@ struct audit_recorder {
   identity const& accounts;
   logbook& log;
   clock const& time;
-  worker_pool& writer;  // not shared, so that nothing else waits for the audit log's disk
+  worker_pool& writer;  // waits for the audit log's disk
 
   // Returns `next` itself if the mode leaves nothing to record here.
   http::handler wrap(audit_mode, audit_rule const&, http::handler next) const;

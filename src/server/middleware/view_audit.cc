@@ -11,10 +11,10 @@ constexpr auto kViewersMax = std::size_t{1024};
 
 }  // namespace
 
-void view_audit::record(logbook_entry const& entry) {
+void view_audit::record(logbook_entry const& entry, catalog_version version) {
   auto const lock = std::lock_guard{mutex_};
   std::erase_if(logged_at_, [&](auto const& each) { return each.second + kInterval <= entry.at; });
-  auto key = viewer{entry.who, entry.peer, entry.what, entry.outcome};
+  auto key = viewer{entry.who, entry.peer, entry.what, entry.outcome, version};
   if (logged_at_.contains(key)) {
     return;
   }

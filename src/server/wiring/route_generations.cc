@@ -102,8 +102,7 @@ http::handler route_generations::forwarder(std::size_t set, std::size_t route) c
       auto const lock = std::scoped_lock{mutex_};
       return current_->sets[set];
     }();
-    pinned->routes[route].handle(std::move(request),
-                                 api::keeping_alive(pinned, std::move(reply)));
+    pinned->routes[route].handle(std::move(request), api::keeping_alive(pinned, std::move(reply)));
   };
 }
 

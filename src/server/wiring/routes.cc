@@ -155,13 +155,13 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_single_departure_endpoints(table);
 }
 
-api::middleware_chain chain_of(server& s) {
+api::middleware_chain chain_of(server& s, api::worker_pool& audit_writer) {
   auto& shared = s.handlers.resources();
   return {.accounts = s.accounts.service,
           .metrics = s.metrics,
           .shedder = shared.shedder,
           .abuse = s.abuse.filter,
-          .audit = {s.accounts.service, s.accounts.audit_log, s.env.time, shared.audit_writer},
+          .audit = {s.accounts.service, s.accounts.audit_log, s.env.time, audit_writer},
           .denials = shared.denials};
 }
 
@@ -182,10 +182,14 @@ std::vector<http::route> api_routes(server& s) {
       table, {s.metrics, shared.shedder, shared.http_figures, event_metrics(s.events)});
   api::v1::restrict_guests(table);
 
-  auto const chain = chain_of(s);
   auto routes = std::vector<http::route>{};
   routes.reserve(table.rows.size());
   for (auto& row : table.rows) {
+    // Every user can make these entries, and must not be able to fill the staff's queue.
+    auto const is_agency_change = row.operation.audit == api::audit_mode::with_summary &&
+                                  row.operation.pool == api::pool_name::agency;
+    auto const chain =
+        chain_of(s, is_agency_change ? s.agencies.state()->desk : shared.audit_writer);
     routes.push_back(chain.build(std::move(row)));
   }
   return routes;
@@ -209,7 +213,7 @@ std::vector<http::route> compat_routes(server& s,
                                        .readers = shared.readers,
                                        .time = s.env.time,
                                        .random = s.env.random},
-                                      chain_of(s), api, settings);
+                                      chain_of(s, shared.audit_writer), api, settings);
       });
 }
 

@@ -48,7 +48,7 @@ TEST(waiting_request, is_authenticated_again_after_the_audit_log_was_written) {
   auto const recorder =
       api::audit_recorder{accounts, server.accounts.audit_log, server.env.time, writer};
   auto const handle = recorder.wrap(
-      {api::audit_mode::with_response}, [&](http::request const& request, api::reply_to reply) {
+      api::audit_mode::with_response, {}, [&](http::request const& request, api::reply_to reply) {
         reply->respond({.status = api::account_of(accounts, request) ? 200 : 401});
       });
 
@@ -59,6 +59,21 @@ TEST(waiting_request, is_authenticated_again_after_the_audit_log_was_written) {
   handle(std::move(request), std::make_unique<status_responder>(status));
 
   EXPECT_EQ(status.get_future().get(), 401);
+}
+
+TEST(waiting_request, of_an_agency_user_takes_no_place_in_the_staffs_audit_queue) {
+  auto world = shop{};
+  world.open_agencies();
+  auto const token = world.sign_up("lina");
+  auto const drop_key = [&] {
+    return world.connect().request("DELETE", "/api/v1/agency/keys/1", "", as(token)).status;
+  };
+  auto const usual = drop_key();
+  ASSERT_LT(usual, 500);
+
+  world.backend().handlers.resources().audit_writer.stop();
+
+  EXPECT_EQ(drop_key(), usual);
 }
 
 }  // namespace
