@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <iterator>
 #include <optional>
-#include <utility>
 #include <stdexcept>
+#include <utility>
 #include <vector>
 
 #include "planning/catalog_drafts/draft_store.h"

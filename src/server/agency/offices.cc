@@ -156,7 +156,10 @@ result<contract::AgencyOfficeUser> grant_office(request_context const& c,
   next.remark = body.remark.value_or("");
   c.audit_summary =
       TRY(c.agencies->back.offices.grant(std::move(next), caller_as_editor(c))).text();
-  return office_user_json(c, *c.agencies->back.now()->offices->find(user, number));
+  auto const records = c.agencies->back.now();
+  auto const* const granted = records->offices->find(user, number);
+  if (granted == nullptr) return refuse(refusal_code::not_found);  // revoked in the meantime
+  return office_user_json(c, *granted);
 }
 
 result<void> revoke_office(request_context const& c) {

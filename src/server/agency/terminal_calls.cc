@@ -62,18 +62,18 @@ json::object json_of(bureau::handed_task const& task, milliseconds left) {
 
 wire_answer answer_of(bureau::poll_answer const& got, bool wants_list) {
   // As text, so that the numbers in a task's `extra` arrive as they were written.
-  auto tasks = std::vector<std::string>{};
+  auto tasks = std::vector<contract::rendered_json>{};
   tasks.reserve(got.tasks.size());
   for (auto const& each : got.tasks) {
     tasks.push_back(
-        with_member(json::serialize(json_of(each, left_of(each.lease.lease, got.signals))),
-                    "params", terminal_parameters(each.parameters, each.type, each.fare_most)));
+        {with_member(json::serialize(json_of(each, left_of(each.lease.lease, got.signals))),
+                     "params", terminal_parameters(each.parameters, each.type, each.fare_most))});
   }
   auto out = wire_answer{};
   if (wants_list) {
-    out.data_text = fmt::format(R"({{"tasks":[{}]}})", fmt::join(tasks, ","));
+    out.data_text = contract::to_json(contract::dictionary<decltype(tasks)>{{"tasks", tasks}});
   } else if (!tasks.empty()) {
-    out.data_text = tasks.front();
+    out.data_text = tasks.front().json;
   }
   out.beside = {{"nextPollMs", got.next_poll.count()}, {"signals", json_of(got.signals)}};
   return out;

@@ -75,8 +75,4 @@ void respond_from(worker_pool& pool, urgency u, std::unique_ptr<http::responder>
   }
 }
 
-inline http::response answer_of(result<http::response> outcome) {
-  return outcome ? std::move(*outcome) : refused(outcome.error());
-}
-
 }  // namespace chepiao::api

@@ -99,13 +99,6 @@ result<json::object> parse_body(http::request const& request, json_memory& memor
   return std::move(value->as_object());
 }
 
-result<json::object> parse_optional_body(http::request const& request, json_memory& memory) {
-  if (request.body.empty()) {
-    return json::object{};
-  }
-  return parse_body(request, memory);
-}
-
 std::string canonical_text(json::value const& value) {
   return canonical(value);
 }

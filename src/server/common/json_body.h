@@ -21,8 +21,6 @@ constexpr std::size_t kBodyBytesMax = std::size_t{64} * 1024;
 // The object lies in the memory, which must live as long. Refusals: unsupported_media_type,
 // malformed_json, invalid_field (the body is JSON but no object).
 result<boost::json::object> parse_body(http::request const&, json_memory&);
-// The same, but no body at all counts as {}.
-result<boost::json::object> parse_optional_body(http::request const&, json_memory&);
 
 // The same text for what means the same: keys sorted, no blanks.
 std::string canonical_text(boost::json::value const&);

@@ -36,8 +36,11 @@ class integer {
  public:
   constexpr integer() = default;
   template <std::integral Value>
-  constexpr integer(Value value) : value_{static_cast<std::int64_t>(value)} {}
+  constexpr integer(Value value)
+      : value_{static_cast<std::int64_t>(value)}, is_signed_{std::is_signed_v<Value>} {}
 
+  // So that an unsigned value from 2^63 on is not written as a negative one.
+  constexpr bool is_signed() const { return is_signed_; }
   constexpr operator std::int64_t() const { return value_; }
   // The contract's bounds must keep it within the range of `Value`.
   template <typename Value>
@@ -47,6 +50,7 @@ class integer {
 
  private:
   std::int64_t value_ = 0;
+  bool is_signed_ = true;
 };
 
 // An RFC 3339 time. With an offset it shows milliseconds only if it has any.

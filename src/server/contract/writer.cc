@@ -14,6 +14,7 @@ void writer::write(text const& value) {
 }
 
 void writer::write(integer value) {
+  if (!value.is_signed()) return append_number(out_, value.as<std::uint64_t>());
   append_number(out_, value.as<std::int64_t>());
 }
 

@@ -38,11 +38,10 @@ http::response final_response(public_context const& c,
 void respond_when_done(public_context const& c,
                        async_result<http::response> response,
                        reply_to reply) {
-  std::move(response).state()->when_settled(
-      [&c, to = std::move(reply)](async_state::outcome const& done) {
-        to->respond(
-            final_response(c, done, typed_call::response_of<http::response, http::response>));
-      });
+  std::move(response).state()->when_settled([&c, to = std::move(reply)](
+                                                async_state::outcome const& done) {
+    to->respond(final_response(c, done, typed_call::response_of<http::response, http::response>));
+  });
 }
 
 endpoint_table::endpoint_table(endpoint_environment given)

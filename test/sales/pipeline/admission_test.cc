@@ -57,7 +57,7 @@ TEST(admission, never_lets_more_wait_than_the_queue_may_hold) {
   EXPECT_EQ(door.limit(), 10U);
 }
 
-request order_of(std::uint64_t n) {
+request order_read_of(std::uint64_t n) {
   return read_request{.policy = read_policy::of_order({7, n}), .run = {}, .tell = {}};
 }
 request hold_of_number(std::uint64_t n) {
@@ -85,7 +85,7 @@ TEST(lanes, go_as_they_came_but_for_who_passes) {
   fresh.push(cancel_of_number(1));
   fresh.push(hold_of_number(2));
   fresh.push_passing(cancel_of_number(3));
-  fresh.push(order_of(4));
+  fresh.push(order_read_of(4));
   fresh.push_passing(cancel_of_number(5));
   auto hand = lanes{};
   hand.refill(fresh);

@@ -51,8 +51,7 @@ struct follower_search {
                           .time = time},
                          {},
                          random};
-  http::route route = reads.build(
-      {api::contract::operation_named("findJourneys"), answering(200)});
+  http::route route = reads.build({api::contract::operation_named("findJourneys"), answering(200)});
 };
 
 TEST(local_reads, are_limited_by_address) {

@@ -28,6 +28,11 @@ TEST(contract_reader, keeps_values_and_leaves_out_absent_fields) {
   EXPECT_EQ(round_trip<PromoTerms>("{}"), "{}");
 }
 
+TEST(contract_writer, keeps_the_range_of_signed_and_unsigned_integers) {
+  EXPECT_EQ(to_json(integer{-1}), "-1");
+  EXPECT_EQ(to_json(integer{~0ULL}), "18446744073709551615");
+}
+
 TEST(contract_reader, names_an_unknown_field_and_then_the_first_bad_one) {
   EXPECT_EQ(round_trip<NewPromoCode>(R"({"percent_off":0,"cod":"A"})"), "cod");
   EXPECT_EQ(round_trip<NewPromoCode>(R"({"percent_off":0})"), "code");

@@ -45,9 +45,7 @@ void update_settings_history_later(request_context const& c) {
 }
 
 api_result<boost::json::object> change_operator_settings(request_context const& c,
-                                                         result<boost::json::object> const& input) {
-  auto const body =
-      TRY(draft_result<boost::json::object>{input});  // with the causes, like the other refusals
+                                                         boost::json::object const& body) {
   auto const in = field_reader{body};
   TRY(in.only({"values", "comment", "dry_run"}));
   auto const is_dry_run = TRY(in.flag("dry_run", false));
