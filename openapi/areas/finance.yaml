@@ -7,19 +7,12 @@ operations:
   takeCash:
     route: POST /api/v1/admin/orders/{id}/payments
     summary: Take payment for an order at a counter
-    description: "`method` is `counter`. Not for the clerk's own orders. A clerk without an open shift gets an automatic one."
+    description: "`method` is `counter`, and `device` is refused. Not for the clerk's own orders. A clerk without an open shift gets an automatic one."
     permission: {zh: 窗口收款, en: Take cash for an order, roles: [clerk]}
     audit: status_only
     pool: counter
     parameters: [OrderId, IdempotencyKey]
-    body:
-      required: true
-      schema:
-        type: object
-        required: [method]
-        properties:
-          method: {$ref: PaymentMethod, x-unchecked: [enum], x-max-bytes: 64}
-        additionalProperties: false
+    body: NewPayment
     responses:
       200:
         description: The order, paid.

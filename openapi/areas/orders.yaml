@@ -315,7 +315,7 @@ schemas:
     type: object
     required: [method]
     properties:
-      method: {$ref: PaymentMethod}
+      method: {$ref: PaymentMethod, x-unchecked: [enum], x-max-bytes: 64}
       device:
         type: string
         enum: [computer, phone]

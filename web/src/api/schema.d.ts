@@ -2956,7 +2956,7 @@ export interface paths {
         put?: never;
         /**
          * Take payment for an order at a counter
-         * @description `method` is `counter`. Not for the clerk's own orders. A clerk without an open shift gets an automatic one.
+         * @description `method` is `counter`, and `device` is refused. Not for the clerk's own orders. A clerk without an open shift gets an automatic one.
          */
         post: operations["takeCash"];
         delete?: never;
@@ -19021,9 +19021,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": {
-                    method: components["schemas"]["PaymentMethod"];
-                };
+                "application/json": components["schemas"]["NewPayment"];
             };
         };
         responses: {

@@ -90,10 +90,11 @@ result<order_response> create_counter_order(request_context const& c,
 }
 
 result<order_response> take_cash(request_context const& c,
-                                 result<contract::TakeCashBody> const& input) {
+                                 result<contract::NewPayment> const& input) {
   constexpr auto kCanonicalBody = R"({"method":"counter"})";
   auto const key = TRY(idempotency_key(c.request));
-  if (TRY(input).method != "counter") {
+  if (TRY(input).device) return refuse(refusal_code::invalid_field, "device");
+  if (input->method != "counter") {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }
   auto const order = TRY(others_order_in(c)).order;
