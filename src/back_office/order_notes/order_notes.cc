@@ -8,6 +8,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/values.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao {
 namespace {

@@ -83,7 +83,7 @@ std::shared_ptr<shop_content const> shop_store::current() const {
 std::shared_ptr<shop_content const> shop_store::change(
     std::function<bool(shop_content&)> const& edit) {
   auto const one_at_a_time = std::lock_guard{change_mutex_};
-  auto const before = current();
+  auto before = current();
   auto const after = std::make_shared<shop_content>(*before);
   if (!edit(*after)) return before;
   records_.write([&](sql::connection& db) {

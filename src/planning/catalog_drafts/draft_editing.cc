@@ -93,7 +93,8 @@ draft_result<draft_service::written_batch> draft_service::edit_all(
 // Saving a form as it was must not outdate a review.
 draft_result<std::int64_t> draft_service::save_edits(draft changed) {
   auto const is_same = changed.edits == TRY(store_.get(changed.id))->edits;
-  return is_same ? changed.revision : TRY(save_revision(std::move(changed)))->revision;
+  if (is_same) return changed.revision;
+  return TRY(save_revision(std::move(changed)))->revision;
 }
 
 draft_result<void> draft_service::discard(std::string const& id,

@@ -88,7 +88,7 @@ changed_items station_difference(timetable const& from, timetable const& to) {
       });
 }
 
-bool same_days(calendar const& a, calendar const& b) {
+bool same_calendar_definition(calendar const& a, calendar const& b) {
   return std::tie(a.weekdays, a.from, a.until, a.added, a.removed) ==
          std::tie(b.weekdays, b.from, b.until, b.added, b.removed);
 }
@@ -116,7 +116,7 @@ changed_items service_difference(timetable const& from, timetable const& to) {
              {"stops", same_by(a.calls, b.calls, stop)},
              {"times", same_by(a.calls, b.calls, times) && from.zones[a.zone] == to.zones[b.zone]},
              {"distances", same_by(a.calls, b.calls, &call::distance_m)},
-             {"days", same_days(from.calendars[a.days], to.calendars[b.days])},
+             {"days", same_calendar_definition(from.calendars[a.days], to.calendars[b.days])},
              {"formation", from.formation_of(a).name == to.formation_of(b).name}});
       });
 }
@@ -196,7 +196,8 @@ field_list network_difference(timetable const& a, timetable const& b) {
                     {"calendars", std::ranges::equal(shared_calendars(a), shared_calendars(b),
                                                      [](auto const& x, auto const& y) {
                                                        return x.first == y.first &&
-                                                              same_days(x.second, y.second);
+                                                              same_calendar_definition(x.second,
+                                                                                       y.second);
                                                      })},
                     {"transfers", encoded_transfers(a) == encoded_transfers(b)}});
 }

@@ -48,7 +48,7 @@ record_reversal reversal_command(payment::brand by, payment::reversal_report con
 
 result<money_under_way> pipeline_till::ask(payment_id from, std::size_t max) {
   return await_result<money_under_way>(
-      [&](auto done) { sales_.find_money(from, max, std::move(done)); });
+      [&](auto callback) { sales_.find_money(from, max, std::move(callback)); });
 }
 
 result<payment::till::page> pipeline_till::read(payment_id from) {

@@ -80,9 +80,13 @@ void endpoint_table::add_with_context(std::string_view id,
       auto const caller = account_of(env->leader->accounts, request);
       if (!caller) return reply->respond(refused(caller.error()));
     }
-    run(needs_leader ? std::make_shared<request_context const>(env, operation, std::move(request))
-                     : std::make_shared<public_context const>(env, operation, std::move(request)),
-        std::move(reply));
+    auto context = context_pointer{};
+    if (needs_leader) {
+      context = std::make_shared<request_context const>(env, operation, std::move(request));
+    } else {
+      context = std::make_shared<public_context const>(env, operation, std::move(request));
+    }
+    run(context, std::move(reply));
   };
   rows.push_back(
       {.operation = operation, .handle = std::move(handle), .audit = {.summary = hooks.summary}});

@@ -59,10 +59,10 @@ class endpoint_table {
   // For a protocol with its own credentials and errors, or one that waits for long. It gets no
   // context, and so holds no catalog version.
   template <typename Operation>
-  void add_raw(http::handler handler, body_admission admit = {}) {
+  void add_raw(http::handler const& handler, body_admission const& admit = {}) {
     rows.push_back({.operation = contract::operation_named(Operation::kId),
-                    .handle = std::move(handler),
-                    .admit = std::move(admit)});
+                    .handle = handler,
+                    .admit = admit});
   }
 
   std::shared_ptr<endpoint_environment const> const environment;

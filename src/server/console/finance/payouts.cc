@@ -94,7 +94,8 @@ contract::Reversal stored_reversal_json(request_context const& c, stored_reversa
 result<contract::Payouts> payouts_page(request_context const& c,
                                        money_under_way const& found,
                                        std::int64_t reversals_before) {
-  (void)order_history(c).catch_up();  // a read model that lags must not hide the payouts
+  // A read model that lags must not hide the payouts.
+  [[maybe_unused]] auto const current = order_history(c).catch_up();
   auto const failures = c.payments.worries();
   auto reversals = paginate(
       c.orders.reversals(reversals_before, kReversalsPerPage + 1), {kReversalsPerPage},
