@@ -1,5 +1,7 @@
 // Tests that texts for users avoid retired terms, and that Chinese texts contain no English.
 import assert from 'node:assert/strict'
+import { fileURLToPath } from 'node:url'
+import { readContract } from '../../tools/contract/source.mjs'
 import { files, productSource, read } from '../../tools/reference/repository.mjs'
 import { runCases } from './cases.mjs'
 
@@ -69,12 +71,14 @@ const referenceTexts = ['cli', 'settings', 'errors']
   .map((name) => `docs/reference/${name}.md`)
   .flatMap((path) => from(path, read(path).split('\n').filter((line) => line.startsWith('|')).flatMap((row) => row.split('|'))))
 
+const permissionTexts = readContract(fileURLToPath(new URL('../../openapi', import.meta.url))).operations
+  .flatMap(({ id, permission }) => from(id, permission ? [permission.zh, permission.en] : []))
+
 const programTexts = [
   ['letter_templates.cc', 'template_of'],
   ['letter_text.cc', 'text_of'],
   ['words.cc', 'kWordings'],
-  ['permission.cc', 'Sign out'],
-].flatMap(([name, marker]) => from(name, stringsIn(productSource(name, marker))))
+].flatMap(([name, marker]) => from(name, stringsIn(productSource(name, marker)))).concat(permissionTexts)
 
 function apiTexts() {
   const texts = []
