@@ -1,5 +1,6 @@
 // What the release's staff had set up stays in effect: promo codes, blocked seats, shifts, drafts and terminal secrets.
 import assert from 'node:assert/strict'
+import { minute } from '../lib/clock.mjs'
 import { findDeparture, leg, passenger } from '../lib/orders.mjs'
 import { waitFor } from '../lib/wait.mjs'
 
@@ -7,7 +8,8 @@ export async function operations(fixture, check) {
   if (fixture.release.name === '003bb6a') return // it had none of these
   const { manifest, clock } = fixture
   const { tokens } = manifest
-  const server = await fixture.serve()
+  const data = fixture.unpack('server')
+  const server = await fixture.serve(data)
   const admin = (method, path, body) => server.call(tokens.admin, method, `admin/${path}`, body)
   const order = async (user, days, service, { seats, ...extra } = {}) => {
     const legs = [leg(await findDeparture(server, clock.date(days), service), { seats })]
@@ -38,7 +40,11 @@ export async function operations(fixture, check) {
     assert.deepEqual(journeys.map(({ legs }) => legs[0].service), ['H1'])
   })
   await check('the simple terminal gets the waiting flight task with its stored secret', async () => {
-    const task = await waitFor('the task', () => server.terminalCall(manifest.simple_terminal, '/api/get_task', {}))
+    // The release was killed on another machine, so its nonce log may have gaps, and calls signed around the first start are refused.
+    await server.stop()
+    clock.advance(minute)
+    const restarted = await fixture.serve(data)
+    const task = await waitFor('the task', () => restarted.terminalCall(manifest.simple_terminal, '/api/get_task', {}))
     assert.deepEqual([task.taskId, task.params.segments[0].flight], [manifest.pending_flight_task, 'CA1501'])
   })
 }
