@@ -53,6 +53,12 @@ const commands = {
   },
   repeat: () => passes('repeat', '--rounds', '2', 'platform/base'),
   lint: () => assert.match(dev('lint', '--list'), /^tools\/lint\.mjs$/m),
+  generate() {
+    const generated = () => ['openapi/chepiao.json', 'web/src/api/schema.d.ts'].map((file) => readFileSync(join(root, file), 'utf8')).join()
+    const before = generated()
+    dev('generate')
+    assert.ok(generated() === before, 'the generated files were stale')
+  },
   async build() {
     copyFileSync(join(root, dev('build').trim()), join(scratch, 'chepiao'))
     const commit = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()

@@ -7,14 +7,14 @@ const target = new URL('../src/api/schema.d.ts', import.meta.url)
 
 const generated = '// Generated from openapi/chepiao.json by `npm run generate:api`.\n\n'
   + astToString(await openapiTS(contract, { alphabetize: true, defaultNonNullable: false }))
+const committed = await readFile(target, 'utf8').catch(() => '')
 
 if (process.argv.includes('--check')) {
-  const committed = await readFile(target, 'utf8').catch(() => '')
   if (committed !== generated) {
     console.error('src/api/schema.d.ts is stale: run `npm run generate:api`')
     process.exit(1)
   }
   console.log('src/api/schema.d.ts matches openapi/chepiao.json')
-} else {
+} else if (committed !== generated) { // a new date alone would rebuild the web app
   await writeFile(target, generated)
 }
