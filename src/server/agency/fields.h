@@ -1,10 +1,8 @@
 #pragma once
 
-#include <algorithm>
 #include <bitset>
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +14,7 @@
 #include "agency/tasks/page.h"
 #include "platform/ip/address_list.h"
 #include "server/endpoint/context.h"
+#include "server/endpoint/conversions.h"
 
 // Conversions between the contract's fields and the agencies' types. Refusals: invalid_field.
 
@@ -27,31 +26,6 @@ using cloud::text_of;
 using optional_text = std::optional<contract::text>;
 using text_list = std::vector<contract::text>;
 using task_types = std::bitset<agency::kTaskTypes>;
-
-// The value of parse(text), which returns an optional.
-template <typename Parse>
-auto parsed(std::string_view text, Parse const& parse, char const* field)
-    -> result<typename decltype(parse(text))::value_type> {
-  if (auto value = parse(text)) return *std::move(value);
-  return refuse(refusal_code::invalid_field, field);
-}
-
-// The same for a field that may be absent.
-template <typename Parse>
-auto parsed_if(optional_text const& text, Parse const& parse, char const* field)
-    -> result<decltype(parse(*text))> {
-  if (!text) return std::nullopt;
-  return parsed(*text, parse, field);
-}
-
-// A parser for an enum whose names are listed in its order.
-template <typename Enum>
-auto enum_parser(std::span<std::string_view const> names) {
-  return [names](std::string_view name) {
-    auto const at = std::ranges::find(names, name);
-    return at == names.end() ? std::nullopt : std::optional{static_cast<Enum>(at - names.begin())};
-  };
-}
 
 std::optional<instant> instant_of(std::optional<contract::timestamp> const&);
 result<bureau::page_place> page_at(optional_text const& before, contract::integer limit);

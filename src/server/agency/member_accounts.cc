@@ -14,11 +14,12 @@
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
 #include "identity/accounts/access_control.h"
-#include "identity/accounts/field_reasons.h"
+#include "identity/accounts/personal_text.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
 #include "server/agency/members.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/v1/account_erasure.h"
 
@@ -59,15 +60,6 @@ std::string with_offices(std::string text, agency::member_rights const& rights) 
   return text;
 }
 
-// As typed: identity checks the text and gives its own reasons.
-result<std::string> account_field(std::optional<boost::json::value> const& value,
-                                  char const* field) {
-  if (!value || !value->is_string() || value->get_string().empty()) {
-    return refuse_field(field_reason::text_missing, field);
-  }
-  return std::string{value->get_string()};
-}
-
 result<contract::AgencyMembership> join_agencies(request_context const& c,
                                                  contract::AgencyJoining const& body) {
   auto const where = TRY(parsed_if(body.scope, scope::parse, "scope")).value_or(scope{});
@@ -82,10 +74,10 @@ result<contract::AgencyMembership> join_agencies(request_context const& c,
 result<contract::AgencyMembership> add_member(request_context const& c,
                                               contract::NewAgencyMember const& body) {
   auto request = agency::new_member{};
-  request.account.username = TRY(account_field(body.username, "username"));
-  request.account.password = TRY(account_field(body.password, "password"));
-  if (body.email) request.account.email = TRY(account_field(body.email, "email"));
-  request.account.speaks = body.language == "en" ? outbound::language::en : outbound::language::zh;
+  request.account.username = TRY(personal_text(body.username, "username"));
+  request.account.password = TRY(personal_text(body.password, "password"));
+  if (body.email) request.account.email = TRY(personal_text(body.email, "email"));
+  request.account.speaks = language_from_code<outbound::language>(body.language);
   request.rights = TRY(edited_rights(body, {.where = default_member_scope(c)}));
   request.is_administrator = body.administrator.value_or(false);
   auto const account = TRY(agency::create_member(*c.agencies, request, caller_as_editor(c)));

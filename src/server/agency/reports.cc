@@ -22,6 +22,7 @@
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
 #include "server/agency/list_filters.h"
+#include "server/endpoint/conversions.h"
 
 // Task statistics, and exports of tasks and ledgers as files.
 
@@ -137,7 +138,7 @@ result<http::response> write_export(request_context const& c) {
   auto const query = TRY(export_query<contract::AgencyExportQuery>(c));
   auto const format = TRY(parsed(query.format, sheets::format_named, "format"));
   auto const words = reports::wording{
-      .speaks = query.lang == "zh" ? sheets::language::zh : sheets::language::en,
+      .speaks = language_from_code<sheets::language>(query.lang),
       .username = remembered_names(c.accounts),
       .state = [](agency::task_state state) { return std::string{cloud::code_of(state)}; }};
   auto const table = TRY(exported_table(c, reach, query, words));

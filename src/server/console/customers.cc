@@ -20,6 +20,7 @@
 #include "platform/text/typed_text.h"
 #include "server/common/order_text.h"
 #include "server/console/endpoints.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
 #include "server/v1/account_erasure.h"
@@ -52,7 +53,7 @@ Shown customer_json(timetable const& schedule, customer const& who) {
   out.email = contract::unless_empty(who.email);
   out.email_confirmed = who.is_email_confirmed && who.kind != account_kind::guest;
   out.phone = contract::unless_empty(who.phone);
-  out.language = who.language == outbound::language::en ? "en" : "zh";
+  out.language = language_code(who.language);
   out.staff = who.is_staff;
   out.created_at = time(who.created_at);
   out.disabled_at = who.disabled_at.transform(time);
@@ -163,7 +164,7 @@ sheets::row customer_cells(customer const& c) {
           c.name,
           c.email,
           c.phone,
-          std::string{c.language == outbound::language::en ? "en" : "zh"},
+          std::string{language_code(c.language)},
           c.created_at};
 }
 

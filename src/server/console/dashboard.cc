@@ -26,9 +26,9 @@
 #include "server/common/payment_names.h"
 #include "server/console/departures/board_json.h"
 #include "server/console/endpoints.h"
-#include "server/console/parameters.h"
 #include "server/console/staff_access.h"
 #include "server/contract/money.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
 

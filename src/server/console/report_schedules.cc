@@ -18,7 +18,7 @@
 #include "platform/text/typed_text.h"
 #include "server/common/caller.h"
 #include "server/console/endpoints.h"
-#include "server/console/parameters.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 
 namespace chepiao::api::console {
@@ -53,7 +53,7 @@ contract::ReportSchedule report_schedule_json(request_context const& c,
           .report = reports::definition_of(s.report).name,
           .frequency = kFrequencies.at(std::to_underlying(s.frequency)),
           .format = reports::format_name(s.format),
-          .lang = kSheetLanguages.at(std::to_underlying(s.language)),
+          .lang = language_code(s.language),
           .recipients = contract::list_of(s.recipients),
           .owner = c.accounts.username_of(s.owner),
           .status = c.reports.mailer.is_active(s) ? "active" : "stopped",
@@ -80,9 +80,10 @@ result<contract::ReportSchedule> put_report_schedule(
     return refuse(refusal_code::invalid_field, "name");
   }
   s.report = reports::report_named(body.report).value();
-  s.frequency = TRY(enum_named<reports::period_length>(kFrequencies, body.frequency, "frequency"));
+  s.frequency =
+      TRY(parsed(body.frequency, enum_parser<reports::period_length>(kFrequencies), "frequency"));
   s.format = sheets::format_named(body.format).value();
-  s.language = TRY(enum_named<sheets::language>(kSheetLanguages, body.lang, "lang"));
+  s.language = language_from_code<sheets::language>(body.lang);
   s.recipients = TRY(report_recipients(body.recipients));
   s.owner = c.caller;
   return report_schedule_json(c, TRY(c.reports.mailer.save(std::move(s))));

@@ -7,6 +7,9 @@
 #include <variant>
 #include <vector>
 
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+
 #include "back_office/reports/group_names.h"
 #include "back_office/reports/refusals.h"
 #include "back_office/reports/report_file.h"
@@ -18,8 +21,8 @@
 #include "platform/text/utf8.h"
 #include "server/common/place_lookup.h"
 #include "server/console/endpoints.h"
-#include "server/console/parameters.h"
 #include "server/contract/money.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 
 namespace chepiao::api::console {
@@ -49,10 +52,10 @@ template <typename Enum>
 result<std::vector<Enum>> report_groups(auto const& names,
                                         std::string_view list,
                                         char const* field) {
+  auto const parse = enum_parser<Enum>(names, &reports::group_name::code);
   auto out = std::vector<Enum>{};
   for (auto const part : std::views::split(list, ',')) {
-    auto const value = TRY(enum_named<Enum>(names, trim({part.begin(), part.end()}, " "), field,
-                                            &reports::group_name::code));
+    auto const value = TRY(parsed(trim({part.begin(), part.end()}, " "), parse, field));
     if (std::ranges::find(out, value) == out.end()) out.push_back(value);
   }
   return out;
@@ -74,25 +77,26 @@ result<reports::report_request> report_request_of(request_context const& c,
   auto out = reports::report_request{};
   out.kind = definition.kind;
   out.days = report_days(query, out.kind, c.schedule.today(c.time.now()));
-  out.period = TRY(enum_named<reports::period_length>(kReportPeriods, query.period, "period"));
-  out.by = definition.groupings.front();
-  if (query.by) out.by = TRY(enum_named<reports::grouping>(kReportGroupings, *query.by, "by"));
+  out.period =
+      TRY(parsed(query.period, enum_parser<reports::period_length>(kReportPeriods), "period"));
+  out.by = TRY(parsed_if(query.by, enum_parser<reports::grouping>(kReportGroupings), "by"))
+               .value_or(definition.groupings.front());
   out.sort = query.sort.value_or("");
   out.channels = TRY(
       report_groups<sales_channel>(reports::kChannelNames, query.channel.value_or(""), "channel"));
   out.methods = TRY(
       report_groups<payment_method>(reports::kMethodNames, query.method.value_or(""), "method"));
-  out.place_class = TRY(parse_parameter(
-      query.class_, "class", [&](auto const& code) { return c.schedule.class_by_code(code); }));
+  auto const class_of = [&](std::string_view code) { return c.schedule.class_by_code(code); };
+  out.place_class = TRY(parsed_if(query.class_, class_of, "class"));
   if (query.origin) out.origins = TRY(stations_named(c.schedule, *query.origin, "origin"));
   if (query.destination) {
     out.destinations = TRY(stations_named(c.schedule, *query.destination, "destination"));
   }
   if (!is_utf8(query.train.value_or(""))) return refuse(refusal_code::invalid_field, "train");
   out.train = visible_text(query.train.value_or(""));
-  out.departure = TRY(parse_parameter(query.departure, "departure", parse_departure_id));
+  out.departure = TRY(parsed_if(query.departure, parse_departure_id, "departure"));
   if (out.departure) out.days = {out.departure->day, out.departure->day};
-  out.money = TRY(parse_parameter(query.currency, "currency", report_currency));
+  out.money = TRY(parsed_if(query.currency, report_currency, "currency"));
   if (query.format != "json") return out;  // a file is not paged
 
   auto const offset = TRY(number_parameter(query.cursor, "cursor", 0, reports::kReportRowsMax - 1));
@@ -138,7 +142,7 @@ result<http::response> get_report(request_context const& c, contract::ReportQuer
   if (format && !up_to_date) return refuse(refusal_code::report_not_ready);
   auto const report = TRY(c.reports.builder.build(request, c.catalog));
   if (format) {
-    auto const language = TRY(enum_named<sheets::language>(kSheetLanguages, query.lang, "lang"));
+    auto const language = language_from_code<sheets::language>(query.lang);
     auto const offset = c.schedule.operator_offset(c.time.now());
     auto file = TRY(
         reports::render_report(request, report, {*format, language, offset, c.reports.scratch}));
@@ -170,8 +174,12 @@ std::string report_audit_summary(http::response const& response) {
       return value;
     }
   }
-  auto const& body = response.content();
-  return body.substr(0, body.find(",\"up_to_date\"")) + '}';
+  auto const body = boost::json::parse(response.content());
+  auto range = boost::json::object{};
+  for (auto const* const name : {"report", "from", "until", "period", "by"}) {
+    range[name] = body.at(name);
+  }
+  return boost::json::serialize(range);
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "platform/base/failure.h"
 #include "platform/runtime/worker_pool.h"
 #include "server/console/endpoints.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 
 // The public routes of the first run, which create the first administrator with a one-time token.
@@ -44,11 +45,10 @@ async_result<contract::Account> create_first_administrator(
   auto const username = TRY(personal_text(body.username, "username"));
   auto const password = TRY(personal_text(body.password, "password"));
   auto const email = TRY(personal_text(body.email, "email"));
-  auto const account = new_account{
-      .username = normal_username(username),
-      .password = std::string{password},
-      .email = std::string{email},
-      .speaks = body.language == "en" ? outbound::language::en : outbound::language::zh};
+  auto const account = new_account{.username = normal_username(username),
+                                   .password = std::string{password},
+                                   .email = std::string{email},
+                                   .speaks = language_from_code<outbound::language>(body.language)};
   auto created = async_result<account_id>::from(
       [&](auto done) { c.accounts.first_run().create(token, account, std::move(done)); });
   // The account exists whether or not the entry can be written, so the response says so either way.

@@ -8,7 +8,6 @@
 #include <string_view>
 #include <utility>
 
-#include "notify/outbox/letter.h"
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
 #include "server/contract/values.h"
@@ -27,14 +26,6 @@ inline result<std::string> dependent_text(std::optional<boost::json::value> cons
     return refuse(refusal_code::invalid_field, std::move(field));
   }
   return std::string{std::string_view{*text}};
-}
-
-inline outbound::language language_from_code(std::string_view code) {
-  return code == "en" ? outbound::language::en : outbound::language::zh;
-}
-
-inline std::string_view language_code(outbound::language language) {
-  return language == outbound::language::en ? "en" : "zh";
 }
 
 template <typename Id>

@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "catalog/timetable/english_name.h"
 #include "contract/booking.h"
 #include "contract/order_quotes.h"
 #include "platform/text/json_text.h"
@@ -16,6 +15,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/endpoint/station_json.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/new_order.h"
 #include "server/v1/promo_claim.h"
@@ -110,8 +110,7 @@ contract::OrderQuote order_quote_json(request_context const& c,
     auto const who = std::ranges::find(known, ticket.passenger, &known_traveller::passenger);
     auto const& calls = c.schedule.find(ticket.departure.service)->calls;
     auto const station_at = [&](stop_index stop) {
-      auto const& at = *c.schedule.find(calls[std::to_underlying(stop)].at);
-      return contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+      return station_ref_json(*c.schedule.find(calls[std::to_underlying(stop)].at));
     };
     return contract::OrderQuoteTicketsItem{.passenger = who - known.begin(),
                                            .leg = ticket.leg,

@@ -15,6 +15,7 @@
 #include "server/common/leg_status_text.h"
 #include "server/common/stretch.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/station_json.h"
 #include "server/v1/endpoints.h"
 
 // A departure with its stops and coaches, and its seat maps.
@@ -149,8 +150,8 @@ result<contract::SeatMap> seat_map_json(timetable const& schedule,
                                         seat_map_request const& request,
                                         seat_map_view const& map) {
   auto const station_at = [&](stop_index stop) {
-    auto const& at = *schedule.find(request.departure.run->calls[std::to_underlying(stop)].at);
-    return contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+    return station_ref_json(
+        *schedule.find(request.departure.run->calls[std::to_underlying(stop)].at));
   };
   auto taken = std::size_t{0};
   for (auto const word : map.taken) {

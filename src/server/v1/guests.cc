@@ -23,6 +23,7 @@
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/common/guest_caller.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/middleware/abuse_filter.h"
@@ -71,7 +72,7 @@ async_result<contract::GuestSession> begin_guest_checkout(request_context const&
   auto contact = guest_contact{};
   auto const email = TRY(personal_text(body.email, "email"));
   contact.email = TRY(normal_email(email));
-  contact.language = body.language == "en" ? outbound::language::en : outbound::language::zh;
+  contact.language = language_from_code<outbound::language>(body.language);
   TRY(check_guest_checkout_on(c));
   if (!c.accounts.accounts().admit_sign_up(c.request.peer)) {
     return refuse(refusal_code::too_many_attempts);

@@ -9,6 +9,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "retail/order_notices/own_channels.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/v1/account_fields.h"
 #include "server/v1/endpoints.h"
@@ -50,7 +51,7 @@ result<contract::NotificationChannels> list_channels(request_context const& c,
 async_result<contract::NotificationChannel> add_channel(
     request_context const& c, own_channels& store, contract::NewNotificationChannel const& body) {
   auto channel = channels::channel_settings{.name = body.name, .kind = body.kind};
-  if (body.language) channel.speaks = language_from_code(*body.language);
+  if (body.language) channel.speaks = language_from_code<outbound::language>(*body.language);
   if (body.events) {
     for (auto const& each : *body.events) {
       auto const known = each.is_string() ? channels::event_named(each.get_string()) : std::nullopt;

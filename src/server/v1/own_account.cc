@@ -9,6 +9,7 @@
 #include "identity/accounts/second_factors.h"
 #include "platform/render/qr_code.h"
 #include "server/common/caller.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/v1/account_fields.h"
 #include "server/v1/endpoints.h"
@@ -37,8 +38,8 @@ result<contract::Me> get_me(request_context const& c) {
 
 async_result<contract::Me> change_me(request_context const& c, contract::MeChange const& body) {
   auto const start = [&](auto done) {
-    c.accounts.accounts().set_language(c.caller, language_from_code(body.language),
-                                       std::move(done));
+    c.accounts.accounts().set_language(
+        c.caller, language_from_code<outbound::language>(body.language), std::move(done));
   };
   return async_result<void>::from(start).then(
       [&c] { return c.run_on(pool_name::readers, [&c] { return get_me(c); }); });

@@ -10,6 +10,7 @@
 #include "server/common/account_keys.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/abuse_filter.h"
 #include "server/v1/account_fields.h"
@@ -83,8 +84,8 @@ async_result<created_account> sign_up(request_context const& c,
   account.username = TRY(personal_text(body.username, "username"));
   account.password = TRY(personal_text(body.password, "password"));
   account.email = TRY(personal_text(body.email, "email"));
-  account.speaks = language_from_code(body.language.value_or("zh"));
-  auto const content = canonical_text(TRY(request_input(c, contract::reader::source::body)));
+  account.speaks = language_from_code<outbound::language>(body.language);
+  auto const content = TRY(body_meaning(c));
   auto const earlier = TRY(keys.begin(key, content));
   if (earlier) return sign_up_response(*earlier, account.username, true);
   return async_result<created_account>::from(

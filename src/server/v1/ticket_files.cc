@@ -9,6 +9,7 @@
 #include "platform/text/scan.h"
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/ticket_pdf.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
@@ -53,7 +54,7 @@ async_result<http::response> get_ticket_file(request_context const& c,
   auto const id = TRY(order_id_in_path(c));
   auto const query = TRY(input);
   auto const print = [&c, query](order_view const& order) -> result<http::response> {
-    auto const language = query.lang == "zh" ? paper_language::zh : paper_language::en;
+    auto const language = language_from_code<paper_language>(query.lang);
     auto const printed =
         ticket_documents(c).printed(order, language, barcode_form_named(query.format));
     if (printed.tickets.empty()) return refuse(refusal_code::unknown_ticket);

@@ -14,6 +14,7 @@
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/order_access.h"
 
 // The counter's PDFs: tickets with their receipt, and shift reports.
@@ -29,7 +30,7 @@ struct print_options {
 };
 
 print_options print_options_of(auto const& query) {
-  return {.language = query.lang == "zh" ? paper_language::zh : paper_language::en,
+  return {.language = language_from_code<paper_language>(query.lang),
           .paper = query.paper == "a4" ? paper_size::a4 : paper_size::roll};
 }
 

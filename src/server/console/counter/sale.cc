@@ -15,6 +15,7 @@
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
+#include "server/endpoint/conversions.h"
 #include "server/v1/new_order.h"
 
 // Holds for walk-ins. Each sale has a guest account of its own, so the limits per account do not
@@ -59,7 +60,7 @@ result<order_response> create_counter_order(request_context const& c,
   auto contact = guest_contact{};
   if (body.email) contact.email = TRY(personal_text(body.email, "email"));
   if (body.phone) contact.phone = TRY(personal_text(body.phone, "phone"));
-  if (body.language == "en") contact.language = outbound::language::en;
+  contact.language = language_from_code<outbound::language>(body.language);
   auto const admitted =
       waiting_room_check(c).check(c.caller, c.request, v1::departures_of(order.legs));
 

@@ -14,8 +14,8 @@
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
-#include "server/console/parameters.h"
 #include "server/contract/money.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/paging.h"
 
 // Cash shifts, their movements and the daily reconciliation.
@@ -123,7 +123,7 @@ result<contract::Shifts> list_own_shifts(request_context const& c,
 }
 
 result<contract::Shifts> list_shifts(request_context const& c, contract::ShiftsQuery const& query) {
-  return shift_page(c, query, TRY(parse_parameter(query.clerk, "clerk", parse_customer_id)));
+  return shift_page(c, query, TRY(parsed_if(query.clerk, parse_customer_id, "clerk")));
 }
 
 result<contract::CashMovements> list_shift_movements(

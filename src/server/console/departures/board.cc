@@ -14,8 +14,8 @@
 #include "server/console/departures/board_json.h"
 #include "server/console/departures/crew_manifest.h"
 #include "server/console/endpoints.h"
-#include "server/console/parameters.h"
 #include "server/console/staff_access.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/endpoint/place_suggestions.h"
@@ -44,15 +44,17 @@ result<board_query> board_query_of(timetable const& schedule,
   }
   out.train = query.train.value_or("");
   if (!is_utf8(out.train)) return refuse(refusal_code::invalid_field, "train");
-  if (query.state) out.state = TRY(enum_named<board_state>(kBoardStates, *query.state, "state"));
+  if (query.state) {
+    out.state = TRY(parsed(*query.state, enum_parser<board_state>(kBoardStates), "state"));
+  }
   out.last_day = query.until.value_or(out.first_day);
   if (out.last_day < out.first_day || out.last_day - out.first_day >= kBoardDaysMax) {
     return refuse(refusal_code::invalid_field, "until");
   }
   if (query.upcoming.value_or(false)) out.not_before = now;
   out.descending = query.sort.starts_with('-');
-  out.sort =
-      TRY(enum_named<board_sort>(kBoardSorts, query.sort.substr(out.descending ? 1 : 0), "sort"));
+  out.sort = TRY(parsed(query.sort.substr(out.descending ? 1 : 0),
+                        enum_parser<board_sort>(kBoardSorts), "sort"));
   out.limit = query.limit.as<std::size_t>();
   auto const offset = TRY(number_parameter(query.cursor, "cursor", 0, kBoardOffsetMax));
   out.offset = static_cast<std::size_t>(offset.value_or(0));
@@ -151,7 +153,7 @@ result<contract::DepartureImpact> get_impact(request_context const& c,
 result<http::response> get_manifest(request_context const& c,
                                     contract::GetManifestQuery const& query) {
   auto const format = sheets::format_named(query.format).value();
-  auto const language = TRY(enum_named<sheets::language>(kSheetLanguages, query.lang, "lang"));
+  auto const language = language_from_code<sheets::language>(query.lang);
   auto const has_names = query.names.value_or(false);
   if (has_names && !caller_may(c, "getDeparturePassengers")) {
     return refuse(refusal_code::not_allowed);

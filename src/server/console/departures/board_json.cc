@@ -10,8 +10,8 @@
 #include "catalog/timetable/position.h"
 #include "platform/base/order_reference.h"
 #include "server/common/wire_names.h"
-#include "server/console/departures/recorded_station.h"
 #include "server/console/orders/order_json.h"
+#include "server/endpoint/station_json.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -29,7 +29,7 @@ contract::BoardStop board_stop_json(departure_record const& d, stop_index at) {
   auto const& stop = d.route.run.stops.at(position(at));
   auto const delay = d.status.delay_at(at);
   auto const arrival_delay = d.status.arrival_delay_at(at);
-  return {.station = recorded_station_json(stop.station),
+  return {.station = station_ref_json(stop.station),
           .arrives_at = contract::only_if(
               at != stop_index{},
               contract::timestamp{d.arrives_at(at), seconds{stop.arrival_offset_s}}),

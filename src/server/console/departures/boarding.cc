@@ -13,10 +13,10 @@
 #include "server/common/leg_facts_text.h"
 #include "server/common/refusals.h"
 #include "server/common/stretch.h"
-#include "server/console/departures/recorded_station.h"
 #include "server/console/endpoints.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/endpoint/station_json.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -47,8 +47,8 @@ contract::BoardingTicket boarding_ticket_json(timetable const& schedule,
   out.departure_id = to_text(departure);
   if (leg && is_known(*leg)) {
     out.service = train_title(leg->numbers);
-    out.from = recorded_station_json(leg->from.station);
-    out.to = recorded_station_json(leg->to.station);
+    out.from = station_ref_json(leg->from.station);
+    out.to = station_ref_json(leg->to.station);
     out.departs_at = {leg->from.at, leg->from.utc_offset};
     out.arrives_at = {leg->to.at, leg->to.utc_offset};
   } else if (std::to_underlying(departure.service) < schedule.services.size()) {
@@ -155,7 +155,7 @@ async_result<check_in_response> check_ticket_in(request_context const& c,
   auto const claims = scanned_claims(c, body.barcode);
   if (!claims) return refuse(refusal_code::ticket_invalid, "barcode");
   auto const id = claims->ticket;
-  auto const meaning = canonical_text(TRY(request_input(c, contract::reader::source::body)));
+  auto const meaning = TRY(body_meaning(c));
   auto const scan =
       command{.identity = sales::identify(sales::order_source::api, c.caller,
                                           request_key_of(key, c.request, meaning)),

@@ -15,9 +15,9 @@
 #include "sales/pipeline/pipeline.h"
 #include "server/console/audit_snapshots.h"
 #include "server/console/departures/day_commands.h"
-#include "server/console/departures/recorded_station.h"
 #include "server/console/endpoints.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/station_json.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -33,7 +33,7 @@ std::string_view operating_status(itinerary const& route, departure_view const& 
 // Without a recorded route the view's stops may be those of another catalog version.
 contract::StationRef run_station_json(itinerary const& route, stop_index at) {
   auto const index = std::min<std::size_t>(std::to_underlying(at), route.stops.size() - 1);
-  return recorded_station_json(route.stops[index].station);
+  return station_ref_json(route.stops[index].station);
 }
 
 auto run_stops_json(itinerary const& route, departure_status const& status) {

@@ -52,7 +52,7 @@ async_result<order_response> refund_without_fee(request_context const& c,
       kWaiverReasons, [&](auto const& each) { return each.first == body.reason; });
   if (reason == kWaiverReasons.end()) return refuse(refusal_code::invalid_field, "reason");
   auto const tickets = TRY(v1::ticket_positions(body.ticket_ids, id));
-  auto const meaning = canonical_text(TRY(request_input(c, contract::reader::source::body)));
+  auto const meaning = TRY(body_meaning(c));
   auto const refund = command{
       .identity = sales::identify(sales::order_source::api, c.caller,
                                   request_key_of(key, c.request, meaning)),

@@ -13,7 +13,6 @@
 
 #include "back_office/order_index/order_list.h"
 #include "back_office/reporting/reporting_store.h"
-#include "catalog/timetable/english_name.h"
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/customer_search.h"
@@ -23,8 +22,9 @@
 #include "platform/text/typed_text.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
-#include "server/console/parameters.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/station_json.h"
 
 // The staff's list of orders, and their searches for orders and trains.
 
@@ -89,11 +89,12 @@ result<contract::StaffOrdersPage> list_any_orders(request_context const& c,
   auto query = order_list_query{};
   if (given.status) query.statuses = TRY(order_statuses_named(*given.status));
   if (given.channel) {
-    query.channel = TRY(enum_named<sales_channel>(kOrderChannels, *given.channel, "channel"));
+    query.channel =
+        TRY(parsed(*given.channel, enum_parser<sales_channel>(kOrderChannels), "channel"));
   }
-  query.departure = TRY(parse_parameter(given.departure, "departure", parse_departure_id));
-  query.account = TRY(parse_parameter(given.customer, "customer", parse_customer_id));
-  query.after = TRY(parse_parameter(given.cursor, "cursor", parse_order_cursor));
+  query.departure = TRY(parsed_if(given.departure, parse_departure_id, "departure"));
+  query.account = TRY(parsed_if(given.customer, parse_customer_id, "customer"));
+  query.after = TRY(parsed_if(given.cursor, parse_order_cursor, "cursor"));
   query.limit = given.limit.as<std::size_t>();
   query.descending = given.sort.starts_with('-');
   query.sort = given.sort.ends_with("total") ? order_sort::total : order_sort::created_at;
@@ -190,8 +191,7 @@ std::vector<train_match> trains_starting_with(timetable const& schedule, std::st
 result<contract::TrainSearchResult> search_trains(request_context const& c,
                                                   contract::TrainSearch const& body) {
   auto const station_of = [&](call const& stop) {
-    auto const& at = c.schedule.stations.at(position(stop.at));
-    return contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+    return station_ref_json(c.schedule.stations.at(position(stop.at)));
   };
   auto out = contract::TrainSearchResult{};
   for (auto const& [number, train] : trains_starting_with(c.schedule, body.q)) {

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "platform/base/result.h"
+#include "platform/text/scan.h"
+#include "server/contract/values.h"
+
+// Conversions between the contract's texts and the domains' values. Refusal: invalid_field, naming
+// `field`.
+
+namespace chepiao::api {
+
+// The value of parse(text), which returns an optional.
+template <typename Parse>
+auto parsed(std::string_view text, Parse const& parse, char const* field)
+    -> result<typename decltype(parse(text))::value_type> {
+  if (auto value = parse(text)) return *std::move(value);
+  return refuse(refusal_code::invalid_field, field);
+}
+
+// The same for a field that may be absent.
+template <typename Parse>
+auto parsed_if(std::optional<contract::text> const& text, Parse const& parse, char const* field)
+    -> result<decltype(parse(*text))> {
+  if (!text) return std::nullopt;
+  return parsed(*text, parse, field);
+}
+
+// A parser for an enum. `names` is in the enum's order, and outlives the parser.
+template <typename Enum, typename Projection = std::identity>
+auto enum_parser(auto const& names, Projection projection = {}) {
+  return [&names, projection](std::string_view name) {
+    auto const at = std::ranges::find(names, name, projection);
+    return at == names.end() ? std::nullopt : std::optional{static_cast<Enum>(at - names.begin())};
+  };
+}
+
+// A number that the contract has as a text, such as a cursor.
+inline result<std::optional<std::int64_t>> number_parameter(
+    std::optional<contract::text> const& text,
+    char const* field,
+    std::int64_t min,
+    std::int64_t max = std::numeric_limits<std::int64_t>::max()) {
+  auto const parse = [&](std::string_view digits) {
+    auto const number = parse_integer<std::int64_t>(digits);
+    return number >= min && number <= max && !digits.starts_with('-') ? number : std::nullopt;
+  };
+  return parsed_if(text, parse, field);
+}
+
+// For a code that the contract has checked. An absent one means Chinese.
+template <typename Language>
+Language language_from_code(std::optional<contract::text> const& code) {
+  return code == "en" ? Language::en : Language::zh;
+}
+
+template <typename Language>
+std::string_view language_code(Language value) {
+  return value == Language::en ? "en" : "zh";
+}
+
+}  // namespace chepiao::api
