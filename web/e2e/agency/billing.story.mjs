@@ -74,6 +74,24 @@ export default async function ({ open, step, t, server: { url, north, south }, d
     assert.equal((await user.api('GET', '/agency/me')).balance, '2000.0000')
   })
 
+  await step('the operator sees a recharge at once, although their own balance stays', async () => {
+    const operator = await open({ username: 'staff' })
+    await operator.goto('/billing?user=south-user&recharge=1')
+    await operator.field(t('a.billing.amountYuan')).fill('77')
+    await operator.field(t('a.billing.remark')).fill('bank transfer')
+    await operator.button(t('a.billing.change.review')).click()
+    await operator.inspect('recharge')
+    await operator.button(t('c.ui.confirm')).click()
+    await rowOf(operator, '+¥77.00').waitFor()
+    await operator.inspect('recharged')
+  })
+
+  await step("the dashboard leads to the administrator's own top-up", async () => {
+    await admin.goto('/')
+    await admin.page.getByRole('link', { name: t('a.dashboard.topUp'), exact: true }).click()
+    await admin.button(t('a.billing.topUp.pay')).waitFor()
+  })
+
   await step('and sets a price with a tier, which the user then sees', async () => {
     await admin.goto('/prices?add=1')
     await admin.field(t('a.ui.operation')).selectOption('issue_ticket')

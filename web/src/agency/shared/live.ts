@@ -26,12 +26,15 @@ export const useChanges = createSharedComposable(() => {
   const broken = reactive(new Set<string>())
   const isStaff = computed(() => access.may('watchAgencyTasks'))
 
+  function announce(change: Change): void {
+    for (const listener of listeners) listener(change)
+  }
+
   async function follow(path: StreamPath, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await readEvents(path, signal, ({ name, data }) => {
         broken.delete(path)
-        const change = { ...JSON.parse(data), about: name } as Change
-        for (const listener of listeners) listener(change)
+        announce({ ...JSON.parse(data), about: name } as Change)
       }).catch(() => undefined)
       if (signal.aborted) return
       broken.add(path)
@@ -50,7 +53,7 @@ export const useChanges = createSharedComposable(() => {
   keepOpen('/agency/events', () => true)
   keepOpen('/admin/agency/events', () => isStaff.value)
 
-  return { listeners, isConnected: computed(() => broken.size === 0) }
+  return { listeners, announce, isConnected: computed(() => broken.size === 0) }
 })
 
 // Calls `reload` when a matching change arrives, and after a reconnection. A busy server sends

@@ -2,11 +2,9 @@
 import { computed } from 'vue'
 import { Wallet } from 'lucide-vue-next'
 import { useMembership } from '../../shared/membership'
-import { useScope } from '../../shared/useScope'
 import { yuan } from '../../shared/yuan'
 
 const membership = useMembership()
-const { isStaff } = useScope('listMemberFunds')
 const member = computed(() => (membership.data?.status === 'active' ? membership.data : undefined))
 const isLow = computed(() => Number(member.value?.balance) < Number(member.value?.low_balance))
 </script>
@@ -14,7 +12,7 @@ const isLow = computed(() => Number(member.value?.balance) < Number(member.value
 <template>
   <RouterLink
     v-if="member"
-    :to="{ path: '/billing', query: isStaff ? { user: member.user } : {} }"
+    to="/billing?own=1"
     class="order-2 inline-flex min-h-9 shrink-0 items-center gap-1.5 rounded-full px-2.5 text-sm font-medium whitespace-nowrap"
     :class="isLow ? 'bg-warn-soft text-warn' : 'bg-rail-soft text-rail-deep'"
   >

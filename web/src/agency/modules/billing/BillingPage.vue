@@ -36,12 +36,12 @@ const dialog = useUrlState({ recharge: '' })
 // Another user or tab starts without the filters and the cursor of the one before.
 const fromQuery = (name: string): string => [route.query[name]].flat()[0] ?? ''
 const user = computed({
-  get: () => fromQuery('user') || (fromQuery('top_up') && session.username) || '',
+  get: () => fromQuery('user') || ((fromQuery('own') || fromQuery('top_up')) && session.username) || '',
   set: (name) => void router.replace({ query: { user: name || undefined, tab: route.query['tab'] } }),
 })
 const tab = computed({
   get: (): Tab => (Object.hasOwn(panels, fromQuery('tab')) ? (fromQuery('tab') as Tab) : 'funds'),
-  set: (name) => void router.replace({ query: { user: route.query['user'], tab: name } }),
+  set: (name) => void router.replace({ query: { user: route.query['user'], own: route.query['own'], tab: name } }),
 })
 const payer = computed((): Payer => ({ isOwn: !isStaff || user.value === session.username, user: user.value }))
 const isRecharging = computed({ get: () => dialog.recharge !== '', set: (is) => (dialog.recharge = is ? '1' : '') })

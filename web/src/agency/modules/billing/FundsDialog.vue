@@ -3,10 +3,9 @@
 import FundsForm from './FundsForm.vue'
 
 defineProps<{ username: string }>()
-defineEmits<{ saved: [username: string] }>()
 const open = defineModel<boolean>('open', { required: true })
 </script>
 
 <template>
-  <FundsForm v-if="open" :username="username" @close="open = false" @saved="$emit('saved', $event)" />
+  <FundsForm v-if="open" :username="username" @close="open = false" />
 </template>

@@ -12,6 +12,7 @@ import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
+import { useChanges } from '../../shared/live'
 import { yuan } from '../../shared/yuan'
 import { getMember, type MemberDetail } from '../users/api'
 import { signedYuan, typedYuan } from './amounts'
@@ -19,7 +20,7 @@ import { changeFunds } from './api'
 import UserField from './UserField.vue'
 
 const { username } = defineProps<{ username: string }>()
-const emit = defineEmits<{ close: []; saved: [username: string] }>()
+const emit = defineEmits<{ close: [] }>()
 
 const kinds = ['recharge', 'deduction', 'refund'] as const
 const remarkBytesMax = 500
@@ -27,6 +28,7 @@ const remarkBytesMax = 500
 const { t } = useI18n()
 const access = useAccessStore()
 const session = useSessionStore()
+const { announce } = useChanges()
 const key = useIdempotencyKey()
 const member = shallowRef<MemberDetail>()
 const isConfirming = ref(false)
@@ -56,7 +58,7 @@ async function save(): Promise<void> {
   const { balance } = await changeFunds(user, change, key.keyFor([user, kind, change.amount]))
   key.done()
   toast(t('a.billing.change.done', { user, balance: yuan(balance) }))
-  emit('saved', user)
+  announce({ about: 'money' }) // the streams report only one's own balance
   emit('close')
 }
 </script>

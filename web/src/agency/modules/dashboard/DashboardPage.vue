@@ -25,7 +25,7 @@ useLive(['task', 'terminal', 'money'], summary.reload, 2_000)
 <template>
   <ConsolePage>
     <template v-if="summary.data?.balance" #actions>
-      <LinkButton to="/billing">{{ $t('a.dashboard.topUp') }}</LinkButton>
+      <LinkButton to="/billing?own=1&recharge=1">{{ $t('a.dashboard.topUp') }}</LinkButton>
       <LinkButton to="/new-task" primary>{{ $t('a.tasks.newTask') }}</LinkButton>
     </template>
     <AsyncContent v-slot="{ data }" :of="summary">

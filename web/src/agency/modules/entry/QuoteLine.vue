@@ -25,6 +25,6 @@ const isShort = computed(() => after.value + units(membership.data?.credit) < 0)
     <span>
       {{ $t('a.entry.quote.after') }} <b :class="isShort ? 'text-danger' : 'text-ink'">{{ yuan(after / 10_000) }}</b>
     </span>
-    <RouterLink v-if="isShort" to="/billing" class="link">{{ $t('a.entry.quote.topUp') }}</RouterLink>
+    <RouterLink v-if="isShort" to="/billing?own=1&recharge=1" class="link">{{ $t('a.entry.quote.topUp') }}</RouterLink>
   </p>
 </template>

@@ -10,7 +10,7 @@ import type { Notice } from './api'
 const { notice } = defineProps<{ notice: Notice }>()
 const emit = defineEmits<{ read: [] }>()
 
-const pages: Record<string, string> = { low_balance: '/billing', endpoint_disabled: '/callbacks', schedule_refused: '/schedules', office_ending: '/offices' }
+const pages: Record<string, string> = { low_balance: '/billing?own=1', endpoint_disabled: '/callbacks', schedule_refused: '/schedules', office_ending: '/offices' }
 
 const format = useFormat()
 const access = useAccessStore()

@@ -115,7 +115,7 @@ async function saved(): Promise<void> {
       <UserTasks v-if="access.may('listAgencyTasks')" :name="data.user" />
       <RightsDialog v-if="editor === 'rights'" :member="data" @done="saved" @close="editor = undefined" />
       <LimitsDialog v-if="editor === 'limits'" :member="data" @done="saved" @close="editor = undefined" />
-      <FundsDialog v-model:open="isFunding" :username="data.user" @saved="member.reload" />
+      <FundsDialog v-model:open="isFunding" :username="data.user" />
     </AsyncContent>
   </ConsolePage>
 </template>
