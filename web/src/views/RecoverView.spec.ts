@@ -29,7 +29,7 @@ it('sets a password with the code of the letter', async () => {
   await send({ 'Username': ' wei ' })
   expect(api.askRecovery).toHaveBeenCalledWith('wei')
   expect(view.text()).toContain('If that account exists')
-  await send({ 'Code from the email': '12345678', 'New password': 'short' })
+  await send({ 'Code from the email': '１２３４ 5678', 'New password': 'short' })
   expect(api.resetPassword).not.toHaveBeenCalled()
   await send({ 'New password': 'a new horse' })
   expect(api.resetPassword).toHaveBeenCalledWith({ receipt: receipt.receipt, code: '12345678' }, 'a new horse')

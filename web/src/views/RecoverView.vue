@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import type { Receipt } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { passwordOk } from '@/features/account/accountRules'
+import { oneTimeCode, passwordOk } from '@/features/account/accountRules'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -31,7 +31,7 @@ const { run: ask, pending: asking, problem: askProblem } = useAsyncAction(async 
 const { run: reset, pending, problem } = useAsyncAction(async () => {
   tried.value = true
   if (!passwordOk(password.value)) return
-  const proof = token ? { token } : { receipt: receipt.value!.receipt, code: code.value.trim() }
+  const proof = token ? { token } : { receipt: receipt.value!.receipt, code: oneTimeCode(code.value) }
   await api.resetPassword(proof, password.value)
   done.value = true
   // The link is used up: it should not stay in the history.
@@ -58,7 +58,7 @@ const { run: reset, pending, problem } = useAsyncAction(async () => {
       <form v-else class="space-y-4" novalidate @submit.prevent="reset()">
         <template v-if="!token">
           <UiNotice>{{ $t('recovery.sent') }}</UiNotice>
-          <UiTextField v-model="code" :label="$t('recovery.code')" autocomplete="one-time-code" :maxlength="8" />
+          <UiTextField v-model="code" :label="$t('recovery.code')" autocomplete="one-time-code" :maxlength="16" />
         </template>
         <UiTextField
           v-model="password"

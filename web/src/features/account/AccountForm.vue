@@ -9,7 +9,7 @@ import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
-import { emailOk, passwordOk, usernameOk } from './accountRules'
+import { emailOk, oneTimeCode, passwordOk, usernameOk } from './accountRules'
 import DemoAccounts from './DemoAccounts.vue'
 import DeviceSignInPanel from './DeviceSignInPanel.vue'
 
@@ -47,7 +47,7 @@ const { run: submit, pending, problem } = useAsyncAction(async () => {
   if (Object.values(errors.value).some(Boolean)) return
   const { username, password } = form
   if (isNew.value) await session.register({ ...form, language: locale.value }, key.keyFor(form))
-  else await session.signIn({ username, password, ...(code.value && { code: code.value }) })
+  else await session.signIn({ username, password, ...(code.value && { code: oneTimeCode(code.value) }) })
   key.done()
   emit('done')
 })

@@ -7,7 +7,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
-import { emailOk } from './accountRules'
+import { emailOk, oneTimeCode } from './accountRules'
 
 const { me } = defineProps<{ me: Me }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -26,7 +26,7 @@ const { run: ask, pending: asking, problem: askProblem } = useAsyncAction(async 
 })
 
 const { run: confirm, pending, problem } = useAsyncAction(async () => {
-  await api.confirmEmail({ receipt: receipt.value!.receipt, code: code.value.trim() })
+  await api.confirmEmail({ receipt: receipt.value!.receipt, code: oneTimeCode(code.value) })
   receipt.value = undefined
   Object.assign(form, { email: '', password: '' })
   code.value = ''
@@ -63,7 +63,7 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
     <UiProblem :problem="askProblem" />
     <form v-if="receipt && !open" class="space-y-4" novalidate @submit.prevent="confirm()">
       <UiNotice>{{ $t('profile.letterSent') }}</UiNotice>
-      <UiTextField v-model="code" :label="$t('recovery.code')" autocomplete="one-time-code" :maxlength="8" />
+      <UiTextField v-model="code" :label="$t('recovery.code')" autocomplete="one-time-code" :maxlength="16" />
       <UiProblem :problem="problem" />
       <UiButton type="submit" variant="primary" :pending="pending">{{ $t('profile.confirm') }}</UiButton>
     </form>

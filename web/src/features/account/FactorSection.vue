@@ -8,6 +8,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
+import { oneTimeCode } from './accountRules'
 
 const { me } = defineProps<{ me: Me }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -24,14 +25,14 @@ const { run: begin, pending: drawing, problem: drawProblem } = useAsyncAction(as
 })
 
 const { run: enrol, pending: enrolling, problem: enrolProblem } = useAsyncAction(async () => {
-  paper.value = await api.enrolFactor({ ...form, secret: drawn.value!.secret })
+  paper.value = await api.enrolFactor({ ...form, code: oneTimeCode(form.code), secret: drawn.value!.secret })
   drawn.value = undefined
   clear()
   emit('changed')
 })
 
 const { run: remove, pending, problem } = useAsyncAction(async () => {
-  await api.removeFactor(form.password, form.code)
+  await api.removeFactor(form.password, oneTimeCode(form.code))
   removing.value = false
   paper.value = undefined
   clear()
