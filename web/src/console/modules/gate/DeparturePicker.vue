@@ -9,10 +9,14 @@ import UiDialog from '@/ui/UiDialog.vue'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import FormField from '../../ui/FormField.vue'
+import type { BoardDeparture } from '../departures/api'
+import DepartureTags from '../departures/DepartureTags.vue'
 import { gateApi } from './api'
 import type { DepartureSummary } from './gateStorage'
 import { useOfflineStore } from './offlineStore'
 import { useGateText } from './useGateText'
+
+type Choice = Omit<DepartureSummary, 'closesAt'> & { live?: BoardDeparture }
 
 defineProps<{ heading: string }>()
 defineEmits<{ pick: [id: string]; close: [] }>()
@@ -34,11 +38,13 @@ const query = refDebounced(
 )
 const isLocal = !offline.isOnline && offline.lists.length > 0
 
-const found = useResource<{ choices: Omit<DepartureSummary, 'closesAt'>[]; hasMore: boolean }>(
+const found = useResource<{ choices: Choice[]; hasMore: boolean }>(
   async (signal) => {
     if (isLocal) return { choices: offline.lists.map(({ departure }) => departure), hasMore: false }
     const { departures, total } = await gateApi.departures(query.value, signal)
-    const choices = departures.map(({ departure_id: id, service, origin, terminus }) => ({ id, service, from: origin.station, to: terminus.station, departsAt: origin.departs_at ?? '' }))
+    const choices = departures.map((live): Choice => (
+      { id: live.departure_id, service: live.service, from: live.origin.station, to: live.terminus.station, departsAt: live.origin.departs_at ?? '', live }
+    ))
     return { choices, hasMore: total > choices.length }
   },
   { watch: query },
@@ -56,7 +62,10 @@ const found = useResource<{ choices: Omit<DepartureSummary, 'closesAt'>[]; hasMo
         <ul class="divide-y divide-line">
           <li v-for="each in data.choices" :key="each.id">
             <button type="button" class="block w-full px-2 py-2 text-start -outline-offset-3 hover:bg-rail-soft" @click="$emit('pick', each.id)">
-              <span class="block font-medium">{{ each.service }} · {{ text.time(each.departsAt) }}</span>
+              <span class="flex flex-wrap items-center justify-between gap-x-2">
+                <span class="font-medium">{{ each.service }} · {{ text.time(each.departsAt) }}</span>
+                <DepartureTags v-if="each.live" :departure="each.live" />
+              </span>
               <span class="block text-sm text-muted">{{ text.route(each) }}</span>
             </button>
           </li>
