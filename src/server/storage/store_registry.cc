@@ -111,6 +111,10 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest manifest
     if (is_stamped(s)) {
       stamp_store(folder, s, manifest);
     }
+    // Its owner may open it only later, and a database that is listed while blank counts as lost.
+    if (is_database(s) && s.upgrade == nullptr && !manifest.stores.contains(s.name)) {
+      open_store(folder, s);
+    }
   }
 }
 

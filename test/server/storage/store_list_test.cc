@@ -8,6 +8,8 @@
 
 #include "platform/base/io.h"
 #include "platform/crypto/key_ring.h"
+#include "server/storage/database_stamp.h"
+#include "server/storage/store_registry.h"
 #include "server/storage/store_schemas.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/temporary_folder.h"
@@ -45,6 +47,12 @@ TEST(store_list, declares_every_blob_column_as_encrypted_or_plain) {
     }
     EXPECT_EQ(blob_columns(db), declared) << store.name;
   }
+}
+
+TEST(store_list, creates_the_schema_of_a_database_that_nothing_has_opened) {
+  auto const folder = test::temporary_folder{};
+  prepare_stores(folder.path(), {});
+  EXPECT_FALSE(read_header(folder.path() / "back_office.db").value().is_blank);
 }
 
 TEST(store_list, has_complete_definitions) {
