@@ -26,8 +26,10 @@ install_without_services() { # PACKAGE...
       made+=("$file")
     fi
   done
-  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null ||
-    status=$?
+  # One flush at the end: dpkg's flush of each file takes minutes on a slow disk.
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+    -o Dpkg::Options::=--force-unsafe-io "$@" >/dev/null || status=$?
+  sync
   as_root rm -f "${made[@]}"
   for package in "$@"; do
     case $package in
