@@ -3,11 +3,24 @@ import http from 'node:http'
 import { randomUUID } from 'node:crypto'
 import { isOverloaded, retryOverloaded } from './retry-overloaded.mjs'
 
+// The server closes a connection that was idle for a minute. A test that waits in spawnSync sees neither that nor a
+// timer, so a connection's age is checked when it is about to be reused.
+const maxIdleMs = 5_000
+
 export class Client {
+  #idleSince = new WeakMap()
+
   // `localAddress`: as somebody at another one of this machine's, 127.x.y.z.
   constructor(port, sockets = 64, localAddress) {
     this.port = port
     this.agent = new http.Agent({ keepAlive: true, maxSockets: sockets, localAddress })
+    this.agent.on('free', (socket) => this.#idleSince.set(socket, performance.now()))
+  }
+
+  #closeIdleConnections() {
+    for (const socket of Object.values(this.agent.freeSockets).flat()) {
+      if (performance.now() - this.#idleSince.get(socket) > maxIdleMs) socket.destroy()
+    }
   }
 
   // {status, headers, bytes, text, body}; throws when the connection breaks.
@@ -20,6 +33,7 @@ export class Client {
 
   callOnce(method, path, { body, token, key, headers = {}, timeout = 30_000 } = {}) {
     const payload = body === undefined ? undefined : typeof body === 'string' ? body : JSON.stringify(body)
+    this.#closeIdleConnections()
     return new Promise((resolve, reject) => {
       const request = http.request({
         host: '127.0.0.1', port: this.port, method, path, agent: this.agent, timeout,
