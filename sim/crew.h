@@ -2,9 +2,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "sim/catalog/scenario.h"
 #include "sim/railway.h"
 #include "sim/sabotage.h"
 #include "sim/sights.h"
@@ -13,8 +15,8 @@
 
 namespace chepiao::sim {
 
-// The fixed railway, and the one whose catalog changes.
-enum class scenarios : std::uint8_t { both, fixed, catalog };
+// The fixed railway, and the two whose catalog changes.
+enum class scenarios : std::uint8_t { all, fixed, catalog, journeys };
 
 struct job {
   std::uint64_t first = 1;
@@ -24,12 +26,22 @@ struct job {
   std::uint64_t minutes = 0;  // 0: until the last seed
   std::uint64_t failures_max = 10;
   sabotage harm = sabotage::none;
-  scenarios played = scenarios::both;
+  scenarios played = scenarios::all;
 };
 
-// The catalog scenario takes longer, so `both` adds it to every fourth seed.
-inline bool plays_catalog(job const& j, std::uint64_t seed) {
-  return j.played == scenarios::catalog || (j.played == scenarios::both && seed % 4 == 0);
+inline bool plays_fixed(job const& j) {
+  return j.played == scenarios::all || j.played == scenarios::fixed;
+}
+
+// These scenarios take longer, so `all` adds them to some seeds only.
+inline std::optional<catalog::story> catalog_story(job const& j, std::uint64_t seed) {
+  if (j.played == scenarios::catalog || (j.played == scenarios::all && seed % 4 == 0)) {
+    return catalog::whole_story(catalog::theme::catalog, seed, j.wishes);
+  }
+  if (j.played == scenarios::journeys || (j.played == scenarios::all && seed % 100 == 98)) {
+    return catalog::whole_story(catalog::theme::journeys, seed, j.wishes);
+  }
+  return std::nullopt;
 }
 
 struct tally {

@@ -28,6 +28,7 @@ namespace {
 struct wishes_of_caller {
   job what;
   std::string harm_name = "none";
+  std::string scenario_name = "all";
   bool show_sights = false;
   bool shrinks = true;
   bool prints_steps = false;
@@ -38,7 +39,7 @@ struct wishes_of_caller {
 
 std::string how_to_replay(wishes_of_caller const& w, std::uint64_t seed) {
   auto const harm = w.what.harm == sabotage::none ? "" : " --break " + w.harm_name;
-  auto const only = w.what.played == scenarios::catalog ? " --scenario catalog" : "";
+  auto const only = plays_fixed(w.what) ? "" : " --scenario " + w.scenario_name;
   return fmt::format("./dev sim --seed {} --commands {}{}{}", seed, w.what.wishes, only, harm);
 }
 
@@ -53,22 +54,20 @@ std::string print_catalog_story(catalog::story const& story) {
 }
 
 void tell_catalog_story(wishes_of_caller const& w, std::uint64_t seed) {
-  auto const whole = catalog::whole_story(seed, w.what.wishes);
-  if (!plays_catalog(w.what, seed) || play_apart([&] { catalog::play(whole); }).empty()) {
+  auto const whole = catalog_story(w.what, seed);
+  if (!whole || play_apart([&] { catalog::play(*whole); }).empty()) {
     fmt::print("  played alone it passes\n");
     return;
   }
-  auto const small = catalog::shrink(whole);
-  fmt::print("{} steps of the catalog scenario come down to {}:\n", whole.steps.size(),
-             small.steps.size());
+  auto const small = catalog::shrink(*whole);
+  fmt::print("{} steps come down to {}:\n", whole->steps.size(), small.steps.size());
   fmt::print("# {}\n", print_catalog_story(small));
 }
 
 // What a seed comes down to, printed, and kept when there is a place for it.
 void tell_story(railway const& line, wishes_of_caller const& w, std::uint64_t seed) {
-  auto const whole = w.what.played == scenarios::catalog
-                         ? failure{}
-                         : write_down(line, seed, w.what.wishes, w.what.harm);
+  auto const whole =
+      plays_fixed(w.what) ? write_down(line, seed, w.what.wishes, w.what.harm) : failure{};
   if (whole.what.empty()) {
     tell_catalog_story(w, seed);
     return;
@@ -105,8 +104,8 @@ int play_seeds(railway const& line, wishes_of_caller const& w) {
 }
 
 int print_steps(railway const& line, wishes_of_caller const& w) {
-  if (w.what.played == scenarios::catalog) {
-    auto const what = print_catalog_story(catalog::whole_story(w.what.first, w.what.wishes));
+  if (!plays_fixed(w.what)) {
+    auto const what = print_catalog_story(catalog_story(w.what, w.what.first).value());
     return what.empty() ? 0 : (fmt::print("# {}\n", what), 1);
   }
   auto const all = write_down(line, w.what.first, w.what.wishes, w.what.harm);
@@ -157,8 +156,11 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
       {"forget_key", sabotage::forget_key},
   };
   static auto const kScenarios = std::map<std::string, scenarios>{
-      {"both", scenarios::both}, {"fixed", scenarios::fixed}, {"catalog", scenarios::catalog}};
-  auto scenario_name = std::string{"both"};
+      {"all", scenarios::all},
+      {"fixed", scenarios::fixed},
+      {"catalog", scenarios::catalog},
+      {"journeys", scenarios::journeys},
+  };
   auto range = std::string{};
   auto seed = std::uint64_t{0};
   auto& j = w.what;
@@ -167,7 +169,7 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
   app.add_option("--minutes", j.minutes, "play seeds for so long")->excludes(one);
   app.add_option("--jobs", j.workers, "processes")->check(CLI::Range(1, 256));
   app.add_option("--commands", j.wishes, "per seed")->capture_default_str();
-  app.add_option("--scenario", scenario_name, "the fixed railway, the changing catalog, or both")
+  app.add_option("--scenario", w.scenario_name, "play only this scenario")
       ->check(CLI::IsMember(kScenarios));
   app.add_option("--story", w.stories, "replay this file, or all of a folder")
       ->excludes(one)
@@ -191,7 +193,7 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
     j.last = std::numeric_limits<std::uint64_t>::max() / 2;
   }
   j.harm = kHarms.at(w.harm_name);
-  j.played = kScenarios.at(scenario_name);
+  j.played = kScenarios.at(w.scenario_name);
 }
 
 int run(int argc, char** argv) {

@@ -16,6 +16,7 @@
 #include "sim/railway.h"
 #include "sim/seat_grid.h"
 #include "sim/terms.h"
+#include "sim/trips.h"
 
 namespace chepiao::sim {
 
@@ -190,8 +191,6 @@ class model {
   std::optional<left_behind> next_left_behind() const;
   left_behind demand_left_behind() const;
   bool has_ticket(document_hash, departure_id) const;
-  bool keeps_connections(left_behind const&, leg_request const&) const;
-  bool is_owed_free_tickets(order_reserved const& move) const;
   std::optional<leg_request> destination_of(left_behind const&, instant) const;
   instant bought(order_view const&) const;
   void demand_cause(refund_cause) const;
@@ -230,6 +229,18 @@ class model {
     demand(false, "something happened that nobody asked for");
   }
 
+  // model_journeys.cc
+  ride ride_on(departure_id, stop_index from, stop_index to) const;
+  trip_register::ride_source rides() const;
+  booking_trips trips_of(order_view const&) const;
+  std::optional<refusal_id> sequence_refusal(hold_seats const&) const;
+  std::optional<refusal_id> route_refusal(order_tickets, leg_request const&, bool is_move) const;
+  bool has_unpaid_change(order_id booking, document_hash) const;
+  std::optional<std::int64_t> refund_fee(order_tickets taken, std::size_t ticket, instant) const;
+  void demand_nothing_owed(instant);
+  bool may_leave(order_view const&) const;
+  void forget_booking_of(order_id);
+
   // model_change.cc
   struct gone_tickets {
     std::uint64_t tickets = 0;
@@ -249,9 +260,10 @@ class model {
     plain_ticket trip;
     minor_units price{};
     place_class_id place_class{};
+    bool leaves_lap = false;
   };
   minor_units price_instead(changed_journey const&, held_ticket const& fresh, instant) const;
-  std::vector<changed_journey> journeys_of(order_view const&, std::uint64_t tickets) const;
+  std::vector<changed_journey> journeys_of(order_view const&, std::uint64_t tickets, instant) const;
   std::optional<refusal_id> people_refusal(change_tickets const&,
                                            std::vector<passenger_ref> const&,
                                            std::uint64_t tickets) const;
@@ -274,7 +286,8 @@ class model {
   void look_again();
   void stop_waiting(order_view const&);
   void give(held_ticket const&);
-  bool may_leave(order_view const&) const;
+  void cut_waitlist(departure_id, stop_index runs_from, stop_index runs_to, instant);
+  bool is_over(order_view const&) const;
   void end(order_view&, order_status);
   order_view& order(order_id);
 
@@ -295,8 +308,16 @@ class model {
   bool serving_ = false;  // the record is about them
   std::map<order_id, order_id> moved_;
   std::map<order_id, instant> bought_;  // of orders that others were moved to
-  std::set<order_id> fee_free_;         // moved to a train at quite another time
-  std::optional<order_id> owed_free_;   // by the record that is being folded
+  trip_register trips_;
+  std::set<ticket_id> fee_free_;
+  std::set<ticket_id> missed_;
+  std::set<std::pair<order_id, departure_id>> lost_;  // until the departure is closed
+  // What the record that is being folded still owes to moved, waiting and stranded orders.
+  std::optional<order_id> owed_free_;
+  std::set<order_id> owed_endings_;
+  std::set<order_id> owed_notices_;
+  std::set<order_id> owed_protection_;
+
   std::map<command_id, known_key> keys_;
   std::map<std::pair<departure_id, place_class_id>, std::uint16_t> standing_caps_;
   std::map<document_hash, std::multiset<std::int32_t>> student_days_;

@@ -26,9 +26,10 @@ plain_ticket model::plain(order_view const& o, std::size_t ticket) const {
   if (closed_.contains(t.departure)) {
     return out;
   }
-  if (t.place == ticket_place::none || !is_run(t.departure, t.from, t.to)) {
+  auto const id = ticket_id{o.order, static_cast<std::uint8_t>(ticket)};
+  if (t.place == ticket_place::none || !is_run(t.departure, t.from, t.to) || missed_.contains(id)) {
     out.free_until = instant::max();
-  } else if (fee_free_.contains(o.order)) {
+  } else if (fee_free_.contains(id)) {
     out.free_until = out.departs;
   }
   return out;
@@ -46,7 +47,8 @@ minor_units model::price_instead(changed_journey const& old,
   auto const fare = old.who.on_lap ? minor_units{} : price(old.who.type, leg);
   auto const is = plain(fresh, now);
   auto const is_same =
-      is.from == old.trip.from && is.to == old.trip.to && fresh.place_class == old.place_class;
+      is.from == old.trip.from && is.to == old.trip.to && !old.leaves_lap &&
+      (fresh.place_class == old.place_class || grid_.seats(fresh.departure, old.place_class) == 0);
   return now < old.trip.free_until && is_same ? std::min(fare, old.price) : fare;
 }
 
@@ -116,9 +118,13 @@ std::optional<refusal_id> model::refusal_of(refund_tickets const& asked, instant
       std::ranges::any_of(these, [&](auto i) { return is_in(o->checked_in, i); })) {
     return refusal_code::already_checked_in;
   }
+  auto taken = order_tickets{o->order};
+  for (auto const i : these) {
+    taken.tickets |= std::uint64_t{1} << i;
+  }
   for (auto const i : these) {
     auto const may = asked.waived ? !closed_.contains(o->tickets[i].departure)
-                                  : plain_refund_fee(plain(*o, i), now).has_value();
+                                  : refund_fee(taken, i, now).has_value();
     if (!may) {
       return refusal_code::not_refundable;
     }
@@ -152,6 +158,10 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
       return refusal_code::invalid_field;
     }
   }
+  if (std::ranges::any_of(
+          these, [&](auto i) { return has_unpaid_change(o->booking(), o->tickets[i].document); })) {
+    return refusal_code::change_pending;
+  }
   if (std::ranges::any_of(these,
                           [&](auto i) { return closed_.contains(o->tickets[i].departure); })) {
     return refusal_code::change_too_late;
@@ -163,7 +173,7 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   for (auto const i : these) {
     mask |= std::uint64_t{1} << i;
   }
-  auto const old = journeys_of(*o, mask);
+  auto const old = journeys_of(*o, mask, now);
   auto fresh = held_ticket{};
   fresh.departure = asked.leg.departure;
   fresh.from = asked.leg.from;
@@ -192,6 +202,9 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   if (auto const refused = people_refusal(asked, party, mask)) {
     return refused;
   }
+  if (auto const refused = route_refusal({o->order, mask}, asked.leg, false)) {
+    return refused;
+  }
   auto leg = asked.leg;
   leg.relay_parts_max = 1;
   if (auto const refused = places_refusal(leg, people, {sales_channel::web, now})) {
@@ -212,7 +225,8 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
 
 // In the order of their first tickets. Who sat on the lap of somebody who stays gets a place.
 std::vector<model::changed_journey> model::journeys_of(order_view const& o,
-                                                       std::uint64_t tickets) const {
+                                                       std::uint64_t tickets,
+                                                       instant now) const {
   auto out = std::vector<changed_journey>{};
   auto adults = std::size_t{0};
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
@@ -239,12 +253,15 @@ std::vector<model::changed_journey> model::journeys_of(order_view const& o,
     known->price += t.price;
     known->trip.price += trip.price;
     known->trip.marks |= trip.marks;
-    known->trip.free_until = std::max(known->trip.free_until, trip.free_until);
     known->trip.to = trip.to;  // parts are in order of travel
   }
+  auto const trips = trips_of(o);
   for (auto& one : out) {
+    auto const own = std::ranges::find(trips, one.who.document, &passenger_trip::passenger);
+    one.trip.free_until = own->free_change_until({{o.order, tickets}}, now);
     if (one.who.on_lap && adults-- == 0) {
       one.who.on_lap = false;
+      one.leaves_lap = true;
       adults = 0;
     }
   }
@@ -279,7 +296,7 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) const
   auto const* const old = own(e.order, fresh.account);
   demand(old != nullptr && old->status == order_status::ticketed, "changed, though no ticket");
   demand(change_of(e.order) == nullptr, "order {} is changed twice at once", e.order);
-  auto row = exchange_view{.order = e.order};
+  auto row = exchange_view{.order = e.order, .booking = old->booking()};
   for (auto const n : e.tickets) {
     demand(n < old->tickets.size() && !is_in(old->refunded | row.tickets, n),
            "a ticket changed twice");
@@ -288,13 +305,13 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) const
     row.credit += old->tickets[n].price;
   }
   demand_parts_go_together(*old, e.tickets);
-  auto const journeys = journeys_of(*old, row.tickets);
+  auto const journeys = journeys_of(*old, row.tickets, at);
   demand(journeys.size() == fresh.tickets.size(), "not a journey for a journey");
   auto fee = std::int64_t{0};
   auto difference_fee = std::int64_t{0};
   auto deadline = at + limits_.hold_time;
   for (auto i = std::size_t{0}; i < journeys.size(); ++i) {
-    auto const& [who, tickets, was, price, place_class] = journeys[i];
+    auto const& [who, tickets, was, price, place_class, leaves_lap] = journeys[i];
     auto const& after = fresh.tickets[i];
     demand(who.passenger == after.passenger && who.document == after.document &&
                who.type == after.type && who.on_lap == (after.place == ticket_place::lap),
@@ -334,6 +351,7 @@ void model::happen(tickets_changed const& e, instant) {
   demand(e.old_order == row.order, "another order's tickets were changed");
   demand(e.credit == row.credit && count(e.returned) == left_over, "another amount came back");
   fresh.returned = e.returned;
+  trips_.change(row.booking, row.parts(), e.order, fresh.tickets);
   lose(order(row.order), {.tickets = row.tickets, .amount = 0, .changed = true});
   cash_.fees += count(row.fee);
   cash_.returned += left_over;
@@ -376,17 +394,24 @@ void model::happen(tickets_refunded const& e, instant at) {
     demand(i < o.tickets.size() && !is_in(o.refunded | gone.tickets, i), "a ticket refunded twice");
     demand(serving_ || waived || !is_in(o.checked_in, i),
            "refunded after somebody boarded with it");
-    auto const fee =
-        serving_ || waived ? std::optional{std::int64_t{0}} : plain_refund_fee(plain(o, i), at);
+    auto const fee = serving_ || waived ? std::optional{std::int64_t{0}}
+                                        : refund_fee({e.order, ticket_mask(e.tickets)}, i, at);
     demand(fee.has_value(), "refunded against the rules");
     fees += *fee;
     gone.amount += count(o.tickets[i].price) - *fee;
     gone.tickets |= std::uint64_t{1} << i;
+    if (rides()({e.order, i}).awaits_move) {
+      lost_.emplace(e.order, o.tickets[i].departure);
+    }
   }
   demand(count(e.fee) == fees && count(e.amount) == gone.amount,
          "refunded another amount than the rules say");
   cash_.returned += gone.amount;
   cash_.fees += fees;
+  trips_.refund(o.booking(), e, rides());
+  if (serving_) {
+    owed_protection_.insert(e.order);
+  }
   lose(o, gone);
 }
 

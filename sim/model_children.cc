@@ -20,13 +20,6 @@ struct rider {
   bool in_booking = false;
 };
 
-order_id first_of_chain(order_map const& orders, order_id id) {
-  for (auto steps = 0; steps < 64 && orders.contains(id) && orders.at(id).replaces; ++steps) {
-    id = orders.at(id).replaces->order;
-  }
-  return id;
-}
-
 // The account's valid tickets once the orders in `paid` are paid and its other unpaid ones end.
 std::vector<rider> riders_when(order_map const& orders,
                                order_view const& from,
@@ -45,8 +38,7 @@ std::vector<rider> riders_when(order_map const& orders,
     }
     for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
       if (!is_in(o.refunded | gone[id], i)) {
-        out.push_back(
-            {o.tickets[i], first_of_chain(orders, id) == first_of_chain(orders, from.order)});
+        out.push_back({o.tickets[i], o.booking() == from.booking()});
       }
     }
   }

@@ -47,6 +47,9 @@ std::optional<refusal_id> model::refusal_of(hold_seats const& asked, instant now
       }
     }
   }
+  if (auto const refused = sequence_refusal(asked)) {
+    return refused;
+  }
   if (auto const refused = account_refusal(asked.account, asked.channel, now)) {
     return refused;
   }

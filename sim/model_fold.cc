@@ -37,11 +37,12 @@ bool is_settlement(record const& r) {
 }  // namespace
 
 void model::fold(record const& r, std::uint64_t number, command_body const* asked) {
-  auto const last = r.events.back();
-  auto const operated = std::holds_alternative<departure_cancelled>(last) ||
-                        std::holds_alternative<departure_shortened>(last) ||
-                        std::holds_alternative<departure_restocked>(last);
-  serving_ = is_settlement(r);
+  auto const operated = std::ranges::any_of(r.events, [](event const& e) {
+    return std::holds_alternative<departure_cancelled>(e) ||
+           std::holds_alternative<departure_shortened>(e) ||
+           std::holds_alternative<departure_restocked>(e);
+  });
+  serving_ = !operated && is_settlement(r);
   demand(asked == nullptr || r.result.has_value() || operated, "a command without a result");
   demand(r.identity.has_value() == r.result.has_value(), "a record that nobody asked for");
   demand((!r.identity && !operated) || !owes_seats(r.at),
@@ -63,7 +64,7 @@ void model::fold(record const& r, std::uint64_t number, command_body const* aske
     std::visit([&](auto const& e) { happen(e, r.at); }, one);
     demand(!r.identity || !is_timers(one), "a timer's event in a command");
   }
-  demand(!owed_free_, "somebody was moved far, and may not give the tickets back for free");
+  demand_nothing_owed(r.at);
   if (auto const* const gate = asked == nullptr ? nullptr : std::get_if<check_in>(asked)) {
     demand_whole_journey(*gate);
   }
@@ -141,14 +142,16 @@ instant model::last_closing() const {
   return last;
 }
 
-bool model::may_leave(order_view const& o) const {
+bool model::is_over(order_view const& o) const {
   auto const keyed = std::ranges::any_of(
       keys_, [&](auto const& one) { return one.second.result.order == o.order; });
   auto const travelled =
       std::ranges::all_of(o.tickets, [&](auto const& t) { return closed_.contains(t.departure); });
   auto const ended = o.status == order_status::cancelled || o.status == order_status::expired ||
                      o.status == order_status::refunded || o.status == order_status::changed;
-  return !keyed && change_of(o.order) == nullptr &&
+  auto const may_be_rebooked = std::ranges::any_of(
+      o.tickets, [&](auto const& t) { return lost_.contains({o.order, t.departure}); });
+  return !keyed && !may_be_rebooked && change_of(o.order) == nullptr &&
          (ended || (o.status == order_status::ticketed && travelled));
 }
 
@@ -255,18 +258,30 @@ void model::happen(order_reserved const& e, instant at) {
     move_here(o, e, to, at);
     bought_[e.order] = bought(order(e.replaces->order));
     moved_[e.replaces->order] = e.order;
-    owed_free_ = is_owed_free_tickets(e) ? std::optional{e.order} : std::nullopt;
+    owed_free_ = e.order;
   } else if (e.replaces) {
     begin_change(o, *e.replaces, at);
   } else {
     demand(e.expires_at == at + limits_.hold_time, "a hold with another deadline");
   }
   demand(orders_.emplace(e.order, std::move(o)).second, "order {} was made twice", e.order);
+  if (!e.replaces) {
+    trips_.buy(e.order, e.tickets, rides());
+  }
 }
 
 void model::happen(order_cancelled const& e, instant at) {
   auto& o = order(e.order);
-  demand_cause(e.cause);
+  if (owed_endings_.erase(e.order) == 1) {
+    demand(e.cause == refund_cause::disruption && e.fifths == 0,
+           "a request that has lost its last train ends for another reason");
+    if (o.status == order_status::init) {
+      end(o, order_status::cancelled);
+      return;
+    }
+  } else {
+    demand_cause(e.cause);
+  }
   if (serving_) {
     auto const next = demand_left_behind();
     auto const* const change = change_of(next.order);
@@ -323,6 +338,9 @@ void model::happen(payment_captured const& e, instant at) {
   demand(e.amount == o.due, "paid another amount than is due");
   o.status = order_status::paid;
   cash_.captured += count(e.amount);
+  if (o.replaces) {
+    owed_protection_.insert(e.order);
+  }
   if (waits) {
     cash_.deposits += count(e.amount);
     deposits_paid_.insert(e.order);
@@ -349,12 +367,16 @@ void model::happen(departure_closed const& e, instant at) {
   demand(opened_.erase(e.departure) == 1, "departure {} was closed, though not open", e.departure);
   demand(at >= closes(e.departure), "departure {} was closed too early", e.departure);
   closed_.insert(e.departure);
+  std::erase_if(lost_, [&](auto const& one) { return one.second == e.departure; });
 }
 
 void model::happen(orders_settled const& e, instant) {
   demand(!e.orders.empty(), "nothing was settled");
   for (auto const id : e.orders) {
     demand(may_leave(order(id)), "order {} left too early", id);
+  }
+  for (auto const id : e.orders) {
+    forget_booking_of(id);
     orders_.erase(id);
     over_since_.erase(id);
     left_.insert(id);

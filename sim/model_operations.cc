@@ -62,6 +62,7 @@ void model::demand_unasked(record const& r) {
   auto settled = 0;
   auto served = 0;
   auto openings = 0;
+  auto requests = 0;  // that lose a train
   for (auto const& e : r.events) {
     operations += std::holds_alternative<departure_cancelled>(e) ||
                   std::holds_alternative<departure_shortened>(e) ||
@@ -70,6 +71,8 @@ void model::demand_unasked(record const& r) {
         std::holds_alternative<order_cancelled>(e) || std::holds_alternative<tickets_refunded>(e) ||
         std::holds_alternative<order_reserved>(e) || std::holds_alternative<tickets_changed>(e) ||
         std::holds_alternative<order_ticketed>(e) || std::holds_alternative<order_affected>(e);
+    requests +=
+        std::holds_alternative<order_cancelled>(e) || std::holds_alternative<order_affected>(e);
     served += std::holds_alternative<disruption_served>(e);
     openings += std::holds_alternative<departure_opened>(e);
     demand(!std::holds_alternative<payment_captured>(e) &&
@@ -78,7 +81,8 @@ void model::demand_unasked(record const& r) {
   }
   auto const all = static_cast<int>(r.events.size());
   if (operations > 0) {
-    demand(operations == 1 && operations + openings == all, "an operation and something else");
+    demand(operations == 1 && operations + openings + requests == all,
+           "an operation and something else");
   } else if (settled > 0) {
     demand(settled + openings == all, "somebody was moved or refunded, and something else");
   } else {
@@ -86,17 +90,19 @@ void model::demand_unasked(record const& r) {
   }
 }
 
-void model::happen(departure_cancelled const& e, instant) {
+void model::happen(departure_cancelled const& e, instant at) {
   demand(opened_.contains(e.departure), "departure {} was cancelled, though not open", e.departure);
+  cut_waitlist(e.departure, {}, {}, at);
   run_[e.departure] = {stop_index{}, stop_index{}};
   disrupted_[e.departure] = e.replacements;
 }
 
-void model::happen(departure_shortened const& e, instant) {
+void model::happen(departure_shortened const& e, instant at) {
   auto const [from, to] = part_run(e.departure);
   demand(opened_.contains(e.departure), "departure {} was cut short, though not open", e.departure);
   demand(from <= e.from && e.from < e.to && e.to <= to, "departure {} runs further again",
          e.departure);
+  cut_waitlist(e.departure, e.from, e.to, at);
   run_[e.departure] = {e.from, e.to};
   disrupted_[e.departure] = e.replacements;
 }

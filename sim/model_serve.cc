@@ -1,6 +1,4 @@
 #include <algorithm>
-#include <bit>
-#include <chrono>
 #include <utility>
 
 #include "sim/demand.h"
@@ -83,49 +81,6 @@ bool model::has_ticket(document_hash who, departure_id departure) const {
   return false;
 }
 
-// The new leg comes after the order's earlier legs that are still run, and before its later ones.
-bool model::keeps_connections(left_behind const& behind, leg_request const& leg) const {
-  auto const& o = orders_.at(behind.order);
-  auto const number = o.tickets[static_cast<std::size_t>(std::countr_zero(behind.tickets))].leg;
-  for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
-    auto const& t = o.tickets[i];
-    if (is_in(o.refunded, i) || t.leg == number || t.place == ticket_place::none ||
-        !is_run(t.departure, t.from, t.to)) {
-      continue;
-    }
-    auto const fits = t.leg < number
-                          ? railway_->arrives(t.departure, std::to_underlying(t.to)) <=
-                                railway_->departs(leg.departure, std::to_underlying(leg.from))
-                          : railway_->arrives(leg.departure, std::to_underlying(leg.to)) <=
-                                railway_->departs(t.departure, std::to_underlying(t.from));
-    if (!fits) {
-      return false;
-    }
-  }
-  return true;
-}
-
-bool model::is_owed_free_tickets(order_reserved const& move) const {
-  auto const& was = orders_.at(move.replaces->order).tickets[move.replaces->tickets.front()];
-  auto const& is = move.tickets.front();
-  auto const departs = [&](held_ticket const& t) {
-    return railway_->departs(t.departure, std::to_underlying(t.from));
-  };
-  auto const arrives = [&](held_ticket const& t) {
-    return railway_->arrives(t.departure, std::to_underlying(t.to));
-  };
-  return fee_free_.contains(move.replaces->order) ||
-         std::max(std::chrono::abs(departs(is) - departs(was)),
-                  std::chrono::abs(arrives(is) - arrives(was))) >= limits_.fee_free_shift;
-}
-
-void model::happen(order_affected const& e, instant) {
-  demand(std::exchange(owed_free_, std::nullopt) == e.order && !e.notifies &&
-             e.fee_free.size() == order(e.order).tickets.size(),
-         "order {} gets free tickets without a reason", e.order);
-  fee_free_.insert(e.order);
-}
-
 std::optional<leg_request> model::destination_of(left_behind const& behind, instant now) const {
   auto const& o = orders_.at(behind.order);
   auto party = std::vector<held_ticket>{};
@@ -164,7 +119,8 @@ std::optional<leg_request> model::destination_of(left_behind const& behind, inst
         std::cmp_greater_equal(grid_.free(other, leg.place_class, std::to_underlying(leg.from),
                                           std::to_underlying(leg.to)),
                                seats) &&
-        std::ranges::none_of(party, travels) && keeps_connections(behind, leg)) {
+        std::ranges::none_of(party, travels) &&
+        !route_refusal({behind.order, behind.tickets}, leg, true)) {
       return leg;
     }
   }
@@ -195,7 +151,7 @@ void model::move_here(order_view& fresh,
   demand(e.replaces->fee == minor_units{} && e.replaces->difference_fee == minor_units{},
          "to be moved costs a fee");
   demand(leg.has_value(), "order {} was moved where it cannot be", next.order);
-  auto row = exchange_view{.order = next.order, .tickets = next.tickets};
+  auto row = exchange_view{.order = next.order, .tickets = next.tickets, .booking = old.booking()};
   auto at = e.tickets.begin();
   for (auto i = std::size_t{0}; i < old.tickets.size(); ++i) {
     if (!is_in(next.tickets, i)) {

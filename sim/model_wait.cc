@@ -215,6 +215,28 @@ void model::stop_waiting(order_view const& o) {
   look_again();
 }
 
+// A request ends with its last train. A paid one that has others left is notified.
+void model::cut_waitlist(departure_id d, stop_index runs_from, stop_index runs_to, instant now) {
+  for (auto const& [id, o] : orders_) {
+    if (o.status != order_status::init && o.status != order_status::paid) {
+      continue;
+    }
+    auto loses = false;
+    auto keeps = false;
+    for (auto const& w : o.waits_for->wishes) {
+      if (now < w.closes_at && is_run(w.departure, w.from, w.to) &&
+          grid_.seats(w.departure, w.place_class) >= w.prices.size()) {
+        (w.departure == d && (w.from < runs_from || runs_to < w.to) ? loses : keeps) = true;
+      }
+    }
+    if (loses && !keeps) {
+      owed_endings_.insert(id);
+    } else if (loses && o.status == order_status::paid) {
+      owed_notices_.insert(id);
+    }
+  }
+}
+
 void model::give(held_ticket const& t) {
   grid_.give(t);
   if (closed_.contains(t.departure)) {
@@ -264,6 +286,7 @@ void model::happen(order_granted const& e, instant at) {
   o.tickets = e.tickets;
   o.returned = e.returned;
   o.status = order_status::ticketed;
+  trips_.buy(e.order, e.tickets, rides());
 }
 
 void model::happen(order_widened const& e, instant) {

@@ -49,6 +49,8 @@ bool rests_on_an_order(refusal_id code) {
                                                 refusal_code::too_many_cancellations,
                                                 refusal_code::ticket_exists,
                                                 refusal_code::journey_conflict,
+                                                refusal_code::connection_broken,
+                                                refusal_code::return_before_outward,
                                                 refusal_code::student_trips_used_up,
                                                 refusal_code::too_many_waiting,
                                                 refusal_code::seats_available,

@@ -60,17 +60,16 @@ void demand_same_again(railway const& line, job const& j, std::uint64_t seed, hi
 
 void play_scenarios(railway const& line, job const& j, std::uint64_t seed, tally& t) {
   auto const twice = j.first == j.last || seed % kTwiceEvery == 0;
-  if (j.played != scenarios::catalog) {
+  if (plays_fixed(j)) {
     auto const once = play_seed(line, seed, j.wishes, j.harm);
     if (twice) {
       demand_same_again(line, j, seed, once);
     }
     add(t, once, j.wishes);
   }
-  if (plays_catalog(j, seed)) {
-    auto const story = catalog::whole_story(seed, j.wishes);
-    auto const once = catalog::play(story);
-    demand(!twice || once == catalog::play(story), "the same seed played differently");
+  if (auto const story = catalog_story(j, seed)) {
+    auto const once = catalog::play(*story);
+    demand(!twice || once == catalog::play(*story), "the same seed played differently");
     add(t, once, j.wishes);
   }
   t.played_twice += twice ? 1 : 0;

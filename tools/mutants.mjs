@@ -36,7 +36,7 @@ const suite = flag('--agency')
 const folder = path.join(root, suite.folder)
 
 // file PATH / breaks INVARIANTS / wrong SENTENCE / perhaps "seeds none": too rare for chance, its story in test/seeds
-// was written by hand; then pairs of "--- before" and "--- after".
+// was written by hand / perhaps "scenario NAME": only that one is played; then pairs of "--- before" and "--- after".
 function read(name) {
   const text = fs.readFileSync(path.join(folder, `${name}.txt`), 'utf8')
   const [head, ...parts] = text.split(/^--- before\n/m)
@@ -45,7 +45,7 @@ function read(name) {
     const [before, after] = part.split(/^--- after\n?/m)
     return { before: before.replace(/\n$/, ''), after: (after ?? '').replace(/\n$/, '') }
   })
-  return { name, file: field('file'), byStory: field('seeds') === 'none', breaks: field('breaks'), wrong: field('wrong'), edits }
+  return { name, file: field('file'), byStory: field('seeds') === 'none', scenario: field('scenario'), breaks: field('breaks'), wrong: field('wrong'), edits }
 }
 
 function mutate(mutant) {
@@ -166,7 +166,8 @@ async function hunt(mutant) {
   if (mutant.byStory) {
     return playStory(mutant, program)
   }
-  const { status, said } = await run(program, ['--seeds', `1..${seeds}`, '--failures', '1', ...suite.options])
+  const only = mutant.scenario ? ['--scenario', mutant.scenario] : []
+  const { status, said } = await run(program, ['--seeds', `1..${seeds}`, '--failures', '1', ...only, ...suite.options])
   const found = said.match(/^seed (\d+): (.*)$/m)
   if (keep.includes(mutant.name) && found) {
     const kept = await run(program, ['--seed', found[1], '--keep', path.join(build, 'mutant', mutant.name)])

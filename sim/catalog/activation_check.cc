@@ -206,6 +206,9 @@ class activation_checker {
     for (auto i = std::size_t{0}; i < was.tickets.size(); ++i) {
       auto const& old = was.tickets[i];
       auto const& t = is.tickets[i];
+      demand(!t.is_fee_free || old.is_fee_free || is_far(t) ||
+                 has_broken_journey({id, static_cast<std::uint8_t>(i)}),
+             "{} is fee-free, but its journey is whole and has hardly moved", id);
       auto const has_followed =
           done_.before.runs[t.run].versions_followed != done_.after.runs[t.run].versions_followed;
       if (!done_.before.has_place(old) || !has_followed) {
@@ -225,8 +228,10 @@ class activation_checker {
       counts_.reseated += keeps_seat(old, t) ? 0 : 1;
       is_changed = is_changed || is_retimed || !keeps_seat(old, t);
       check_stations(id, old, t);
-      check_fee(id, is, old, t);
-      check_connections(id, is, old, t);
+      demand(t.is_fee_free || !is_far(t) || !is_retimed, "{} is moved far and is not fee-free", id);
+    }
+    for (auto const& trip : is_changed ? done_.after.trips_of(id) : booking_trips{}) {
+      trip.demand_protected(done_.ended);
     }
     auto const notices = is.schedule_notices - was.schedule_notices;
     demand(notices == (is_changed ? 1U : 0U), "{} is {} and gets {} notices", id,
@@ -257,24 +262,6 @@ class activation_checker {
     }
   }
 
-  // Whoever can no longer make a connection may give back the whole journey.
-  void check_connections(order_id id,
-                         modelled_order const& order,
-                         modelled_ticket const& old,
-                         modelled_ticket const& t) const {
-    for (auto const& other : order.tickets) {
-      if (other.held.leg == t.held.leg || other.held.document != t.held.document ||
-          !done_.after.has_place(other) || is_same_journey(old.latest, t.latest)) {
-        continue;
-      }
-      auto const& feeder = other.held.leg < t.held.leg ? other : t;
-      auto const& onward = other.held.leg < t.held.leg ? t : other;
-      demand(feeder.latest.to.at <= onward.latest.from.at ||
-                 (feeder.is_fee_free && onward.is_fee_free),
-             "{} loses its connection and is not fee-free", id);
-    }
-  }
-
   void check_stations(order_id id, modelled_ticket const& old, modelled_ticket const& t) const {
     demand(t.latest.from.station.id == old.sold.from.station.id &&
                t.latest.to.station.id == old.sold.to.station.id,
@@ -289,26 +276,13 @@ class activation_checker {
            "{} keeps a stop that is no longer served", id);
   }
 
-  void check_fee(order_id id,
-                 modelled_order const& order,
-                 modelled_ticket const& old,
-                 modelled_ticket const& t) const {
-    auto const shift = std::max(std::chrono::abs(t.latest.from.at - t.sold.from.at),
-                                std::chrono::abs(t.latest.to.at - t.sold.to.at));
-    auto const is_far = shift >= done_.next.fee_free_shift;
-    demand(t.is_fee_free || !is_far || is_same_journey(old.latest, t.latest),
-           "{} is moved by {} min and is not fee-free", id, shift / std::chrono::minutes{1});
-    auto has_tight_connection = false;
-    for (auto const& feeder : order.tickets) {
-      for (auto const& onward : order.tickets) {
-        has_tight_connection =
-            has_tight_connection ||
-            (feeder.is_live && onward.is_live && feeder.held.leg < onward.held.leg &&
-             onward.latest.from.at - feeder.latest.to.at < sale_limits{}.connection_min);
-      }
-    }
-    demand(!t.is_fee_free || old.is_fee_free || is_far || has_tight_connection,
-           "{} is moved by only {} min and is fee-free", id, shift / std::chrono::minutes{1});
+  bool is_far(modelled_ticket const& t) const {
+    return std::max(std::chrono::abs(t.latest.from.at - t.sold.from.at),
+                    std::chrono::abs(t.latest.to.at - t.sold.to.at)) >= done_.next.fee_free_shift;
+  }
+
+  bool has_broken_journey(ticket_id id) const {
+    return has_reason_to_be_freed(done_.after.trips_of(id.order), id);
   }
 
   // `is` is null if the request was ended.

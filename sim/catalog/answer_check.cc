@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "catalog/fare/refusals.h"
 #include "sim/demand.h"
 
 namespace chepiao::sim::catalog {
@@ -13,7 +14,7 @@ bool has_room_for(model const& expected, hold_seats const& asked, instant now) {
   auto const& leg = asked.legs.front();
   auto const& in_force = expected.in_force();
   auto const* const train = in_force.running(leg.departure);
-  if (asked.legs.size() > 1 || train == nullptr ||
+  if (asked.legs.size() > 1 || asked.promo || train == nullptr ||
       time_on(leg.departure.day, train->stops.front().departs_s) <= now) {
     return false;
   }
@@ -30,7 +31,7 @@ bool has_room_for(model const& expected, hold_seats const& asked, instant now) {
                .coaches.at(std::to_underlying(leg.place_class))
                .seats >= asked.passengers.size();
   }
-  return run->starts() > now && !run->status.sales_closed &&
+  return run->starts() > now && !run->status.sales_closed && run->status.skipped.empty() &&
          count_free(expected.state().taken_segments(*run, leg.place_class),
                     *train->stop_at(leg.stations->from),
                     *train->stop_at(leg.stations->to)) >= asked.passengers.size();
@@ -38,10 +39,10 @@ bool has_room_for(model const& expected, hold_seats const& asked, instant now) {
 
 bool is_refundable(sales_state const& sales, refund_tickets const& asked, instant now) {
   auto const is_changing = std::ranges::any_of(sales.orders, [&](auto const& entry) {
-    return entry.second.replaces && entry.second.replaces->order == asked.order;
+    return entry.second.replaces && mask_in(entry.second.replaces->parts(), asked.order) != 0;
   });
   auto const& tickets = sales.orders.at(asked.order).tickets;
-  return asked.tickets.empty() && !is_changing &&
+  return asked.tickets.empty() && asked.booking_tickets.empty() && !is_changing &&
          std::ranges::any_of(tickets, &modelled_ticket::is_live) &&
          std::ranges::all_of(tickets, [&](modelled_ticket const& t) {
            return !t.is_live || (t.latest.from.at > now && !sales.runs[t.run].is_closed);
@@ -73,6 +74,39 @@ bool must_be_granted(model const& expected, command_body const& body, instant no
   return refund != nullptr && is_refundable(expected.state(), *refund, now);
 }
 
+void check_refused(model const& expected,
+                   change_tickets const& change,
+                   refusal_id code,
+                   instant now) {
+  auto const& sales = expected.state();
+  auto const& in_force = expected.in_force();
+  auto route = std::vector<ride>{};
+  auto const add_ride = [&](leg_request const& leg) {
+    auto const* const run = sales.find_open(leg.departure);
+    route.push_back(expected_ride(
+        in_force.leg(leg.departure, *in_force.running(leg.departure), leg.from, leg.to),
+        run != nullptr ? run->status : departure_status{}, leg.from, leg.to));
+  };
+  add_ride(change.leg);
+  std::ranges::for_each(change.onward, add_ride);
+  auto replaced = ticket_set{};
+  add_to(replaced, change.booking_tickets);
+  auto fits = is_one_journey(route);
+  auto is_free = true;
+  for (auto const& trip : sales.trips_of(change.order)) {
+    fits = fits && !trip.misfit(replaced, route, false);
+    is_free = is_free && now < trip.free_change_until(replaced, now);
+  }
+  auto const is_any = [&](auto... codes) { return ((code == codes) || ...); };
+  auto const is_unfounded =
+      (fits && is_any(refusal_code::connection_broken, refusal_code::return_before_outward)) ||
+      (is_free && is_any(refusal_code::change_too_late, refusal_code::unknown_order)) ||
+      (!sales.totals_of(change.order).is_changing && is_any(refusal_code::change_pending)) ||
+      is_any(refusal_code::already_refunded, refusal_code::not_changeable,
+             refusal_code::unknown_ticket, refusal_code::invalid_field);
+  demand(!is_unfounded, "a change of {} is refused as {}", change.order, row_of(code).wire_code);
+}
+
 void check_granted(model const& expected, command_body const& body) {
   auto const& sales = expected.state();
   if (auto const* const hold = std::get_if<hold_seats>(&body)) {
@@ -81,6 +115,20 @@ void check_granted(model const& expected, command_body const& body) {
     }
   } else if (auto const* const change = std::get_if<change_tickets>(&body)) {
     check_leg_sold(sales.orders.at(change->new_order), change->new_order, 0, change->leg);
+    for (auto i = std::size_t{0}; i < change->onward.size(); ++i) {
+      check_leg_sold(sales.orders.at(change->new_order), change->new_order, i + 1,
+                     change->onward[i]);
+    }
+    auto const& order = sales.orders.at(change->new_order);
+    for (auto const id : change->booking_tickets) {
+      demand(
+          order.replaces ? has_ticket(replaced_by(*order.replaces), id) : !sales.ticket(id).is_live,
+          "{} replaces only some of the tickets", change->new_order);
+    }
+  } else if (auto const* const refund = std::get_if<refund_tickets>(&body)) {
+    for (auto const id : refund->booking_tickets) {
+      demand(!sales.ticket(id).is_live, "only some tickets of {} are refunded", refund->order);
+    }
   } else if (auto const* const join = std::get_if<join_waitlist>(&body)) {
     auto const& wishes = sales.orders.at(join->order).wishes;
     for (auto i = std::size_t{0}; i < join->wishes.size(); ++i) {

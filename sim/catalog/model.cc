@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "sim/catalog/activation_check.h"
+#include "sim/catalog/price_check.h"
 #include "sim/demand.h"
 #include "sim/railway.h"
 
@@ -106,19 +107,17 @@ std::size_t count_free(std::vector<std::uint32_t> const& taken_segments,
 }
 
 void model::fold(record const& r) {
-  auto const is_move = std::ranges::any_of(r.events, [](event const& e) {
+  is_move_ = std::ranges::any_of(r.events, [](event const& e) {
     auto const* const change = std::get_if<tickets_changed>(&e);
     return change != nullptr && change->cause == refund_cause::disruption;
   });
+  demand_refund_fees(r);
   for (auto const& one : r.events) {
-    if (auto const* const sale = std::get_if<order_reserved>(&one); sale != nullptr && !is_move) {
-      demand_fares(*sale);
-    }
     std::visit([&](auto const& e) { on(e, r.at); }, one);
   }
+  demand_protection(r, delayed_);
   if (auto const id = std::exchange(delayed_, std::nullopt)) {
     demand_free_after_delay(run_of(*id), r.at);
-    demand_offer_after_delay(run_of(*id), r.at);
   }
   auto notified = std::vector<order_id>{};
   for (auto const& one : r.events) {
@@ -128,15 +127,16 @@ void model::fold(record const& r) {
       notified.push_back(e->order);
     }
   }
+  for (auto const id : std::exchange(newly_missed_, {})) {
+    demand(is_following() || std::ranges::count(notified, id) > 0,
+           "{} misses a train and is not notified", id);
+  }
 }
 
 std::int64_t model::money_kept() const {
-  auto sum = fees_;
-  for (auto const& [id, order] : now_.orders) {
-    sum += order.is_paid ? order.deposit : 0;
-    for (auto const& t : order.tickets) {
-      sum += order.is_paid && t.is_live ? count(t.held.price) : 0;
-    }
+  auto sum = std::int64_t{0};
+  for (auto const& [id, members] : now_.bookings) {
+    sum += now_.totals_of(id).kept;
   }
   return sum;
 }
@@ -161,7 +161,8 @@ void model::on(departure_opened const& e, instant at) {
                             .train = *train,
                             .named_by = now_.serial,
                             .coaches = in_force().formations[train->formation],
-                            .runs_to = static_cast<stop_index>(train->stops.size() - 1)};
+                            .runs_to = static_cast<stop_index>(train->stops.size() - 1),
+                            .closes_at = e.closes_at};
   if (now_.find_open(e.departure) == nullptr) {
     now_.runs.push_back(std::move(fresh));
     return;
@@ -239,6 +240,7 @@ void model::on(departure_revised const& e, instant at) {
   }
   run.runs_from = e.runs_from;
   run.runs_to = e.runs_to;
+  run.closes_at = e.closes_at;
   run.is_withdrawn = run.is_withdrawn && run.is_cancelled();
   run.status = e.status;
   ++run.versions_followed;
@@ -261,7 +263,9 @@ void model::on(departure_revised const& e, instant at) {
 }
 
 void model::on(departure_status_set const& e, instant) {
-  if (std::exchange(run_of(e.departure).status, e.status).delays_s != e.status.delays_s) {
+  auto const was = std::exchange(run_of(e.departure).status, e.status);
+  if (was.delays_s != e.status.delays_s || was.arrival_delays_s != e.status.arrival_delays_s ||
+      was.skipped != e.status.skipped) {
     delayed_ = e.departure;
   }
 }
@@ -284,34 +288,13 @@ void model::demand_free_after_delay(modelled_run const& run, instant at) const {
   }
 }
 
-void model::demand_offer_after_delay(modelled_run const& run, instant at) const {
-  for (auto const& [id, order] : now_.orders) {
-    for (auto const& feeder : order.tickets) {
-      if (&now_.runs[feeder.run] != &run || !now_.has_place(feeder)) {
-        continue;
-      }
-      auto const arrives = feeder.latest.to.at + run.status.arrival_delay_at(feeder.held.to);
-      for (auto const& onward : order.tickets) {
-        auto const& next = now_.runs[onward.run];
-        auto const is_missed =
-            onward.held.leg == feeder.held.leg + 1 && now_.has_place(onward) && !next.is_closed &&
-            onward.latest.from.station.id == feeder.latest.to.station.id &&
-            feeder.latest.to.at <= onward.latest.from.at &&
-            onward.latest.from.at + next.status.delay_at(onward.held.from) < arrives;
-        demand(!is_missed || arrives <= at || onward.is_fee_free,
-               "{} misses its connection and is not fee-free", id);
-      }
-    }
-  }
-}
-
 void model::demand_nobody_waits_in_vain(instant now) const {
   for (auto const& [id, order] : now_.orders) {
     for (auto const& wish : order.wishes) {
       auto const* const run = now_.find_open(wish.departure);
       auto const* const train = in_force().running(wish.departure);
       if (order.is_paid && wish.closes_at > now && run != nullptr && train != nullptr &&
-          !run->status.sales_closed &&
+          !run->status.sales_closed && !run->status.skips_either(wish.from, wish.to) &&
           std::min(run->starts(), time_on(run->id.day, train->stops.front().departs_s)) > now) {
         demand(count_free(now_.taken_segments(*run, wish.place_class), wish.from, wish.to) <
                    wish.prices.size(),
@@ -352,44 +335,26 @@ void model::add_tickets(order_id id, std::vector<held_ticket> const& tickets) {
   }
 }
 
-bool model::costs_nothing(modelled_ticket const& t) const {
-  return t.is_fee_free || !now_.has_place(t);
-}
-
-void model::demand_fares(order_reserved const& e) const {
-  auto caps_fares = false;
-  if (e.replaces) {
-    auto const& old = now_.orders.at(e.replaces->order).tickets;
-    caps_fares =
-        std::ranges::any_of(e.replaces->tickets, [&](auto i) { return costs_nothing(old.at(i)); });
-    demand_change_fee(*e.replaces);
-  }
-  for (auto const& t : e.tickets) {
-    auto const fare =
-        in_force().minor_per_segment * (std::to_underlying(t.to) - std::to_underlying(t.from));
-    demand(t.type != passenger_type::adult || count(t.price) == fare ||
-               (caps_fares && count(t.price) < fare),
-           "{} costs {}, but the fare in force is {}", e.order, count(t.price), fare);
-  }
-}
-
-void model::demand_change_fee(exchange const& change) const {
-  auto const& old = now_.orders.at(change.order).tickets;
-  auto fee = std::int64_t{0};
-  for (auto const i : change.tickets) {
-    // The parts of one passenger's journey are free together.
-    auto const is_free = std::ranges::any_of(change.tickets, [&](auto part) {
-      return old.at(part).held.document == old.at(i).held.document && costs_nothing(old.at(part));
-    });
-    fee += is_free ? 0 : count(old.at(i).held.price) * kChangePercent / 100;
-  }
-  demand(count(change.fee) == fee, "changing {} costs {} instead of {}", change.order,
-         count(change.fee), fee);
-}
-
 void model::on(order_reserved const& e, instant at) {
-  now_.orders[e.order] = {.account = e.account, .replaces = e.replaces};
+  auto const booking = e.replaces ? now_.orders.at(e.replaces->order).booking : e.order;
+  now_.orders[e.order] = {.account = e.account,
+                          .booking = booking,
+                          .replaces = e.replaces,
+                          .promo = e.promo,
+                          .is_notified = is_move_};
+  now_.bookings[booking].push_back(e.order);
   add_tickets(e.order, e.tickets);
+  if (!e.replaces) {
+    now_.trips.buy(e.order, e.tickets, now_.rides());
+  }
+  demand_possible(e);
+  if (is_move_ && e.replaces) {
+    demand(
+        count(e.promo.value_or(promo_use{}).discount) == discount_share(now_, e.replaces->parts()),
+        "{} is moved without its discount", e.replaces->order);
+  } else {
+    check_prices(*this, e, at);
+  }
   for (auto const& t : now_.orders.at(e.order).tickets) {
     auto const offered = in_force().leg(t.held.departure, *in_force().running(t.held.departure),
                                         t.held.from, t.held.to);
@@ -410,37 +375,39 @@ void model::end_order(order_id id) {
   for (auto& t : order.tickets) {
     t.is_live = false;
   }
+  now_.trips.forget(id);
   order.replaces.reset();
   order.wishes.clear();
   order.deposit = 0;
 }
 
 void model::on(tickets_refunded const& e, instant) {
-  auto fee = std::int64_t{0};
-  auto& tickets = now_.orders.at(e.order).tickets;
+  auto& order = now_.orders.at(e.order);
+  auto& tickets = order.tickets;
   auto const is_stranded =
       std::ranges::any_of(e.tickets, [&](auto i) { return !now_.has_place(tickets.at(i)); });
   demand(e.cause != refund_cause::disruption || is_stranded, "{} is refunded, but could travel",
          e.order);
+  now_.trips.refund(order.booking, e, now_.rides());
   for (auto const i : e.tickets) {
-    auto& t = tickets.at(i);
-    fee += e.cause != refund_cause::asked || costs_nothing(t)
-               ? 0
-               : count(t.held.price) * kRefundPercent / 100;
-    t.is_live = false;
+    tickets.at(i).is_live = false;
   }
-  demand(count(e.fee) == fee, "refunding {} costs {} instead of {}", e.order, count(e.fee), fee);
-  fees_ += fee;
+  order.fees += count(e.fee);
+  order.is_notified = order.is_notified || is_stranded;
 }
 
 void model::on(tickets_changed const& e, instant) {
   auto& order = now_.orders.at(e.order);
   auto const change = std::exchange(order.replaces, std::nullopt).value();
   order.is_paid = true;
-  fees_ += count(change.fee);
-  for (auto n = std::size_t{0}; n < change.tickets.size(); ++n) {
-    auto& old = now_.orders.at(change.order).tickets.at(change.tickets[n]);
-    old.is_live = false;
+  order.fees += count(change.fee);
+  auto fresh = std::vector<held_ticket>(order.tickets.size());
+  std::ranges::transform(order.tickets, fresh.begin(), &modelled_ticket::held);
+  now_.trips.change(order.booking, replaced_by(change), e.order, fresh);
+  auto const given_back = ticket_ids_in(change.parts());
+  for (auto n = std::size_t{0}; n < given_back.size(); ++n) {
+    auto& old = now_.orders.at(given_back[n].order).tickets.at(given_back[n].index);
+    demand(std::exchange(old.is_live, false), "{} is paid with a ticket that is gone", e.order);
     if (e.cause == refund_cause::disruption) {
       auto const& moved = order.tickets.at(n);
       demand(moved.sold.from.station.id == old.sold.from.station.id &&
@@ -453,7 +420,8 @@ void model::on(tickets_changed const& e, instant) {
 }
 
 void model::on(order_waitlisted const& e, instant) {
-  now_.orders[e.order] = {.account = e.account, .deposit = count(e.deposit)};
+  now_.orders[e.order] = {.account = e.account, .booking = e.order, .deposit = count(e.deposit)};
+  now_.bookings[e.order] = {e.order};
   on(order_widened{.order = e.order, .wishes = e.wishes}, {});
 }
 
@@ -473,6 +441,7 @@ void model::on(order_widened const& e, instant) {
 void model::on(order_granted const& e, instant at) {
   auto& order = now_.orders.at(e.order);
   add_tickets(e.order, e.tickets);
+  now_.trips.buy(e.order, e.tickets, now_.rides());
   auto const& given = order.tickets.front().sold;
   demand(std::ranges::any_of(order.wishes,
                              [&](waiting_wish const& wish) {
@@ -491,6 +460,15 @@ void model::on(order_affected const& e, instant) {
   demand(e.fee_free.empty() || e.change != order_change::delayed ||
              e.delay >= sale_limits{}.fee_free_delay,
          "{} is only {} s late and fee-free", e.order, e.delay.count());
+  demand_reason(e);
+  order.is_notified =
+      order.is_notified || (e.notifies && e.change != order_change::platform_changed);
+  for (auto const i : e.tickets) {
+    if (e.change == order_change::connection_missed &&
+        !std::exchange(order.tickets.at(i).is_missed, true)) {
+      newly_missed_.push_back(e.order);
+    }
+  }
   for (auto const i : e.fee_free) {
     order.tickets.at(i).is_fee_free = true;
   }

@@ -10,6 +10,7 @@
 #include "sales/command/catalog_impact.h"
 #include "sales/event/record.h"
 #include "sim/catalog/plan.h"
+#include "sim/trips.h"
 
 namespace chepiao::sim::catalog {
 
@@ -33,6 +34,7 @@ struct modelled_run {
   bool was_shortened = false;
   bool is_withdrawn = false;
   bool is_closed = false;
+  instant closes_at{};
   departure_status status{};
   std::vector<seat_block> blocks{};
   std::size_t versions_followed = 0;
@@ -52,10 +54,12 @@ struct modelled_ticket {
   leg_facts latest;
   bool is_live = true;
   bool is_fee_free = false;
+  bool is_missed = false;
 };
 
 struct modelled_order {
   account_id account{};
+  order_id booking{};
   bool is_paid = false;
   std::vector<modelled_ticket> tickets{};
   std::optional<exchange> replaces{};  // while the change is pending
@@ -63,6 +67,18 @@ struct modelled_order {
   std::int64_t deposit = 0;            // likewise
   std::size_t schedule_notices = 0;
   std::optional<payment_begun> open_payment{};  // at a provider; its id is the order's
+  std::optional<promo_use> promo{};
+  std::int64_t fees = 0;
+  bool is_notified = false;  // of a disruption
+};
+
+// The sums over a booking's orders.
+struct booking_totals {
+  std::int64_t kept = 0;  // by the railway: the prices of paid tickets, deposits and fees
+  std::int64_t fees = 0;
+  bool is_notified = false;
+  bool is_changing = false;
+  bool awaits_move = false;
 };
 
 struct sales_state {
@@ -70,6 +86,17 @@ struct sales_state {
   catalog_version version{};
   std::vector<modelled_run> runs;
   std::map<order_id, modelled_order> orders;
+  std::map<order_id, std::vector<order_id>> bookings;  // their orders, by the first
+  trip_register trips;
+  std::map<std::string, promo_terms> promo_codes;
+
+  modelled_ticket const& ticket(ticket_id id) const {
+    return orders.at(id.order).tickets.at(id.index);
+  }
+  trip_register::ride_source rides() const;
+  // Of the booking that has this order.
+  booking_trips trips_of(order_id) const;
+  booking_totals totals_of(order_id) const;
 
   // A version can move a train that has run to a later hour, so an id may open once more.
   modelled_run const* find_open(departure_id) const;
@@ -79,6 +106,11 @@ struct sales_state {
   // For each seat, bit i is set if segment i is taken, blocked or not run.
   std::vector<std::uint32_t> taken_segments(modelled_run const&, place_class_id) const;
 };
+
+// The live and the lost tickets.
+ticket_set replaced_by(exchange const&);
+
+ride expected_ride(leg_facts const&, departure_status const&, stop_index from, stop_index to);
 
 std::size_t count_free(std::vector<std::uint32_t> const& taken_segments,
                        stop_index from,
@@ -98,7 +130,7 @@ class model {
   bool is_following() const { return activation_.has_value(); }
   // What the latest complete activation did to tickets.
   impact_counts const& last_impact() const { return last_impact_; }
-  // What the railway should have by now: the prices of paid tickets, deposits and fees.
+  // What the railway should have by now.
   std::int64_t money_kept() const;
   // Checks that no request waits for seats that are free. Requires that the waitlist was served.
   void demand_nobody_waits_in_vain(instant now) const;
@@ -132,24 +164,26 @@ class model {
   void on(order_affected const&, instant);
   void on(catalog_activated const&, instant);
   void on(catalog_followed const&, instant);
+  void on(promo_code_defined const& e, instant) { now_.promo_codes[e.code] = e.terms; }
   void on(auto const&, instant) {}  // the rest says nothing about routes or seats
 
   modelled_run& run_of(departure_id);
   leg_facts leg_on(modelled_run const&, stop_index from, stop_index to) const;
   void add_tickets(order_id, std::vector<held_ticket> const&);
   void end_order(order_id);
-  bool costs_nothing(modelled_ticket const&) const;
-  void demand_fares(order_reserved const&) const;
-  void demand_change_fee(exchange const&) const;
+  void demand_refund_fees(record const&) const;
+  void demand_possible(order_reserved const&) const;
+  void demand_reason(order_affected const&) const;
+  void demand_protection(record const&, std::optional<departure_id> delayed) const;
   void demand_free_after_delay(modelled_run const&, instant) const;
-  void demand_offer_after_delay(modelled_run const&, instant) const;
 
   std::vector<plan> const* plans_;
   sales_state now_;
   std::optional<activation> activation_;
   impact_counts last_impact_;
-  std::int64_t fees_ = 0;
   // Set within the record that is being folded.
+  bool is_move_ = false;
+  std::vector<order_id> newly_missed_;
   std::optional<departure_id> delayed_;
   std::optional<order_id> paid_late_;  // expired, and is bought again
 };

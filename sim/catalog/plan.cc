@@ -135,6 +135,7 @@ tariff tariff_of(plan const& p) {
 sale_limits limits_of(plan const& p) {
   auto out = sale_limits{};
   out.hold_time = seconds{3600};
+  out.legs_per_order_max = 2 * kJourneyLegsMax;
   out.unpaid_orders_per_account_max = 1000;
   out.open_orders_per_account_max = 1000;
   out.cancellations_per_day_max = 0;

@@ -20,6 +20,7 @@ constexpr auto kDays = 3;  // on which trains can run, from the day of kStart
 constexpr auto kClasses = std::uint8_t{2};
 constexpr auto kRefundPercent = 20;
 constexpr auto kChangePercent = 10;
+constexpr auto kJourneyLegsMax = 4;
 
 struct stop_plan {
   station_id station{};

@@ -41,6 +41,8 @@ class command_source {
                        : change();
   }
 
+  maybe_command payment() { return random_.percent(20) ? notify_payment() : pay(); }
+
   maybe_command operation() {
     if (running_.empty()) {
       return std::nullopt;
@@ -99,11 +101,6 @@ class command_source {
     return list[random_.below(list.size())];
   }
 
-  static std::string text_of(leg_request const& leg) {
-    return fmt::format("{} S{}-S{} class {}", leg.departure, std::to_underlying(leg.stations->from),
-                       std::to_underlying(leg.stations->to), std::to_underlying(leg.place_class));
-  }
-
   leg_request leg_from(departure_id id, std::size_t from) {
     auto const& train = *seen_.running(id);
     auto leg = leg_request{
@@ -138,32 +135,7 @@ class command_source {
     return std::nullopt;
   }
 
-  std::vector<passenger_ref> party() {
-    auto out = std::vector<passenger_ref>(random_.between(1, 3));
-    for (auto& who : out) {
-      who.passenger = passenger_id{random_.next() >> 16U};
-      who.document = document_hash{random_.next() >> 16U};
-    }
-    return out;
-  }
-
   account_id any_account() { return account_id{random_.between(1, 20)}; }
-
-  // Prefers the orders that `is_wanted` accepts.
-  template <typename Wanted>
-  std::pair<order_id const, modelled_order> const* any_order(Wanted const& is_wanted) {
-    auto wanted = std::vector<std::pair<order_id const, modelled_order> const*>{};
-    for (auto const& entry : sales_.orders) {
-      if (is_wanted(entry.second)) {
-        wanted.push_back(&entry);
-      }
-    }
-    // The order nearest to a random id, so that a shortened story mostly picks the same one.
-    auto const near = random_.next_order();
-    auto const found =
-        std::ranges::find_if(wanted, [&](auto const* entry) { return entry->first >= near; });
-    return wanted.empty() ? nullptr : found == wanted.end() ? wanted.front() : *found;
-  }
 
   static bool has_live_tickets(modelled_order const& o) {
     return std::ranges::any_of(o.tickets, &modelled_ticket::is_live);
@@ -177,7 +149,7 @@ class command_source {
     auto asked = hold_seats{.order = random_.next_order(),
                             .account = any_account(),
                             .legs = {any_leg()},
-                            .passengers = party()};
+                            .passengers = draw_party(random_)};
     auto text = fmt::format("hold {} for {}: {}", asked.order, asked.passengers.size(),
                             text_of(asked.legs.front()));
     if (auto onward = random_.percent(35) ? onward_from(asked.legs.front()) : std::nullopt) {
@@ -203,7 +175,7 @@ class command_source {
     auto asked = join_waitlist{.order = random_.next_order(),
                                .account = any_account(),
                                .wishes = {},
-                               .passengers = party(),
+                               .passengers = draw_party(random_),
                                .until = {.before = seconds{3600}},
                                .added_trains = random_.percent(25)};
     auto text = fmt::format("waitlist {} for {}{}", asked.order, asked.passengers.size(),
@@ -227,7 +199,7 @@ class command_source {
   }
 
   maybe_command pay() {
-    auto const* const o = any_order(is_unpaid);
+    auto const* const o = pick_order(sales_, random_, is_unpaid);
     if (o == nullptr) {
       return std::nullopt;
     }
@@ -244,8 +216,8 @@ class command_source {
 
   // Often after the hold has expired.
   maybe_command notify_payment() {
-    auto const* const o =
-        any_order([](modelled_order const& one) { return one.open_payment.has_value(); });
+    auto const* const o = pick_order(
+        sales_, random_, [](modelled_order const& one) { return one.open_payment.has_value(); });
     if (o == nullptr) {
       return std::nullopt;
     }
@@ -256,15 +228,16 @@ class command_source {
   }
 
   maybe_command cancel() {
-    auto const* const o =
-        any_order([](modelled_order const& one) { return is_unpaid(one) || !one.wishes.empty(); });
+    auto const* const o = pick_order(sales_, random_, [](modelled_order const& one) {
+      return is_unpaid(one) || !one.wishes.empty();
+    });
     return o == nullptr ? maybe_command{}
                         : drawn_command{cancel_order{o->first, o->second.account},
                                         fmt::format("cancel {}", o->first)};
   }
 
   maybe_command refund() {
-    auto const* const o = any_order(is_ticketed);
+    auto const* const o = pick_order(sales_, random_, is_ticketed);
     if (o == nullptr) {
       return std::nullopt;
     }
@@ -278,7 +251,7 @@ class command_source {
   }
 
   maybe_command change() {
-    auto const* const o = any_order(is_ticketed);
+    auto const* const o = pick_order(sales_, random_, is_ticketed);
     if (o == nullptr) {
       return std::nullopt;
     }
@@ -314,6 +287,42 @@ std::optional<drawn_command> draw_operation(sales_state const& sales,
                                             plan const& seen,
                                             dice& random) {
   return command_source{sales, seen, random}.operation();
+}
+
+std::optional<drawn_command> draw_payment(sales_state const& sales,
+                                          plan const& seen,
+                                          dice& random) {
+  return command_source{sales, seen, random}.payment();
+}
+
+std::vector<passenger_ref> draw_party(dice& random) {
+  auto out = std::vector<passenger_ref>(random.between(1, 3));
+  for (auto& who : out) {
+    who.passenger = passenger_id{random.next() >> 16U};
+    who.document = document_hash{random.next() >> 16U};
+  }
+  return out;
+}
+
+order_entry const* pick_order(sales_state const& sales,
+                              dice& random,
+                              std::function<bool(modelled_order const&)> const& is_wanted) {
+  auto wanted = std::vector<order_entry const*>{};
+  for (auto const& entry : sales.orders) {
+    if (is_wanted(entry.second)) {
+      wanted.push_back(&entry);
+    }
+  }
+  // The order nearest to a random id, so that a shortened story mostly picks the same one.
+  auto const near = random.next_order();
+  auto const found =
+      std::ranges::find_if(wanted, [&](auto const* entry) { return entry->first >= near; });
+  return wanted.empty() ? nullptr : found == wanted.end() ? wanted.front() : *found;
+}
+
+std::string text_of(leg_request const& leg) {
+  return fmt::format("{} S{}-S{} class {}", leg.departure, std::to_underlying(leg.stations->from),
+                     std::to_underlying(leg.stations->to), std::to_underlying(leg.place_class));
 }
 
 }  // namespace chepiao::sim::catalog

@@ -216,6 +216,26 @@ plan first_plan() {
   return out;
 }
 
+plan connecting_plan() {
+  auto out = first_plan();
+  out.services.clear();
+  auto const add_both_ways = [&](std::vector<std::uint32_t> stations, std::int32_t minute) {
+    for (auto const start : {8 * 60, 14 * 60}) {
+      auto const n = out.services.size();
+      out.services.push_back(
+          train(fmt::format("G{}", n + 1), stations, start + minute, n % 5 == 4 ? 2 : 3));
+      std::ranges::for_each(stations, [](std::uint32_t& at) { at = kStations - 1 - at; });
+    }
+  };
+  for (auto section = 0; section < kJourneyLegsMax; ++section) {
+    auto const first = static_cast<std::uint32_t>(2 * section);
+    add_both_ways({first, first + 1, first + 2}, 90 * section);
+    add_both_ways({first, first + 1, first + 2}, 90 * section + 120);
+  }
+  add_both_ways({0, 2, 4, 6}, 200);
+  return out;
+}
+
 std::string_view change_randomly(plan& p, std::vector<plan> const& earlier, dice& random) {
   auto changing = editor{p, random};
   auto roll = random.below(100);

@@ -14,8 +14,10 @@
 #include "sales/verify/audit.h"
 #include "sim/apart.h"
 #include "sim/catalog/answer_check.h"
+#include "sim/catalog/journey_check.h"
 #include "sim/catalog/model.h"
 #include "sim/catalog/random_command.h"
+#include "sim/catalog/random_journey.h"
 #include "sim/catalog/random_version.h"
 #include "sim/catalog/server.h"
 #include "sim/catalog/view_check.h"
@@ -28,6 +30,7 @@ namespace {
 
 constexpr auto kStepsOfFirstRelease = std::uint64_t{25};
 constexpr auto kReadModelEvery = std::uint64_t{20};  // seeds
+constexpr auto kJourneysReadModelEvery = std::uint64_t{2};
 constexpr auto kPolicyNames = std::array{"refuse", "move", "refund"};
 
 bool is_same_impact(catalog_impact const& a, catalog_impact const& b) {
@@ -41,16 +44,26 @@ bool is_same_impact(catalog_impact const& a, catalog_impact const& b) {
 
 class scenario {
  public:
-  scenario(std::uint64_t seed, bool prints) : seed_{seed}, prints_{prints}, random_{seed} {
+  scenario(theme about, std::uint64_t seed, bool prints)
+      : has_journeys_{about == theme::journeys}, seed_{seed}, prints_{prints}, random_{seed} {
     batch_records_max_ = random_.percent(70) ? random_.between(1, 4) : 64;
     takes_snapshots_ = random_.percent(70);
-    is_first_release_ = random_.percent(25);
+    is_first_release_ = random_.percent(25) && !has_journeys_;
     is_hurried_ = random_.percent(50);
     say(fmt::format("batches of {}{}\n{}", batch_records_max_,
                     is_first_release_ ? ", release 0.1.0" : "", to_text(plans_.front())));
     start();
     if (!is_first_release_) {
       activate_first_version();
+    }
+    if (has_journeys_) {
+      for (auto const& code : journey_promo_codes()) {
+        ask(drawn_command{code, "create the code " + code.code});
+      }
+      server_->flush();
+    }
+    if (seed_ % (has_journeys_ ? kJourneysReadModelEvery : kReadModelEvery) == 0) {
+      read_model_.emplace();
     }
   }
 
@@ -86,7 +99,9 @@ class scenario {
       std::fflush(stdout);
     }
   }
-  void note(std::string_view what) { ++out_.seen[fmt::format("catalog: {}", what)]; }
+  void note(std::string_view what) {
+    ++out_.seen[fmt::format("{}: {}", has_journeys_ ? "journeys" : "catalog", what)];
+  }
 
   void surviving_crashes(std::function<void()> const& action) {
     try {
@@ -108,6 +123,7 @@ class scenario {
   void start() {
     server_.reset();
     asked_ = nullptr;
+    offers_.clear();
     auto const stored = random_.percent(50) ? plans_.size() - 1 : random_.below(plans_.size());
     server_.emplace(data_,
                     server_options{.batch_records_max = batch_records_max_,
@@ -151,6 +167,9 @@ class scenario {
       check_granted(model_, *asked);
     }
     for (auto const& one : r.events) {
+      if (has_journeys_) {
+        observe_journeys(one);
+      }
       if (auto const* const e = std::get_if<order_affected>(&one); e != nullptr && e->notifies) {
         note(e->change == order_change::schedule_changed ? "notices of a version"
                                                          : "notices on the day");
@@ -167,6 +186,32 @@ class scenario {
                                                       : "late payments that buy again");
       }
     }
+  }
+
+  void observe_journeys(event const& one) {
+    if (auto const* const e = std::get_if<order_affected>(&one); e != nullptr && e->alternative) {
+      offers_.push_back(*e);
+    } else if (auto const* const made = std::get_if<order_reserved>(&one)) {
+      auto const legs = made->tickets.back().leg - made->tickets.front().leg + 1;
+      note(fmt::format("{} with {} legs", made->replaces ? "changes" : "holds", legs));
+      if (made->replaces && !made->replaces->others.empty()) {
+        note("changes across orders");
+      }
+      if (made->replaces && !made->replaces->rebooks.empty()) {
+        note("lost legs rebooked");
+      }
+      if (made->replaces && made->promo) {
+        note("discounts kept");
+      }
+    }
+  }
+
+  void check_journeys() {
+    server_->prepare();
+    for (auto const& offer : std::exchange(offers_, {})) {
+      check_alternative(model_, server_->state(), offer, server_->now(), out_.seen);
+    }
+    check_bookings(model_, server_->state(), server_->now(), out_.seen);
   }
 
   void settle() {
@@ -203,7 +248,10 @@ class scenario {
       server_->run_timers();
     }
     auto const roll = random_.below(100);
-    if (roll < 68 || (is_first_release_ && roll >= 74)) {
+    if (has_journeys_ && random_.percent(70)) {
+      auto const draw = roll < 75 ? draw_journey_sale : draw_disruption;
+      roll < 95 ? ask(draw(model_, server_->now(), random_)) : pass_time();
+    } else if (roll < 68 || (is_first_release_ && roll >= 74)) {
       ask(draw_sale(model_.state(), seen_plan(), random_));
     } else if (roll < 74) {
       pass_time();
@@ -215,11 +263,17 @@ class scenario {
       say("restart");
       restart();
     }
+    if (has_journeys_) {
+      check_journeys();
+    }
     if (!is_first_release_) {
       maybe_doom(1);
     }
     if (random_.percent(50)) {
       server_->flush();
+      if (has_journeys_ && read_model_) {
+        read_model_->check_changes(model_, server_->state(), server_->log());
+      }
     }
     if (random_.percent(10)) {
       check_views();
@@ -235,6 +289,20 @@ class scenario {
     say(fmt::format("it is {}", to_rfc3339(clock_, seconds{8 * 3600})));
   }
 
+  // Binds a command of this type to its quote, if it gets one.
+  template <typename Command>
+  bool add_quote(command_body& body) const {
+    auto* const request = std::get_if<Command>(&body);
+    if (request == nullptr) {
+      return false;
+    }
+    auto const cost = server_->state().quote(*request, server_->now());
+    if (cost) {
+      request->quoted = quoted_cost{cost->to_pay, cost->to_return, cost->fee, instant::max()};
+    }
+    return cost.has_value();
+  }
+
   void ask(std::optional<drawn_command> const& drawn) {
     if (!drawn) {
       return;
@@ -243,13 +311,20 @@ class scenario {
     ++out_.commands;
     server_->prepare();
     model_.demand_nobody_waits_in_vain(server_->now());
-    auto const& body = drawn->body;
+    auto body = drawn->body;
+    auto const is_quoted =
+        has_journeys_ && (add_quote<refund_tickets>(body) || add_quote<change_tickets>(body));
     auto const decided = server_->state().decide({.identity = {}, .body = body}, server_->now());
     if (!decided) {
       auto const code = row_of(decided.error().code).wire_code;
       say(fmt::format("  refused: {}", code));
-      demand(!must_be_granted(model_, body, server_->now()), "refused as {}: {}", code,
-             drawn->text);
+      if (auto const* const change = std::get_if<change_tickets>(&body);
+          change != nullptr && !change->booking_tickets.empty()) {
+        check_refused(model_, *change, decided.error().code, server_->now());
+        note(fmt::format("changes refused as {}", code));
+      }
+      demand(!is_quoted && !must_be_granted(model_, body, server_->now()), "refused as {}: {}",
+             code, drawn->text);
       return;
     }
     asked_ = decided->happened ? &body : nullptr;
@@ -392,8 +467,8 @@ class scenario {
            "{} departures and {} orders stay in memory", left.departures, left.orders);
     out_.state_root = server_->state().state_root();
     demand(out_.state_root == replayed_root(), "a full replay gives another state");
-    if (seed_ % kReadModelEvery == 0) {
-      check_read_model(model_, log);
+    if (read_model_) {
+      read_model_->check_all(model_, log);
       note("read models compared");
     }
     out_.records = report.records;
@@ -401,6 +476,7 @@ class scenario {
     out_.lasted = clock_ - kStart;
   }
 
+  bool has_journeys_;
   std::uint64_t seed_;
   bool prints_;
   dice random_;
@@ -409,11 +485,14 @@ class scenario {
   bool is_first_release_ = false;
   bool is_hurried_ = false;  // time passes quickly, so versions meet trains that are under way
   instant clock_ = kStart;
-  std::vector<plan> plans_{first_plan()};  // by serial; refused ones too
+  std::vector<plan> plans_{has_journeys_ ? connecting_plan()
+                                         : first_plan()};  // by serial; refused ones too
   std::size_t previous_serial_ = 0;
   model model_{plans_};
   data_folder data_;
   std::optional<server> server_;
+  std::optional<read_model_check> read_model_;
+  std::vector<order_affected> offers_;   // of other trains, in this step
   command_body const* asked_ = nullptr;  // whose record is observed next
   std::optional<result<activation_result>> answer_;
   std::vector<order_id> acknowledged_orders_;
@@ -423,14 +502,14 @@ class scenario {
 
 }  // namespace
 
-story whole_story(std::uint64_t seed, std::uint64_t steps) {
-  auto out = story{.seed = seed, .steps = std::vector<std::uint64_t>(steps)};
+story whole_story(theme about, std::uint64_t seed, std::uint64_t steps) {
+  auto out = story{.about = about, .seed = seed, .steps = std::vector<std::uint64_t>(steps)};
   std::iota(out.steps.begin(), out.steps.end(), 0);
   return out;
 }
 
 history play(story const& told, bool prints) {
-  auto played = scenario{told.seed, prints};
+  auto played = scenario{told.about, told.seed, prints};
   for (auto const number : told.steps) {
     played.play_step(number);
   }

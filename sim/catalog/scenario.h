@@ -5,17 +5,21 @@
 
 #include "sim/history.h"
 
-// The simulator's second scenario: sales while random catalog versions are activated.
+// The simulator's scenarios in which random catalog versions are activated during sales.
 
 namespace chepiao::sim::catalog {
 
+// What most steps are about: versions, or bookings with several legs and their disruptions.
+enum class theme : std::uint8_t { catalog, journeys };
+
 // Each step draws from a generator of its own, so any steps can be left out of a story.
 struct story {
+  theme about{};
   std::uint64_t seed = 0;
   std::vector<std::uint64_t> steps;  // their numbers
 };
 
-story whole_story(std::uint64_t seed, std::uint64_t steps);
+story whole_story(theme, std::uint64_t seed, std::uint64_t steps);
 
 // Throws `wrong`, and whatever the product throws. With `prints`, each step goes to standard output
 // before it is played.

@@ -8,15 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "sales/read_model/order_store.h"
+#include "sales/read_model/order_view.h"
 #include "sim/demand.h"
-#include "test/support/temporary_folder.h"
 
 namespace chepiao::sim::catalog {
 namespace {
 
 leg_status status_of(modelled_run const& run, held_ticket const& t) {
-  return {.cancelled = !run.carries(t.from, t.to),
+  return {.cancelled = !run.carries(t.from, t.to) || run.status.skips_either(t.from, t.to),
           .departure_delay = run.status.delay_at(t.from),
           .arrival_delay = run.status.arrival_delay_at(t.to),
           .departure_platform = run.status.platform_at(t.from),
@@ -71,6 +70,14 @@ void check_counts(sales_state const& sales, modelled_run const& run, free_counts
   }
 }
 
+// In all that journeys and money are derived from.
+bool is_same_order(order_view const& a, order_view const& b) {
+  return a.status == b.status && a.refunded == b.refunded && a.changed == b.changed &&
+         a.due == b.due && a.returned == b.returned && a.replaces == b.replaces &&
+         a.promo == b.promo && a.routes == b.routes &&
+         std::ranges::equal(a.tickets, b.tickets, {}, &held_ticket::place, &held_ticket::place);
+}
+
 }  // namespace
 
 void check_orders(model const& expected, engine const& machine) {
@@ -108,21 +115,58 @@ void check_published(model const& expected, availability const& published) {
   }
 }
 
-void check_read_model(model const& expected, journal::log& log) {
+void read_model_check::catch_up(journal::log& log) {
   auto batches = std::vector<order_store::batch>{};
-  log.read_after(0, [&](journal::row const& row) {
+  log.read_after(store_.applied_seq(), [&](journal::row const& row) {
     auto records =
         row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
     batches.push_back({.seq = row.seq,
                        .records = std::make_shared<std::vector<record> const>(std::move(records))});
   });
-  auto const folder = test::temporary_folder{};
-  auto store = order_store{folder.path()};
-  store.apply(batches);
+  store_.apply(batches);
+}
 
+void read_model_check::check_booking(sales_state const& sales, order_id id) {
+  auto const stored = store_.find_booking(id).value_or(stored_booking{});
+  auto const& members = sales.bookings.at(sales.orders.at(id).booking);
+  demand(std::ranges::is_permutation(stored.orders, members, {}, &stored_order::order) &&
+             stored.orders.front().order == members.front(),
+         "the read model has other orders in the booking of {}", id);
+  auto sums = std::map<money_move, std::int64_t>{};
+  for (auto const& line : stored.money) {
+    sums[line.what] += count(line.amount);
+  }
+  auto const totals = sales.totals_of(id);
+  demand(sums[money_move::paid] - sums[money_move::returned] == totals.kept &&
+             sums[money_move::fee] == totals.fees,
+         "the money history of {} does not add up", id);
+}
+
+void read_model_check::check_changes(model const& expected,
+                                     engine const& machine,
+                                     journal::log& log) {
+  catch_up(log);
+  for (auto const& [id, order] : expected.state().orders) {
+    auto live = machine.find_order(id);
+    if (!live || is_same_order(*live, compared_[id]) || !machine.find_order(order.booking)) {
+      continue;
+    }
+    auto stored = store_.find(id);
+    demand(stored && is_same_order(*live, view_of(*std::move(stored))),
+           "the engine and the read model differ about {}", id);
+    check_booking(expected.state(), id);
+    compared_[id] = *std::move(live);
+  }
+}
+
+void read_model_check::check_all(model const& expected, journal::log& log) {
+  catch_up(log);
+  for (auto const& [id, members] : expected.state().bookings) {
+    check_booking(expected.state(), id);
+  }
   auto accounts = std::set<account_id>{};
   for (auto const& [id, order] : expected.state().orders) {
-    auto const shown = store.find(id);
+    auto const shown = store_.find(id);
     demand(shown.has_value(), "the read model lacks {}", id);
     check_tickets(expected.state(), *shown, "the read model");
     accounts.insert(order.account);
@@ -130,8 +174,8 @@ void check_read_model(model const& expected, journal::log& log) {
   auto notices = std::map<order_id, std::size_t>{};
   for (auto const account : accounts) {
     auto before = std::numeric_limits<std::int64_t>::max();
-    for (auto page = store.notices_of(account, before, 100); !page.empty();
-         page = store.notices_of(account, before, 100)) {
+    for (auto page = store_.notices_of(account, before, 100); !page.empty();
+         page = store_.notices_of(account, before, 100)) {
       for (auto const& one : page) {
         notices[one.order] += one.kind == notice_kind::schedule_changed ? 1 : 0;
       }
