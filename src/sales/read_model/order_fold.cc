@@ -1,7 +1,6 @@
 #include "sales/read_model/order_fold.h"
 
 #include <algorithm>
-#include <span>
 #include <unordered_set>
 #include <utility>
 #include <variant>
@@ -17,15 +16,6 @@ namespace {
 std::uint64_t mask_of_all(std::size_t tickets) {
   CHECK(tickets <= 64);
   return tickets == 0 ? 0 : ~std::uint64_t{0} >> (64 - tickets);
-}
-
-std::uint64_t mask_of(std::span<std::uint8_t const> tickets) {
-  auto mask = std::uint64_t{0};
-  for (auto const index : tickets) {
-    CHECK(index < 64);
-    mask |= std::uint64_t{1} << index;
-  }
-  return mask;
 }
 
 void add_money_line(order_record& order, money_record const& line) {
@@ -76,6 +66,7 @@ notice_kind notice_of(order_change change) {
 
 order_fold::order_fold(sql::connection& db)
     : orders_{db},
+      links_{db},
       provider_{db},
       routes_{db},
       insert_notice_{
@@ -133,6 +124,7 @@ void order_fold::on(instant at, order_reserved const& e) {
                                                 .expires_at = e.expires_at,
                                                 .tickets = {},
                                                 .replaces = e.replaces});
+    links_.add(e.order, e.replaces->order);
   }
 }
 
@@ -172,8 +164,8 @@ void order_fold::on(instant, departure_revised const& e) {
 
 void order_fold::on(instant at, order_affected const& e) {
   auto& order = known(e.order);
-  auto const fee_free = mask_of(e.fee_free);
-  auto const offered = e.alternative ? mask_of(e.tickets) : 0;
+  auto const fee_free = ticket_mask(e.fee_free);
+  auto const offered = e.alternative ? ticket_mask(e.tickets) : 0;
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto& ticket = order.tickets[i];
     ticket.fee_free = ticket.fee_free || (fee_free >> i & 1U) != 0;
@@ -182,23 +174,27 @@ void order_fold::on(instant at, order_affected const& e) {
     }
   }
   if (e.notifies) {
-    notify(order,
-           {.at = at, .kind = notice_of(e.change), .delay = e.delay, .fee_free = fee_free != 0});
+    // The tickets of a missed connection may be free already, or be those of another order.
+    auto const is_free = fee_free != 0 || e.change == order_change::connection_missed;
+    notify(order, {.at = at, .kind = notice_of(e.change), .delay = e.delay, .fee_free = is_free});
   }
 }
 
 void order_fold::on(instant at, order_cancelled const& e) {
   auto& order = known(e.order);
-  give_up(order, at, order_status::cancelled);
+  auto const was_queued = order.status == order_status::paid;
+  auto const deposit = give_up(order, at, order_status::cancelled);
   if (e.cause == refund_cause::disruption) {
-    notify(order, {.at = at, .kind = notice_kind::hold_ended});
+    notify(order, {.at = at,
+                   .kind = was_queued ? notice_kind::waitlist_ended : notice_kind::hold_ended,
+                   .amount = deposit});
   }
 }
 
 void order_fold::on(instant at, order_expired const& e) {
   auto& order = known(e.order);
   if (give_up(order, at, order_status::expired) > minor_units{}) {
-    notify(order, {.at = at, .kind = notice_kind::waitlist_ended});
+    notify(order, {.at = at, .kind = notice_kind::waitlist_ended, .amount = order.returned});
   }
 }
 
@@ -218,7 +214,7 @@ void order_fold::on(instant at, tickets_refunded const& e) {
   add_money_line(order, {.at = at, .what = money_move::returned, .amount = e.amount});
   add_money_line(order, {.at = at, .what = money_move::fee, .amount = e.fee});
   order.returned += e.amount;
-  remove_tickets(order, mask_of(e.tickets));
+  remove_tickets(order, ticket_mask(e.tickets));
   if (e.cause != refund_cause::asked) {
     notify(order,
            {.at = at,
@@ -252,11 +248,14 @@ void order_fold::on(instant at, tickets_changed const& e) {
   order.returned = e.returned;
   order.credit = e.credit;
 
-  auto& old = known(change.order);
-  old.changed |= mask_of(change.tickets);
-  remove_tickets(old, mask_of(change.tickets));
+  for (auto const& part : change.parts()) {
+    auto& old = known(part.order);
+    old.changed |= part.tickets;
+    remove_tickets(old, part.tickets);
+  }
   if (e.cause == refund_cause::disruption) {
-    notify(old, {.at = at, .kind = notice_kind::moved, .other = e.order, .amount = e.returned});
+    notify(known(change.order),
+           {.at = at, .kind = notice_kind::moved, .other = e.order, .amount = e.returned});
   }
 }
 
@@ -306,6 +305,9 @@ void order_fold::remove_tickets(order_record& order, std::uint64_t tickets) {
 // Only an order on the waitlist is PAID between records, and its total is the deposit.
 minor_units order_fold::give_up(order_record& order, instant at, order_status next) {
   end_tickets(order, ~std::uint64_t{0});
+  if (!order.replaces.empty()) {
+    links_.abandon(order.id);
+  }
   if (std::exchange(order.status, next) == order_status::paid) {
     order.returned = order.total;
   }

@@ -8,6 +8,7 @@
 #include "platform/base/ids.h"
 #include "platform/db/sql.h"
 #include "sales/event/record.h"
+#include "sales/read_model/booking_links.h"
 #include "sales/read_model/notice.h"
 #include "sales/read_model/order_buffer.h"
 #include "sales/read_model/order_schema.h"
@@ -99,6 +100,7 @@ class order_fold {
   void notify(order_record const&, notice_details const&);
 
   order_buffer orders_;
+  booking_links links_;
   provider_fold provider_;
   route_fold routes_;
   sql::statement insert_notice_;

@@ -12,10 +12,23 @@
 #include "sales/read_model/order_schema.h"
 
 namespace chepiao {
+namespace {
+
+money_line statement_line(order_record const& order, money_record const& line) {
+  return {.at = line.at,
+          .order = order.id,
+          .what = line.what,
+          .method = line.method,
+          .amount = line.amount,
+          .money = order.money};
+}
+
+}  // namespace
 
 order_reader::order_reader(std::filesystem::path const& database)
     : db_{open_reader(database)},
       orders_{db_},
+      links_{db_},
       notices_{db_.prepare("SELECT notice_no, account, at, kind, order_id, other, amount, currency,"
                            " delay_s, fee_free FROM notices WHERE account = ? AND notice_no < ?"
                            " ORDER BY notice_no DESC LIMIT ?")},
@@ -32,6 +45,37 @@ std::optional<stored_order> order_reader::find(order_id order) {
   auto const snapshot = orders_.snapshot();
   auto row = order_record{};
   return orders_.find(order, row) ? std::optional{order_in(row)} : std::nullopt;
+}
+
+std::optional<stored_booking> order_reader::find_booking(order_id member) {
+  auto const snapshot = orders_.snapshot();
+  auto out = stored_booking{};
+  auto row = order_record{};
+  for (auto const id : links_.orders_with(member, stored_booking::kAbandonedMax)) {
+    if (!orders_.find(id, row)) {
+      return std::nullopt;
+    }
+    out.orders.push_back(order_in(row));
+    for (auto const& line : row.money_lines) {
+      out.money.push_back(statement_line(row, line));
+    }
+  }
+  std::ranges::stable_sort(out.money, {}, &money_line::at);
+  return out;
+}
+
+std::optional<order_id> order_reader::find_by_reference(account_id account,
+                                                        order_reference reference) {
+  auto const snapshot = orders_.snapshot();
+  auto found = std::optional<order_id>{};
+  auto left = order_store::kReferenceSearchMax;
+  orders_.visit_back_from(orders_.latest_of(account), [&](order_record const& row) {
+    if (reference_of(row.id) == reference) {
+      found = row.id;
+    }
+    return !found && --left > 0;
+  });
+  return found;
 }
 
 std::vector<stored_order> order_reader::newest(account_id account,
@@ -91,12 +135,7 @@ std::vector<money_line> order_reader::statement(account_id account,
   orders_.visit_back_from(orders_.latest_of(account), [&](order_record const& order) {
     for (auto const& line : std::views::reverse(order.money_lines)) {
       if (line.at >= from && line.at < before) {
-        out.push_back({.at = line.at,
-                       .order = order.id,
-                       .what = line.what,
-                       .method = line.method,
-                       .amount = line.amount,
-                       .money = order.money});
+        out.push_back(statement_line(order, line));
       }
     }
     if (out.size() > 2 * limit) {
@@ -135,12 +174,18 @@ stored_order order_reader::order_in(order_record const& row) {
                             .credit = row.credit,
                             .is_test = is_test(row),
                             .routes = routes_.routes_of(row.tickets, is_over ? 0 : ~row.refunded),
-                            .promo = row.promo};
+                            .promo = row.promo,
+                            .booking = row.id};
   for (auto const& ticket : row.tickets) {
     order.tickets.push_back(ticket.held);
   }
   if (!row.replaces.empty()) {
     order.replaces = stored_exchange(row.replaces);
+    order.booking = links_.booking_of(row.id);
+    // The row gets its credit only when the change completes, but the amount due needs it.
+    if (row.status == order_status::reserved) {
+      order.credit = worth_of(order.replaces->parts());
+    }
   }
   if (!row.waits_for.empty()) {
     order.waits_for = stored_waiting(row.waits_for);
@@ -151,18 +196,37 @@ stored_order order_reader::order_in(order_record const& row) {
   return order;
 }
 
-// Follows completed changes back to the first order.
+minor_units order_reader::worth_of(ticket_set const& tickets) {
+  auto sum = minor_units{};
+  auto row = order_record{};
+  for (auto const& part : tickets) {
+    if (orders_.find(part.order, row)) {
+      for (auto const index : ticket_indices(part.tickets)) {
+        sum += row.tickets.at(index).held.price;
+      }
+    }
+  }
+  return sum;
+}
+
+// Follows the credit of completed changes back to every order that it came from.
 bool order_reader::is_test(order_record const& latest) {
   auto const is_sandbox_payment = [](money_record const& line) {
     return line.what == money_move::paid && line.method == payment_method::sandbox;
   };
   auto earlier = order_record{};
+  auto sources = ticket_set{};
+  auto visited = std::size_t{0};
   for (auto const* order = &latest;; order = &earlier) {
     if (std::ranges::any_of(order->money_lines, is_sandbox_payment)) {
       return true;
     }
-    if (order->credit <= minor_units{} || order->replaces.empty() ||
-        !orders_.find(stored_exchange(order->replaces).order, earlier)) {
+    if (order->credit > minor_units{} && !order->replaces.empty()) {
+      for (auto const& part : stored_exchange(order->replaces).parts()) {
+        add_to(sources, part);
+      }
+    }
+    if (visited == sources.size() || !orders_.find(sources[visited++].order, earlier)) {
       return false;
     }
   }

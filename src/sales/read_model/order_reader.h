@@ -8,6 +8,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/db/sql.h"
+#include "sales/read_model/booking_links.h"
 #include "sales/read_model/order_record_table.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/route_reader.h"
@@ -27,6 +28,8 @@ class order_reader {
   // Notices numbered below `before`, newest first.
   std::vector<notice> notices(account_id, std::int64_t before, std::size_t limit);
   // As in order_store.
+  std::optional<stored_booking> find_booking(order_id);
+  std::optional<order_id> find_by_reference(account_id, order_reference);
   std::vector<money_line> statement(account_id, instant from, instant before, std::size_t limit);
   std::vector<day_closed> closed_days(service_day before, std::size_t limit);
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
@@ -34,10 +37,12 @@ class order_reader {
 
  private:
   stored_order order_in(order_record const&);
+  minor_units worth_of(ticket_set const&);
   bool is_test(order_record const&);
 
   sql::connection db_;
   order_record_table orders_;
+  booking_links links_;
   sql::statement notices_;
   sql::statement closed_days_;
   sql::statement moved_by_;

@@ -176,11 +176,24 @@ CREATE TABLE latest_orders (
 ) STRICT;
 )sql";
 
+// link_old_orders() fills the first table and drops the second.
+constexpr auto kBookingLinks = R"sql(
+CREATE TABLE booking_links (
+  link_no       INTEGER PRIMARY KEY,
+  id            BLOB    NOT NULL UNIQUE,
+  booking       BLOB    NOT NULL,
+  abandoned     INTEGER NOT NULL DEFAULT 0
+) STRICT;
+CREATE INDEX links_of_booking ON booking_links (booking, abandoned);
+CREATE TABLE links_pending (unused INTEGER) STRICT;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}, {7, kPromoColumns}, {8, kPackedOrders}};
+  return {{4, kTables},       {5, kReversalsTable}, {6, kRoutes},
+          {7, kPromoColumns}, {8, kPackedOrders},   {9, kBookingLinks}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

@@ -31,6 +31,7 @@ day_closed stored_day(std::span<std::byte const>);
 //   order_ids  the number of each order
 //   latest_orders  each account's latest order, which links to the one before. Unlike an index by
 //            account, it does not grow with sales, so neither do the pages that a commit touches
+//   booking_links  the booking of each change or move
 //   itineraries  the numbers, stops and times of trains, each once
 //   routes   a departure's id and itinerary; a new row for every change of either
 //   runs     one row a departure, whatever its ids: its present route, the part that is run, and

@@ -7,6 +7,7 @@
 #include "platform/db/open_database.h"
 #include "platform/db/reader_pool.h"
 #include "platform/db/transaction.h"
+#include "sales/read_model/booking_links.h"
 #include "sales/read_model/order_fold.h"
 #include "sales/read_model/order_reader.h"
 #include "sales/read_model/pack_old_orders.h"
@@ -17,18 +18,6 @@ namespace {
 constexpr auto kReaders = std::size_t{3};
 constexpr auto kPageMax = std::size_t{100};
 
-// The row of a change gets its credit only when the change completes, but the amount due needs it.
-void add_pending_credit(order_reader& reader, stored_order& order) {
-  if (!order.replaces || order.status != order_status::reserved) {
-    return;
-  }
-  if (auto const old = reader.find(order.replaces->order)) {
-    for (auto const index : order.replaces->tickets) {
-      order.credit += old->tickets.at(index).price;
-    }
-  }
-}
-
 std::filesystem::path database_in(std::filesystem::path const& folder) {
   return folder / "store.db";
 }
@@ -36,6 +25,7 @@ std::filesystem::path database_in(std::filesystem::path const& folder) {
 sql::connection open_store_file(std::filesystem::path const& database) {
   auto db = open_database(database, durability::in_order, order_migrations());
   pack_old_orders(db);
+  link_old_orders(db);
   return db;
 }
 
@@ -96,13 +86,8 @@ order_page order_store::orders_of(account_id account, std::string_view cursor, s
   }
   auto const size = std::clamp(limit, std::size_t{1}, kPageMax);
   auto page = order_page{};
-  page.orders = impl_->readers.with([&](order_reader& r) {
-    auto orders = r.newest(account, after, size + 1);
-    for (auto& each : orders) {
-      add_pending_credit(r, each);
-    }
-    return orders;
-  });
+  page.orders =
+      impl_->readers.with([&](order_reader& r) { return r.newest(account, after, size + 1); });
   if (page.orders.size() > size) {
     page.orders.pop_back();
     page.next = to_text(page.orders.back().order);
@@ -138,13 +123,17 @@ std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::si
 }
 
 std::optional<stored_order> order_store::find(order_id order) {
-  return impl_->readers.with([&](order_reader& r) {
-    auto found = r.find(order);
-    if (found) {
-      add_pending_credit(r, *found);
-    }
-    return found;
-  });
+  return impl_->readers.with([&](order_reader& r) { return r.find(order); });
+}
+
+std::optional<stored_booking> order_store::find_booking(order_id order) {
+  return impl_->readers.with([&](order_reader& r) { return r.find_booking(order); });
+}
+
+std::optional<order_id> order_store::find_by_reference(account_id account,
+                                                       order_reference reference) {
+  return impl_->readers.with(
+      [&](order_reader& r) { return r.find_by_reference(account, reference); });
 }
 
 }  // namespace chepiao

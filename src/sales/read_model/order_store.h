@@ -11,6 +11,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/base/order_reference.h"
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/read_model/money_line.h"
@@ -42,6 +43,17 @@ struct stored_order {
   bool is_test = false;                // paid through the sandbox, or changed from such an order
   std::vector<ticket_route> routes{};  // as in order_view
   std::optional<promo_use> promo{};
+  order_id booking{};  // the booking's first order
+};
+
+// An order with all its changes and moves.
+struct stored_booking {
+  // Nothing limits the changes that end unpaid, so only the latest are listed, and the one that
+  // was looked up.
+  static constexpr auto kAbandonedMax = std::size_t{20};
+
+  std::vector<stored_order> orders;  // oldest first; never empty
+  std::vector<money_line> money;     // oldest first
 };
 
 // Where a page of orders ends; empty text = start. Newest first.
@@ -75,6 +87,11 @@ class order_store {
   // `limit` is brought into 1..100. Throws std::invalid_argument for a cursor that is not ours.
   order_page orders_of(account_id, std::string_view cursor, std::size_t limit);
   std::optional<stored_order> find(order_id);
+  std::optional<stored_booking> find_booking(order_id);  // by any of its orders
+  // The account's latest order with this reference, among its kReferenceSearchMax latest. An index
+  // would cost every sale a write to a random page.
+  static constexpr auto kReferenceSearchMax = std::size_t{10'000};
+  std::optional<order_id> find_by_reference(account_id, order_reference);
   // What the account paid and got back from one moment to before the other, oldest first; at most
   // kStatementMax lines.
   static constexpr auto kStatementMax = std::size_t{10'000};

@@ -1,7 +1,6 @@
 #include "sales/read_model/order_view.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <utility>
 
 namespace chepiao {
@@ -24,12 +23,12 @@ order_view view_of(stored_order stored) {
   out.promo = std::move(stored.promo);
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
-                                 .tickets = {},
+                                 .tickets = ticket_mask(stored.replaces->tickets),
                                  .credit = stored.credit,
-                                 .fee = stored.replaces->fee + stored.replaces->difference_fee};
-    for (auto const index : stored.replaces->tickets) {
-      out.replaces->tickets |= std::uint64_t{1} << index;
-    }
+                                 .fee = stored.replaces->fee + stored.replaces->difference_fee,
+                                 .others = std::move(stored.replaces->others),
+                                 .rebooks = std::move(stored.replaces->rebooks),
+                                 .booking = stored.booking};
     out.due = std::max(stored.total + out.replaces->fee - stored.credit, minor_units{});
   }
   if (stored.waits_for) {

@@ -33,6 +33,9 @@ void touched_departures::note(event const& happened, touched& found) {
     end(refunded->order, found);
   } else if (auto const* changed = std::get_if<tickets_changed>(&happened)) {
     end(changed->old_order, found);
+    for (auto const& other : changed->others) {
+      end(other.order, found);
+    }
   } else if (auto const* restocked = std::get_if<departure_restocked>(&happened)) {
     found.departures.insert(restocked->departure);
   } else if (auto const* off = std::get_if<departure_cancelled>(&happened)) {

@@ -169,6 +169,17 @@ TEST(feed_of_many, never_calls_a_watcher_whose_handle_went) {
   EXPECT_EQ(late_calls, 0);
 }
 
+TEST(touched_departures, include_those_of_every_order_in_a_change) {
+  auto changes = touched_departures{9};
+  auto const next_day = departure_id{kMorningTrain.service, kMorningTrain.day + 1};
+  auto const sales =
+      test::record_of({reservation_on(1, {kMorningTrain}), reservation_on(2, {next_day})});
+  changes.by({&sales, 1});
+  auto const change = test::record_of({tickets_changed{
+      .order = order_number(3), .old_order = order_number(1), .others = {{order_number(2), 1}}}});
+  EXPECT_EQ(changes.by({&change, 1}).departures, (std::set{kMorningTrain, next_day}));
+}
+
 TEST(touched_departures, remembers_the_newest_orders) {
   auto changes = touched_departures{2};
   for (auto n = std::uint64_t{1}; n <= 3; ++n) {

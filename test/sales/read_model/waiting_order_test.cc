@@ -65,6 +65,23 @@ TEST(waiting_order, takes_it_in_the_transaction_in_which_it_began_to_wait) {
   expect_both_wishes(store);
 }
 
+TEST(waiting_order, has_notices_of_a_disruption_and_of_the_deposit_that_goes_back) {
+  auto const id = order_number(1);
+  for (auto const& ending : std::vector<event>{
+           order_cancelled{.order = id, .cause = refund_cause::disruption}, order_expired{id}}) {
+    auto const folder = test::temporary_folder{};
+    auto store = order_store{folder.path()};
+    test::apply(store, 1,
+                {waitlisted(), payment_captured{id, {}, minor_units{5'000}},
+                 order_affected{id, order_change::not_running, {}, {}}, ending});
+    auto const notices = store.notices_of(kAlice, 100, 10);
+    ASSERT_EQ(notices.size(), 2U);
+    EXPECT_EQ(notices[1].kind, notice_kind::not_running);
+    EXPECT_EQ(notices[0].kind, notice_kind::waitlist_ended);
+    EXPECT_EQ(notices[0].amount, minor_units{5'000});
+  }
+}
+
 TEST(waiting_order, must_be_known_to_wait) {
   auto const folder = test::temporary_folder{};
   auto store = order_store{folder.path()};
