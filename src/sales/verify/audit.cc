@@ -41,7 +41,7 @@ class auditor {
     promos_.paid(e.order);
   }
   void fold(order_ticketed const& e, instant) { orders_.ticketed(e, found_); }
-  void fold(tickets_refunded const& e, instant) { orders_.refunded(e, seats_, found_); }
+  void fold(tickets_refunded const& e, instant at) { orders_.refunded(e, at, seats_, found_); }
   void fold(keys_forgotten const& e, instant at) { keys_.forget(e, at, found_); }
   void fold(departure_closed const& e, instant at) {
     seats_.close(e, at, found_);

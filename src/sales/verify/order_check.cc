@@ -17,6 +17,13 @@ std::string amounts(std::int64_t a, char const* word, std::int64_t b) {
   return std::to_string(a) + " " + word + " " + std::to_string(b);
 }
 
+bool is_well_formed(exchange const& change) {
+  auto const gives_back = !change.tickets.empty();
+  return (gives_back || (change.others.empty() && !change.rebooks.empty())) &&
+         ticket_indices(ticket_mask(change.tickets)) == change.tickets && count(change.fee) >= 0 &&
+         count(change.difference_fee) >= 0;
+}
+
 }  // namespace
 
 order_check::order* order_check::find(order_id id, findings& out) {
@@ -47,7 +54,7 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
     out.demand(count(t.price) >= 0, "price_negative", name);
     fresh.price += count(t.price);
   }
-  begin_change(e, fresh, out);
+  begin_change(e, fresh, at, seats, out);
   auto const number = orders_.add(e.order, std::move(fresh));
   if (!number) {
     out.add("order_made_twice", to_text(name));
@@ -61,47 +68,87 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
 
 // The tickets to be changed are the same buyer's, are there, and nothing else is about to happen to
 // them.
-void order_check::begin_change(order_reserved const& e, order& fresh, findings& out) {
+void order_check::begin_change(
+    order_reserved const& e, order& fresh, instant at, seat_check const& seats, findings& out) {
   if (!e.replaces) {
     return;
   }
   auto const name = to_text(e.order);
-  auto* const old = find(e.replaces->order, out);
-  if (old == nullptr) {
-    return;
+  auto const& change = *e.replaces;
+  auto named = ticket_set{{.order = change.order}};
+  named.insert(named.end(), change.others.begin(), change.others.end());
+  named.insert(named.end(), change.rebooks.begin(), change.rebooks.end());
+  auto is_own = true;
+  for (auto const& part : named) {
+    auto const* const old = find(part.order, out);
+    if (old == nullptr) {
+      return;
+    }
+    is_own = is_own && old->account == e.account;
   }
-  out.demand(old->account == e.account, "changed_by_another", name);
-  out.demand(old->status == order_status::ticketed, "illegal_transition", name);
-  out.demand(old->changing_to == order_id{}, "changed_twice_at_once", name);
-  out.demand(!e.replaces->tickets.empty() && count(e.replaces->fee) >= 0 &&
-                 count(e.replaces->difference_fee) >= 0,
-             "change_malformed", name);
-  for (auto const index : e.replaces->tickets) {
-    auto const there = index < old->tickets.size() && (old->refunded >> index & 1U) == 0;
-    out.demand(there, "ticket_unknown", name);
+  out.demand(is_own, "changed_by_another", name);
+  out.demand(is_well_formed(change), "change_malformed", name);
+  auto is_free = true;
+  for (auto const& part : change.parts()) {
+    auto& old = *orders_.find(part.order);
+    auto const tickets = ticket_indices(part.tickets);
+    out.demand(old.status == order_status::ticketed, "illegal_transition", name);
+    out.demand(old.changing_to == order_id{}, "changed_twice_at_once", name);
+    for (auto const index : tickets) {
+      auto const there = index < old.tickets.size() && (old.refunded >> index & 1U) == 0;
+      out.demand(there, "ticket_unknown", name);
+    }
+    is_free = is_free && are_fee_free(old, tickets, at, seats);
+    old.changing_to = e.order;
   }
-  out.demand(!are_fee_free(*old, e.replaces->tickets) ||
-                 e.replaces->fee + e.replaces->difference_fee == minor_units{},
+  out.demand(!is_free || change.fee + change.difference_fee == minor_units{},
              "fee_on_a_free_ticket", name);
-  old->changing_to = e.order;
-  fresh.replaces = e.replaces;
+  fresh.replaces = change;
 }
 
 void order_check::end_change(order& o) {
   if (o.replaces) {
-    if (auto* const old = orders_.find(o.replaces->order)) {
-      old->changing_to = {};
+    for (auto const& part : o.replaces->parts()) {
+      orders_.find(part.order)->changing_to = {};
     }
     o.replaces.reset();
   }
 }
 
-std::int64_t order_check::worth(order const& o, std::vector<std::uint8_t> const& tickets) {
+std::int64_t order_check::worth(ticket_set const& tickets) {
   auto sum = std::int64_t{0};
-  for (auto const index : tickets) {
-    sum += index < o.tickets.size() ? count(o.tickets[index].price) : 0;
+  for (auto const& id : ticket_ids_in(tickets)) {
+    auto const& held = orders_.find(id.order)->tickets;
+    sum += id.index < held.size() ? count(held[id.index].price) : 0;
   }
   return sum;
+}
+
+std::int64_t order_check::exchange_part(tickets_changed const& e,
+                                        order_tickets part,
+                                        seat_check& seats,
+                                        findings& out) {
+  auto* const old = find(part.order, out);
+  if (old == nullptr) {
+    return 0;
+  }
+  auto const tickets = ticket_indices(part.tickets);
+  out.demand(e.cause == refund_cause::disruption || !is_used(*old, tickets),
+             "changed_after_check_in", e.order);
+  auto const credit = lose(*old, part.order, tickets, seats, out);
+  old->changed |= part.tickets;
+  old->given_back += credit;
+  note_gone(*old);
+  return credit;
+}
+
+void order_check::rebook(order_tickets part, findings& out) {
+  if (auto* const old = find(part.order, out)) {
+    auto const paid_back = old->refunded & ~old->changed;
+    out.demand((part.tickets & ~paid_back) == 0, "rebooked_without_refund", part.order);
+    out.demand((part.tickets & old->rebooked) == 0, "ticket_rebooked_twice", part.order);
+    old->rebooked |= part.tickets;
+  }
 }
 
 // An order ends that nobody travels with; what was paid goes back.
@@ -153,8 +200,7 @@ void order_check::captured(payment_captured const& e, instant at, findings& out)
   out.demand(at < o->expires_at, "paid_after_its_deadline", name);
   auto due = o->price;
   if (o->replaces) {
-    auto const* const old = orders_.find(o->replaces->order);
-    auto const credit = old == nullptr ? 0 : worth(*old, o->replaces->tickets);
+    auto const credit = worth(o->replaces->parts());
     due += count(o->replaces->fee) + count(o->replaces->difference_fee) - credit;
   }
   out.demand(count(e.amount) == due, "captured_another_amount",
@@ -188,25 +234,21 @@ void order_check::changed(tickets_changed const& e, seat_check& seats, findings&
     return;
   }
   auto const change = *o->replaces;
-  out.demand(e.old_order == change.order, "change_of_another_order", name);
-  auto* const old = find(change.order, out);
-  if (old == nullptr) {
-    return;
+  out.demand(e.old_order == change.order && e.others == change.others, "change_of_another_order",
+             name);
+  auto credit = std::int64_t{0};
+  for (auto const& part : change.parts()) {
+    credit += exchange_part(e, part, seats, out);
   }
-  out.demand(e.cause == refund_cause::disruption || !is_used(*old, change.tickets),
-             "changed_after_check_in", name);
-  auto const credit = lose(*old, change.order, change.tickets, seats, out);
-  for (auto const index : change.tickets) {
-    old->changed |= std::uint64_t{1} << (index & 63U);
+  for (auto const& part : change.rebooks) {
+    rebook(part, out);
   }
-  note_gone(*old);
   auto const fees = count(change.fee) + count(change.difference_fee);
   out.demand(e.cause != refund_cause::disruption || fees == 0, "fee_without_cause", name);
   out.demand(count(e.credit) == credit, "change_of_another_amount",
              name + ": " + amounts(count(e.credit), "for", credit));
   out.demand(count(e.returned) >= 0 && o->paid + credit == o->price + fees + count(e.returned),
              "change_does_not_add_up", name);
-  old->given_back += credit;
   returned_ += count(e.returned);
   o->paid += credit - fees - count(e.returned);
   o->status = order_status::paid;
@@ -365,12 +407,12 @@ void order_check::note_gone(order& o) {
 }
 
 // Is one of the tickets given in exchange for those of an order that is not paid yet?
-bool order_check::about_to_change(order const& o, std::vector<std::uint8_t> const& tickets) {
+bool order_check::about_to_change(order const& o,
+                                  order_id id,
+                                  std::vector<std::uint8_t> const& tickets) {
   auto const* const next = orders_.find(o.changing_to);
-  return next != nullptr && next->replaces && std::ranges::any_of(tickets, [&](auto ticket) {
-           return std::ranges::find(next->replaces->tickets, ticket) !=
-                  next->replaces->tickets.end();
-         });
+  return next != nullptr && next->replaces &&
+         (mask_in(next->replaces->parts(), id) & ticket_mask(tickets)) != 0;
 }
 
 bool order_check::is_used(order const& o, std::vector<std::uint8_t> const& tickets) {
@@ -378,13 +420,16 @@ bool order_check::is_used(order const& o, std::vector<std::uint8_t> const& ticke
       tickets, [&](auto ticket) { return (o.checked_in >> (ticket & 63U) & 1U) != 0; });
 }
 
-void order_check::refunded(tickets_refunded const& e, seat_check& seats, findings& out) {
+void order_check::refunded(tickets_refunded const& e,
+                           instant at,
+                           seat_check& seats,
+                           findings& out) {
   auto* const o = find(e.order, out);
   if (o == nullptr) {
     return;
   }
   auto const name = to_text(e.order);
-  out.demand(!about_to_change(*o, e.tickets), "refunded_while_changing", name);
+  out.demand(!about_to_change(*o, e.order, e.tickets), "refunded_while_changing", name);
   out.demand(e.cause != refund_cause::asked || !is_used(*o, e.tickets), "refunded_after_check_in",
              name);
   auto const price = lose(*o, e.order, e.tickets, seats, out);
@@ -392,7 +437,8 @@ void order_check::refunded(tickets_refunded const& e, seat_check& seats, finding
   out.demand(count(e.amount) >= 0 && count(e.fee) >= 0 && back == price, "refund_of_another_amount",
              name + ": " + amounts(back, "for", price));
   out.demand(e.cause == refund_cause::asked || e.fee == minor_units{}, "fee_without_cause", name);
-  out.demand(!are_fee_free(*o, e.tickets) || e.fee == minor_units{}, "fee_on_a_free_ticket", name);
+  out.demand(!are_fee_free(*o, e.tickets, at, seats) || e.fee == minor_units{},
+             "fee_on_a_free_ticket", name);
   o->given_back += back;
   returned_ += count(e.amount);
   out.demand(o->given_back <= o->paid, "refunds_exceed_captures",

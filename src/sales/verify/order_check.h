@@ -20,7 +20,7 @@ class order_check {
   void expired(order_expired const&, instant at, seat_check&, findings&);
   void captured(payment_captured const&, instant at, findings&);
   void ticketed(order_ticketed const&, findings&);
-  void refunded(tickets_refunded const&, seat_check&, findings&);
+  void refunded(tickets_refunded const&, instant at, seat_check&, findings&);
   void changed(tickets_changed const&, seat_check&, findings&);
   void waitlisted(order_waitlisted const&, instant at, findings&);
   void widened(order_widened const&, findings&);
@@ -50,9 +50,13 @@ class order_check {
  private:
   using order = audited_order;
   order* find(order_id, findings&);
-  void begin_change(order_reserved const&, order&, findings&);
+  void begin_change(order_reserved const&, order&, instant at, seat_check const&, findings&);
   void end_change(order&);
-  bool about_to_change(order const&, std::vector<std::uint8_t> const&);
+  // The tickets are gone to the order of the event; their price.
+  std::int64_t exchange_part(tickets_changed const&, order_tickets, seat_check&, findings&);
+  void rebook(order_tickets, findings&);
+  std::int64_t worth(ticket_set const&);
+  bool about_to_change(order const&, order_id, std::vector<std::uint8_t> const&);
   void give_up(order&, order_id, order_status, seat_check&, findings&);
   // Counts the tickets as gone; their price.
   std::int64_t lose(order&, order_id, std::vector<std::uint8_t> const&, seat_check&, findings&);
@@ -60,10 +64,12 @@ class order_check {
   void revise_wishes(departure_revised const&, findings&);
   void rename_departure(departure_id from, departure_id to);
   static bool is_live(order const&, std::size_t ticket);
-  static bool are_fee_free(order const&, std::vector<std::uint8_t> const&);
+  static bool are_fee_free(order const&,
+                           std::vector<std::uint8_t> const&,
+                           instant at,
+                           seat_check const&);
   static bool is_used(order const&, std::vector<std::uint8_t> const&);
   static void note_gone(order&);
-  static std::int64_t worth(order const&, std::vector<std::uint8_t> const&);
   static bool is_over(order const&, seat_check const&);
 
   order_table orders_;

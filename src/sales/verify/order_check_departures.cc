@@ -118,9 +118,15 @@ void order_check::affected(order_affected const& e, findings& out) {
   }
 }
 
-bool order_check::are_fee_free(order const& o, std::vector<std::uint8_t> const& tickets) {
-  return std::ranges::all_of(tickets,
-                             [&](auto ticket) { return (o.fee_free >> (ticket & 63U) & 1U) != 0; });
+// The right may end when the train leaves.
+bool order_check::are_fee_free(order const& o,
+                               std::vector<std::uint8_t> const& tickets,
+                               instant at,
+                               seat_check const& seats) {
+  return std::ranges::all_of(tickets, [&](auto ticket) {
+    return ticket < o.tickets.size() && (o.fee_free >> (ticket & 63U) & 1U) != 0 &&
+           seats.is_ahead(o.tickets[ticket], at);
+  });
 }
 
 }  // namespace chepiao

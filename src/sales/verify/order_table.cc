@@ -12,7 +12,8 @@ bool is_packable(audited_order const& o) {
   auto const is_small = [](std::int64_t amount) { return std::in_range<std::int32_t>(amount); };
   return !o.replaces && !o.waits_for && o.changing_to == order_id{} &&
          o.tickets.size() <= kPackedTicketsMax &&
-         (o.refunded | o.changed | o.checked_in | o.fee_free) >> kPackedTicketsMax == 0 &&
+         (o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free) >> kPackedTicketsMax ==
+             0 &&
          is_small(o.price) && is_small(o.paid) && is_small(o.given_back) &&
          std::ranges::all_of(o.tickets, [&](auto const& t) { return is_small(count(t.price)); });
 }
@@ -84,6 +85,7 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.given_back = stored.given_back;
   out.refunded = stored.refunded;
   out.changed = stored.changed;
+  out.rebooked = stored.rebooked;
   out.checked_in = stored.checked_in;
   out.fee_free = stored.fee_free;
   out.settled = stored.settled;
@@ -117,6 +119,7 @@ void order_table::pack(audited_order const& o, row& out) {
   out.given_back = static_cast<std::int32_t>(o.given_back);
   out.refunded = static_cast<std::uint16_t>(o.refunded);
   out.changed = static_cast<std::uint16_t>(o.changed);
+  out.rebooked = static_cast<std::uint16_t>(o.rebooked);
   out.checked_in = static_cast<std::uint16_t>(o.checked_in);
   out.fee_free = static_cast<std::uint16_t>(o.fee_free);
   out.settled = o.settled;

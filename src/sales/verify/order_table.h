@@ -19,6 +19,7 @@ struct audited_order {
   std::int64_t given_back = 0;  // to the buyer and kept as fees
   std::uint64_t refunded = 0;   // bit i: ticket i is gone
   std::uint64_t changed = 0;    // changed for another order's
+  std::uint64_t rebooked = 0;   // refunded, and a change has made up for it
   std::uint64_t checked_in = 0;
   std::uint64_t fee_free = 0;
   bool settled = false;
@@ -62,6 +63,7 @@ class order_table {
     std::uint32_t unpacked = kPacked;  // position in unpacked_
     std::uint16_t refunded = 0;
     std::uint16_t changed = 0;
+    std::uint16_t rebooked = 0;
     std::uint16_t checked_in = 0;
     std::uint16_t fee_free = 0;
     std::uint8_t tickets = 0;

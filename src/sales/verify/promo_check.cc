@@ -39,6 +39,11 @@ void promo_check::reserved(order_reserved const& e, instant at, findings& out) {
     out.add("promo_code_unknown", name);
     return;
   }
+  // A change keeps a discount, whatever has become of the code since.
+  if (e.replaces) {
+    out.demand(count(e.promo->discount) >= 0, "discount_of_another_amount", name);
+    return;
+  }
   auto& used = found->second;
   auto const& terms = used.definition.terms;
   auto const uses = ++used.uses;

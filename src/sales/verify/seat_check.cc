@@ -14,15 +14,6 @@ std::string seat_text(held_ticket const& t) {
          std::to_string(std::to_underlying(t.to));
 }
 
-std::vector<station_id> stations_of(itinerary const& route) {
-  auto stations = std::vector<station_id>{};
-  stations.reserve(route.stops.size());
-  for (auto const& stop : route.stops) {
-    stations.push_back(stop.station.id);
-  }
-  return stations;
-}
-
 bool is_in_use(seat_uses const& uses, auto const& wanted) {
   return !uses.overlapping(wanted).empty();
 }
@@ -57,7 +48,7 @@ void seat_check::open(departure_opened const& e, findings& out) {
     out.demand(fresh.classes.emplace(c.place_class, c).second, "class_opened_twice", name);
   }
   if (e.route) {
-    fresh.stations = stations_of(e.route->run);
+    set_route(fresh, *e.route);
     out.demand(fresh.stations.size() == e.stops, "route_malformed", name);
   }
   auto& there = departures_[e.departure];
@@ -97,8 +88,24 @@ void seat_check::describe(departure_described const& e) {
   auto const found = departures_.find(e.departure);
   if (found != departures_.end() && found->second.stations.empty() &&
       found->second.stops == e.route.run.stops.size()) {
-    found->second.stations = stations_of(e.route.run);
+    set_route(found->second, e.route);
   }
+}
+
+void seat_check::set_route(opened& there, dated_itinerary const& route) {
+  there.stations.reserve(route.run.stops.size());
+  there.departs_at.reserve(route.run.stops.size());
+  for (auto const& stop : route.run.stops) {
+    there.stations.push_back(stop.station.id);
+    there.departs_at.push_back(route.day_start + seconds{stop.departs_s});
+  }
+}
+
+bool seat_check::is_ahead(held_ticket const& t, instant now) const {
+  auto const found = departures_.find(t.departure);
+  auto const stop = std::size_t{std::to_underlying(t.from)};
+  return found == departures_.end() || stop >= found->second.departs_at.size() ||
+         now < found->second.departs_at[stop];
 }
 
 bool seat_check::keeps_stations(held_ticket const& t,

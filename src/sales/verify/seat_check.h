@@ -21,6 +21,8 @@ class seat_check {
   bool is_closed(departure_id) const;
   // Whether the ticket has a place on the part that is run.
   bool carries(held_ticket const&) const;
+  // Whether the ticket's train is yet to leave by its schedule. True if it has no route.
+  bool is_ahead(held_ticket const&, instant now) const;
   // Only this part of it is run: nothing is sold beyond it any more.
   void run_only(departure_id, stop_index from, stop_index to, findings&);
   // Nothing of it is run any more.
@@ -66,11 +68,13 @@ class seat_check {
     std::map<ticket_id, seatless_ticket> seatless;
     seat_uses uses;
     std::vector<station_id> stations{};  // by stop; empty: unknown
+    std::vector<instant> departs_at{};   // likewise
     seat_uses blocks{};
     bool withdrawn = false;  // cancelled by a catalog version, which a later one may undo
     bool sales_closed = false;
   };
   opened* find_open(departure_id, findings&);
+  static void set_route(opened&, dated_itinerary const&);
   static void set_blocks(opened&, departure_id, std::vector<seat_block> const&, findings&);
   static void set_status(opened&, departure_id, departure_status const&, findings&);
   opened* fitting(held_ticket const&, ticket_id, findings&);

@@ -8,6 +8,7 @@
 #include "platform/journal/memory_log.h"
 #include "sales/engine/engine.h"
 #include "sales/event/record.h"
+#include "test/sales/read_model/changed_booking.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
@@ -244,6 +245,7 @@ dated_itinerary route_through(std::vector<std::uint32_t> const& stations) {
       dated_itinerary{.day_start = kStart, .run = {.numbers = {"G1"}, .kind = "G", .stops = {}}};
   for (auto const id : stations) {
     route.run.stops.emplace_back().station.id = station_id{id};
+    route.run.stops.back().departs_s = 3600;
   }
   return route;
 }
@@ -348,6 +350,69 @@ TEST(audit, sees_a_fee_on_a_fee_free_ticket) {
   EXPECT_EQ(codes({sold_with_route(), activation(1, {affected()}), with_fee}), testing_codes{});
   EXPECT_EQ(codes({sold_with_route(), activation(1, {affected({0})}), with_fee}),
             testing_codes{"fee_on_a_free_ticket"});
+  auto const after_departure = happened(with_fee.events, 3600s);
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {affected({0})}), after_departure}),
+            testing_codes{});
+}
+
+namespace changed_booking = test::changed_booking;
+
+order_reserved& last_hold(std::vector<record>& records) {
+  return std::get<order_reserved>(records.back().events.front());
+}
+
+TEST(audit, follows_changes_across_the_orders_of_a_booking) {
+  auto const report = audit_of(changed_booking::history());
+  EXPECT_TRUE(report.clean()) << report.findings.at(0).code;
+  EXPECT_EQ(report.tickets_live, 2U);
+  EXPECT_EQ(report.captured_minor - report.returned_minor, 205);
+}
+
+TEST(audit, checks_the_other_orders_of_a_change) {
+  auto records = changed_booking::history(changed_booking::joint_hold);
+  records.back().events.emplace_back(
+      tickets_refunded{test::order_number(2), {0}, minor_units{100}});
+  EXPECT_EQ(codes(records), testing_codes{"refunded_while_changing"});
+
+  records = changed_booking::history(changed_booking::joint_hold);
+  last_hold(records).replaces.value().others[0].tickets = 0b10;
+  EXPECT_EQ(codes(records), testing_codes{"ticket_unknown"});
+
+  records = changed_booking::history(changed_booking::joint_hold);
+  std::get<order_reserved>(records[changed_booking::simple_change].events[0]).account = test::kBob;
+  EXPECT_EQ(codes(records), testing_codes(2, "changed_by_another"));
+
+  records = changed_booking::history(changed_booking::joint_payment);
+  std::get<tickets_changed>(records.back().events[1]).others.clear();
+  EXPECT_EQ(codes(records), testing_codes{"change_of_another_order"});
+}
+
+TEST(audit, lets_only_a_refunded_ticket_be_rebooked_and_only_once) {
+  auto const after_rebooking = [](ticket_set const& tickets) {
+    auto records = changed_booking::history();
+    auto& change = std::get<order_reserved>(records[changed_booking::joint_hold].events[0]);
+    change.replaces.value().rebooks = tickets;
+    return codes(records);
+  };
+  auto const first = test::order_number(1);
+  EXPECT_EQ(after_rebooking({{first, 0b100}}), testing_codes{"ticket_rebooked_twice"});
+  EXPECT_EQ(after_rebooking({{first, 0b010}}), testing_codes{"rebooked_without_refund"});
+
+  auto of_nothing = changed_booking::history(changed_booking::rebook_hold);
+  last_hold(of_nothing).replaces.value().rebooks.clear();
+  EXPECT_EQ(codes(of_nothing), testing_codes{"change_malformed"});
+}
+
+TEST(audit, counts_no_use_of_a_code_whose_discount_a_change_keeps) {
+  auto records = changed_booking::history(changed_booking::joint_hold);
+  auto& sale = records.front().events;
+  last_hold(records).promo = promo_use{"HALF", minor_units{300}};
+  std::get<order_reserved>(sale[1]).promo = last_hold(records).promo;
+  sale.insert(sale.begin(),
+              promo_code_defined{"HALF", {.percent_off = 50, .money = {}, .max_uses = 1}, true});
+  EXPECT_EQ(codes(records), testing_codes{});
+  last_hold(records).replaces.reset();
+  EXPECT_EQ(codes(records), testing_codes{"promo_code_overused"});
 }
 
 TEST(audit, lets_only_a_withdrawn_departure_come_back) {
