@@ -12,7 +12,7 @@
 namespace chepiao {
 
 struct cash_payout_request {
-  // The order being handled, then the orders that it replaces. Any of them may have been paid for.
+  // The order being handled, then the others of its booking. Any of them may have been paid for.
   std::span<order_id const> orders;
   account_id clerk{};
   std::uint64_t identity = 0;  // equal for repeats of one request

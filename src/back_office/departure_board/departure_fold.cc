@@ -198,6 +198,9 @@ class departure_fold final : public reporting_fold {
     if (auto* const order = orders_.find(e.order)) {
       give_back(e.old_order, std::exchange(order->gives_back, {}));
     }
+    for (auto const& other : e.others) {
+      give_back(other.order, ticket_indices(other.tickets));
+    }
   }
 
   // Their tickets stay in the counts: they were travelled with.

@@ -2,7 +2,6 @@
 
 #include <map>
 #include <memory>
-#include <span>
 #include <utility>
 #include <variant>
 
@@ -14,14 +13,6 @@ namespace {
 
 std::uint64_t ticket_bit(std::size_t index) {
   return index < 64 ? std::uint64_t{1} << index : 0;
-}
-
-std::uint64_t ticket_bits(std::span<std::uint8_t const> indices) {
-  auto bits = std::uint64_t{0};
-  for (auto const index : indices) {
-    bits |= ticket_bit(index);
-  }
-  return bits;
 }
 
 timeline_kind timeline_kind_of(order_change change) {
@@ -95,7 +86,7 @@ class order_indexer final : public reporting_fold {
         row.channel = old->channel;
       }
       row.replaces = e.replaces->order;
-      row.replaced_tickets = ticket_bits(e.replaces->tickets);
+      row.replaced_tickets = ticket_mask(e.replaces->tickets);
       row.change_fee = e.replaces->fee + e.replaces->difference_fee;
     }
     set_tickets(row, e.tickets);
@@ -159,7 +150,7 @@ class order_indexer final : public reporting_fold {
                              .amount = e.amount,
                              .fee = e.fee,
                              .staff = e.staff,
-                             .tickets = ticket_bits(e.tickets),
+                             .tickets = ticket_mask(e.tickets),
                              .cause = e.cause,
                              .reason = e.reason});
   }
@@ -169,11 +160,13 @@ class order_indexer final : public reporting_fold {
     if (row == nullptr || !row->replaces) {
       return;
     }
-    remove_tickets(*row->replaces, {.kind = timeline_kind::changed,
-                                    .staff = cashier_,
-                                    .other = e.order,
-                                    .tickets = row->replaced_tickets,
-                                    .cause = e.cause});
+    for (auto const& part : ticket_set_of({*row->replaces, row->replaced_tickets}, e.others)) {
+      remove_tickets(part.order, {.kind = timeline_kind::changed,
+                                  .staff = cashier_,
+                                  .other = e.order,
+                                  .tickets = part.tickets,
+                                  .cause = e.cause});
+    }
     log(*row, {.kind = timeline_kind::change_completed,
                .amount = e.returned,
                .fee = row->change_fee,
@@ -194,8 +187,12 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(order_affected const& e) {
+    // It only frees the rest of a journey, whatever broke it. The cause has its own entry.
+    if (e.change == order_change::connection_missed && e.tickets.empty()) {
+      return;
+    }
     log(e.order,
-        {.kind = timeline_kind_of(e.change), .tickets = ticket_bits(e.tickets), .delay = e.delay});
+        {.kind = timeline_kind_of(e.change), .tickets = ticket_mask(e.tickets), .delay = e.delay});
   }
 
   void on(departure_restocked const& e) {

@@ -37,7 +37,7 @@ struct order_state {
   payment_method method{};
   service_day sold_on;
   std::vector<ticket> tickets;
-  std::optional<exchange> replaces;
+  std::optional<exchange> replaces;  // its `others` and `rebooks` are not stored
   std::optional<waitlist_request> waits;
 };
 

@@ -43,6 +43,7 @@ class sales_sums final : public reporting_fold {
 
   void apply(std::uint64_t, record const& entry) override {
     now_ = {entry.at, catalog_.current()->schedule().today(entry.at)};
+    has_captured_ = false;
     for (auto const& each : entry.events) {
       std::visit([this](auto const& e) { on(e); }, each);
     }
@@ -121,6 +122,7 @@ class sales_sums final : public reporting_fold {
   }
 
   void on(payment_captured const& e) {
+    has_captured_ = true;
     if (auto* const order = orders_.find(e.order)) {
       order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.shown_method();
       waitlist_.join(*order, now_.day);
@@ -148,12 +150,17 @@ class sales_sums final : public reporting_fold {
     if (order == nullptr || old == nullptr || !order->replaces) {
       return;
     }
-    // A change names no channel, and may need no payment.
+    // A change names no channel, and may need no payment. One that only rebooks lost tickets takes
+    // over no money, so its own payment counts.
     order->channel = old->channel;
-    order->method = old->method;
-    for (auto const index : order->replaces->tickets) {
-      auto& ticket = old->tickets.at(index);
-      book(*old, ticket, {.changed_tickets = 1, .change_difference = -count(ticket.price)});
+    if (!order->replaces->tickets.empty() || !has_captured_) {
+      order->method = old->method;
+    }
+    book_changed(*old, order->replaces->tickets);
+    for (auto const& part : e.others) {
+      if (auto* const other = orders_.find(part.order)) {
+        book_changed(*other, ticket_indices(part.tickets));
+      }
     }
   }
 
@@ -196,6 +203,13 @@ class sales_sums final : public reporting_fold {
     }
   }
 
+  void book_changed(order_state& old, std::vector<std::uint8_t> const& tickets) {
+    for (auto const index : tickets) {
+      auto& ticket = old.tickets.at(index);
+      book(old, ticket, {.changed_tickets = 1, .change_difference = -count(ticket.price)});
+    }
+  }
+
   // The order and the fee of a change count with the first ticket.
   void book_sale(order_state& order) {
     order.sold_on = now_.day;
@@ -223,6 +237,7 @@ class sales_sums final : public reporting_fold {
 
   live_catalog const& catalog_;
   event_time now_;
+  bool has_captured_ = false;  // in the record being applied
   order_states orders_;
   day_sums days_;
   journey_sums journeys_;

@@ -18,6 +18,7 @@
 #include "back_office/departure_board/departure_rows.h"
 #include "catalog/timetable/position.h"
 #include "test/sales/engine/desk.h"
+#include "test/sales/read_model/changed_booking.h"
 #include "test/support/seeded_rng.h"
 
 namespace chepiao::departure_fold_tests {
@@ -231,6 +232,16 @@ TEST_F(departure_board, counts_a_hold_once_over_several_transactions_of_one_fold
   EXPECT_EQ(held_and_sold(), std::pair(2, 3));
   ASSERT_TRUE(d.ask(cancel_order{{0, 2}, kOwner}));
   EXPECT_EQ(held_and_sold(), std::pair(0, 3));
+}
+
+TEST_F(departure_board, follows_changes_across_the_orders_of_a_booking) {
+  auto sold = std::vector<std::int32_t>{};
+  for (auto const& each : test::changed_booking::history()) {
+    d.history.push_back(each);
+    fold();
+    sold.push_back(find_departure_record(db, test::changed_booking::train()).value().sold);
+  }
+  EXPECT_EQ(sold, (std::vector{3, 3, 2, 2, 3, 3, 4, 2}));
 }
 
 TEST_F(departure_board, keeps_a_departure_that_has_left_the_engine_and_the_catalog) {

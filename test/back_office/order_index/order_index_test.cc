@@ -12,6 +12,7 @@
 #include "back_office/order_index/order_list.h"
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
+#include "test/sales/read_model/changed_booking.h"
 
 namespace chepiao::test::order_index_tests {
 namespace {
@@ -126,6 +127,22 @@ TEST_P(order_index, ends_a_partly_changed_order_as_changed_and_passes_its_channe
   EXPECT_EQ(with_status(order_status::changed), std::vector{kFirst});
   EXPECT_EQ(entries(kSecond).back().fee, minor_units{7});
   EXPECT_EQ(list_orders(index(), {.channel = sales_channel::counter}).orders.size(), 2U);
+}
+
+TEST_P(order_index, logs_a_change_on_each_order_that_gives_tickets_back) {
+  for (auto const& each : changed_booking::history()) {
+    happen(each.events);
+  }
+  EXPECT_EQ(kinds(order_number(1)), "held paid changed refunded changed");
+  EXPECT_EQ(entries(order_number(2)).back().other, order_number(3));
+  EXPECT_EQ(with_status(order_status::changed), (std::vector{order_number(2), order_number(1)}));
+  EXPECT_EQ(with_status(order_status::refunded), std::vector{order_number(4)});
+}
+
+TEST_P(order_index, logs_no_missed_connection_for_tickets_that_are_only_freed) {
+  happen({hold_of(kFirst, 2),
+          order_affected{kFirst, order_change::connection_missed, {}, {1}, false}});
+  EXPECT_EQ(kinds(kFirst), "held");
 }
 
 TEST_P(order_index, finds_a_waiting_order_by_passenger_and_by_successor) {

@@ -6,6 +6,7 @@
 
 #include "back_office/reports/report_file.h"
 #include "test/back_office/reports/reported_history.h"
+#include "test/sales/read_model/changed_booking.h"
 
 namespace chepiao::reports::report_tests {
 namespace {
@@ -99,6 +100,20 @@ TEST_F(report_contents, tell_agency_prepayments_from_cash) {
                                   .limit = 2});
   EXPECT_EQ(table_text(report.page),
             "counter 1 10037 1 10037 0 0\nagency_prepaid 1 10037 1 10037 0 0\n");
+}
+
+TEST(report_of_a_booking, takes_back_changed_tickets_and_books_a_rebooking_as_it_was_paid) {
+  auto const world = test::report_world();
+  auto sums = test::reported_history{test::snapshot_of(world)};
+  auto records = test::changed_booking::history(test::changed_booking::rebook_payment);
+  std::get<payment_captured>(records.back().events[0]).method = payment_method::stripe;
+  for (auto n = std::size_t{1}; n <= records.size(); ++n) {
+    sums.follow(std::span{records}.first(n));
+  }
+  auto const day = world.schedule.today(test::kMorning);
+  auto const report =
+      sums.build({.kind = report_kind::channels, .days = {day, day}, .by = grouping::method});
+  EXPECT_EQ(table_text(report.page), "sandbox 3 300 1 300 100 5\nstripe 1 100 0 0 0 0\n");
 }
 
 TEST_F(report_contents, keep_currencies_apart) {
