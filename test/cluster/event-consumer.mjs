@@ -85,6 +85,7 @@ export function rebuildOrders(delivered) {
     const order = orders.get(event.subject) ?? { created_at: event.time }
     orders.set(event.subject, order)
     effects[type](order, data)
+    order.booking_reference ??= order.replaces ? orders.get(order.replaces.order_id)?.booking_reference : order.reference
     for (const ticket of order.tickets) {
       const stops = routes.get(ticket.departure_id)?.stops
       ticket.stations ??= [stops?.[ticket.from_stop].station.code, stops?.[ticket.to_stop].station.code]
@@ -97,16 +98,18 @@ export function rebuildOrders(delivered) {
 export function orderDifferences(order, api) {
   if (!order) return [`${api.order_id} is not in the events`]
   const ticketId = (id, number) => `${id}-${number}`
+  const ticketIds = (parts) => parts.flatMap((part) => part.tickets.map((number) => ticketId(part.order_id, number))).sort()
   const pairs = {
     status: [order.status, api.status],
     reference: [order.reference, api.reference],
+    booking_reference: [order.booking_reference, api.booking_reference],
     created_at: [Date.parse(order.created_at), Date.parse(api.created_at)],
     hold_expires_at: [['RESERVED', 'INIT'].includes(order.status) ? Date.parse(order.expires_at) : NaN, Date.parse(api.hold_expires_at)],
     total: [[order.total, order.currency], [api.total.amount, api.total.currency]],
     refunded: [order.refunded, api.refunded.amount],
     replaces: [
-      order.replaces && [order.replaces.tickets.map((number) => ticketId(order.replaces.order_id, number)), order.replaces.fee],
-      api.replaces && [api.replaces.ticket_ids, api.replaces.fee.amount],
+      order.replaces && [ticketIds([order.replaces, ...order.replaces.others, ...order.replaces.rebooks]), order.replaces.fee],
+      api.replaces && [[...api.replaces.ticket_ids].sort(), api.replaces.fee.amount],
     ],
     choices: [
       order.choices?.map((each) => [each.departure_id, each.class, each.price, Date.parse(each.ends_at)]),

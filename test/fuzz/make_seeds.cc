@@ -95,6 +95,7 @@ void make_all(std::filesystem::path const& corpus) {
   put(corpus / "snapshot/file", text_of(whole));
   put(corpus / "journal_record/sale", text_of(encode(sold.records)));
   put(corpus / "journal_record/every_kind", text_of(encode(test::every_kind_of_event())));
+  put(corpus / "journal_record/booking", text_of(encode(test::booking_events())));
   put(corpus / "timetable_file/small", text_of(encode_timetable(snapshot_world().schedule, 0)));
   auto const feed = text_in(corpus / "gtfs_tables/small");
   put(corpus / "gtfs_zip/packed", zipped(feed, true));

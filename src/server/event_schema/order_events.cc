@@ -42,6 +42,13 @@ boost::json::array tickets_json(std::vector<held_ticket> const& tickets,
   });
 }
 
+boost::json::array ticket_set_json(ticket_set const& tickets) {
+  return array_of(tickets, [](order_tickets const& part) {
+    return boost::json::object{{"order_id", to_text(part.order)},
+                               {"tickets", ticket_numbers(ticket_indices(part.tickets))}};
+  });
+}
+
 boost::json::object wish_json(waiting_wish const& wish, timetable const& schedule) {
   return {{"departure_id", to_text(wish.departure)},
           {"from_stop", std::to_underlying(wish.from)},
@@ -85,14 +92,16 @@ void add_by_order(event_list& out,
 
 }  // namespace
 
-// A change names the old tickets only here. They are repeated under the old order's key, so that
+// A change names the old tickets only here. They are repeated under each old order's key, so that
 // its state follows from its own events.
 void event_writer::operator()(order_reserved const& e) const {
   auto replaces = boost::json::value();
   if (e.replaces) {
     replaces = boost::json::object{{"order_id", to_text(e.replaces->order)},
                                    {"tickets", ticket_numbers(e.replaces->tickets)},
-                                   {"fee", count(e.replaces->fee + e.replaces->difference_fee)}};
+                                   {"fee", count(e.replaces->fee + e.replaces->difference_fee)},
+                                   {"others", ticket_set_json(e.replaces->others)},
+                                   {"rebooks", ticket_set_json(e.replaces->rebooks)}};
   }
   out.add(e.order, "reserved",
           {{"reference", to_text(reference_of(e.order))},
@@ -104,8 +113,14 @@ void event_writer::operator()(order_reserved const& e) const {
            {"tickets", tickets_json(e.tickets, schedule)},
            {"replaces", std::move(replaces)}});
   if (e.replaces) {
-    out.add(e.replaces->order, "change_started",
-            {{"new_order_id", to_text(e.order)}, {"tickets", ticket_numbers(e.replaces->tickets)}});
+    auto const add_start = [&](order_id old, std::vector<std::uint8_t> const& tickets) {
+      out.add(old, "change_started",
+              {{"new_order_id", to_text(e.order)}, {"tickets", ticket_numbers(tickets)}});
+    };
+    add_start(e.replaces->order, e.replaces->tickets);
+    for (auto const& other : e.replaces->others) {
+      add_start(other.order, ticket_indices(other.tickets));
+    }
   }
   if (e.promo) {
     out.add(e.order, "discounted",
@@ -141,8 +156,12 @@ void event_writer::operator()(tickets_refunded const& e) const {
 }
 
 void event_writer::operator()(tickets_changed const& e) const {
-  out.add(e.old_order, "tickets_changed",
-          {{"new_order_id", to_text(e.order)}, {"cause", enum_name(e.cause, kCauseNames)}});
+  auto const data = boost::json::object{{"new_order_id", to_text(e.order)},
+                                        {"cause", enum_name(e.cause, kCauseNames)}};
+  out.add(e.old_order, "tickets_changed", data);
+  for (auto const& other : e.others) {
+    out.add(other.order, "tickets_changed", data);
+  }
   out.add(e.order, "credited",
           {{"old_order_id", to_text(e.old_order)},
            {"credit", count(e.credit)},

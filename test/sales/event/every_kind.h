@@ -384,4 +384,21 @@ inline std::vector<record> promo_events() {
                                            .promo = promo_use{"SPRING-26", minor_units{500}}}}}};
 }
 
+// A change of tickets of two orders, which also rebooks a lost one.
+inline std::vector<record> booking_events() {
+  auto const others = ticket_set{{{3, 4}, 0x8000'0000'0000'0001}};
+  auto const change =
+      exchange{.order = {1, 2}, .tickets = {0}, .others = others, .rebooks = {{{1, 2}, 0b10}}};
+  return {record{.at = instant{milliseconds{3}},
+                 .identity = {},
+                 .result = {},
+                 .events = {order_reserved{.order = {5, 6},
+                                           .account = account_id{7},
+                                           .money = {},
+                                           .expires_at = instant{milliseconds{4}},
+                                           .tickets = {},
+                                           .replaces = change},
+                            tickets_changed{{5, 6}, minor_units{300}, {}, {}, {1, 2}, others}}}};
+}
+
 }  // namespace chepiao::test

@@ -61,5 +61,10 @@ TEST(golden_journal, promo_codes_decode_for_ever) {
   EXPECT_EQ(encode(test::promo_events()), golden("journal-v1-promo"));
 }
 
+TEST(golden_journal, changes_across_orders_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-booking")), test::booking_events());
+  EXPECT_EQ(encode(test::booking_events()), golden("journal-v1-booking"));
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -219,6 +219,14 @@ std::optional<hall_admission> take_admission(bool present, wire::Admission const
   return present ? std::optional{hall_admission{in.sale(), in.number()}} : std::nullopt;
 }
 
+ticket_set take(google::protobuf::RepeatedPtrField<wire::OrderTickets> const& in) {
+  auto out = ticket_set{};
+  for (auto const& part : in) {
+    out.push_back({take(known(part).has_order(), part.order()), part.tickets()});
+  }
+  return out;
+}
+
 order_reserved take(wire::OrderReserved const& in) {
   known(in);
   auto out = order_reserved{
@@ -238,7 +246,9 @@ order_reserved take(wire::OrderReserved const& in) {
     out.replaces = exchange{.order = take(old.has_order(), old.order()),
                             .tickets = {old.tickets().begin(), old.tickets().end()},
                             .fee = minor_units{old.fee()},
-                            .difference_fee = minor_units{old.difference_fee()}};
+                            .difference_fee = minor_units{old.difference_fee()},
+                            .others = take(old.others()),
+                            .rebooks = take(old.rebooks())};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
   if (in.has_promo()) {
@@ -283,7 +293,8 @@ tickets_changed take(wire::TicketsChanged const& in) {
           .credit = minor_units{in.credit()},
           .returned = minor_units{in.returned()},
           .cause = from_wire_or_first(in.cause(), refund_cause::disruption),
-          .old_order = take(in.has_old_order(), in.old_order())};
+          .old_order = take(in.has_old_order(), in.old_order()),
+          .others = take(in.others())};
 }
 
 waiting_wish take(wire::WaitingWish const& in) {

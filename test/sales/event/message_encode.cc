@@ -166,6 +166,14 @@ void put(wire::OrderId* out, payment_id const& in) {
   put(out, order_id{in.high, in.low});
 }
 
+void put(google::protobuf::RepeatedPtrField<wire::OrderTickets>* out, ticket_set const& in) {
+  for (auto const& part : in) {
+    auto* const to = out->Add();
+    put(to->mutable_order(), part.order);
+    to->set_tickets(part.tickets);
+  }
+}
+
 void put(wire::Admission* out, hall_admission const& in) {
   out->set_sale(in.sale);
   out->set_number(in.number);
@@ -279,6 +287,8 @@ struct put_event {
       old->set_tickets(in.replaces->tickets.data(), in.replaces->tickets.size());
       old->set_fee(count(in.replaces->fee));
       old->set_difference_fee(count(in.replaces->difference_fee));
+      put(old->mutable_others(), in.replaces->others);
+      put(old->mutable_rebooks(), in.replaces->rebooks);
     }
     to->set_channel(static_cast<wire::SalesChannel>(in.channel));
     if (in.admitted) {
@@ -349,6 +359,7 @@ struct put_event {
     auto* const to = out->mutable_tickets_changed();
     put(to->mutable_order(), in.order);
     put(to->mutable_old_order(), in.old_order);
+    put(to->mutable_others(), in.others);
     to->set_credit(count(in.credit));
     to->set_returned(count(in.returned));
     to->set_cause(static_cast<wire::RefundCause>(in.cause));

@@ -86,7 +86,10 @@ class random_events {
     return std::vector<std::uint8_t>(chance_.below(9), static_cast<std::uint8_t>(number()));
   }
   refund_cause cause() { return static_cast<refund_cause>(chance_.below(3)); }
-  exchange old_tickets() { return {order(), indices(), amount(), amount()}; }
+  ticket_set of_orders() { return some(order_tickets{order(), number()}); }
+  exchange old_tickets() {
+    return {order(), indices(), amount(), amount(), of_orders(), of_orders()};
+  }
   bool flag() { return chance_.below(2) == 1; }
   std::int32_t small() { return static_cast<std::int32_t>(number()); }
   stop_index stop() { return stop_index{static_cast<std::uint16_t>(number())}; }
@@ -276,7 +279,7 @@ class random_events {
       case 8:
         return orders_settled{{order(), order()}};
       case 9:
-        return tickets_changed{order(), amount(), amount(), cause(), order()};
+        return tickets_changed{order(), amount(), amount(), cause(), order(), of_orders()};
       case 10:
         return waitlisted();
       case 11:
