@@ -108,6 +108,8 @@ constexpr auto kCoreLines = std::to_array<core_line>({
     {refusal_code::duplicate_passenger, "DUPLICATE NAME"},
     {refusal_code::journey_conflict, "CHECK CONTINUITY"},
     {refusal_code::overlapping_legs, "CHECK CONTINUITY"},
+    {refusal_code::connection_broken, "CHECK CONTINUITY"},
+    {refusal_code::return_before_outward, "CHECK CONTINUITY"},
     {refusal_code::unknown_class, "CLASS"},
     {refusal_code::past_date, "DATE"},
     {refusal_code::departed, "DEPARTED"},

@@ -36,6 +36,8 @@ constexpr auto kFailures = std::to_array<failure>({
     {"duplicate_passenger", 42207, "乘车人重复"},
     {"duplicate_segment", 42207, "行程重复"},
     {"journey_conflict", 42207, "与已有行程冲突"},
+    {"connection_broken", 42208, "所选车次无法衔接"},
+    {"return_before_outward", 42208, "返程早于去程到达"},
     {"no_routing", 42208, "当天没有该车次"},
     {"class", 42208, "没有这个席别"},
     {"unknown_class", 42208, "没有这个席别"},
