@@ -47,7 +47,9 @@ areas:
   - booking
   - watch
   - orders
+  - bookings
   - documents
+  - booking_documents
   - personal_data
   - order_quotes
   - waiting_room
@@ -105,6 +107,19 @@ parameters:
     in: path
     required: true
     description: An order_id. Another account's order looks like one that does not exist.
+    schema: {type: string}
+  OrderScope:
+    name: scope
+    in: query
+    required: false
+    description: With `booking`, the answer covers all orders of this order's booking.
+    schema: {type: string, enum: [order, booking], default: order}
+  BookingReference:
+    name: reference
+    in: path
+    required: true
+    description: The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference
+      finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`.
     schema: {type: string}
   IdempotencyKey:
     name: Idempotency-Key

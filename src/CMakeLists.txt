@@ -64,12 +64,15 @@ chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
   PRIVATE catalog/fare
   EXTERNAL tomlplusplus::tomlplusplus)
+chepiao_library(sales/journeys PUBLIC catalog/timetable sales/command)
 chepiao_library(sales/live_catalog PUBLIC catalog/bundle catalog/routing sales/command sales/quota)
-chepiao_library(sales/availability PUBLIC catalog/fare sales/command sales/quota)
-chepiao_library(sales/booking PUBLIC sales/live_catalog PRIVATE platform/crypto)
+chepiao_library(sales/availability
+  PUBLIC catalog/fare catalog/routing sales/command sales/quota
+  PRIVATE sales/journeys)
+chepiao_library(sales/booking PUBLIC sales/journeys sales/live_catalog PRIVATE platform/crypto)
 chepiao_library(sales/engine PUBLIC sales/booking PRIVATE platform/crypto)
 chepiao_library(sales/pipeline
-  PUBLIC platform/journal platform/runtime sales/live_catalog
+  PUBLIC platform/journal platform/runtime sales/journeys sales/live_catalog
   PRIVATE platform/crypto sales/engine)
 chepiao_library(sales/orders PUBLIC sales/pipeline PRIVATE platform/crypto)
 chepiao_library(sales/read_model PUBLIC platform/db sales/pipeline)
@@ -81,7 +84,7 @@ chepiao_domain(notify USES platform)
 chepiao_library(notify/outbox
   PUBLIC platform/db platform/http_client platform/runtime
   PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json PkgConfig::libcurl)
+  EXTERNAL Boost::json PkgConfig::icu PkgConfig::libcurl)
 chepiao_library(notify/push
   PUBLIC notify/outbox platform/crypto
   PRIVATE platform/text
@@ -202,7 +205,10 @@ chepiao_library(server/common
     planning/catalog_drafts retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
-chepiao_library(server/endpoint PUBLIC server/middleware EXTERNAL Boost::json)
+chepiao_library(server/endpoint
+  PUBLIC server/middleware
+  PRIVATE back_office/order_index
+  EXTERNAL Boost::json)
 chepiao_library(server/v1
   PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE platform/render retail/order_notices

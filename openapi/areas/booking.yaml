@@ -7,7 +7,7 @@ operations:
     tag: account
     summary: Start a guest checkout
     description: Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders,
-      and for the operations below `/orders/{id}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and
+      and for the operations below `/orders/{id}` and `/bookings/{reference}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and
       sends no email.
     access: public
     priority: hold
@@ -22,8 +22,8 @@ operations:
     route: POST /api/v1/guest-orders
     tag: account
     summary: List the orders that a guest token opens
-    description: "For the token of an emailed link: its order and the orders that replace it. That token is also a bearer token for the
-      operations below `/orders/{id}`. Errors: `guest_link_invalid`, `guest_link_expired`."
+    description: "For the token of an emailed link: all orders of its booking. That token is also a bearer token for the
+      operations below `/orders/{id}` and `/bookings/{reference}`. Errors: `guest_link_invalid`, `guest_link_expired`."
     access: public
     priority: order_read
     rateLimit: browse
@@ -38,8 +38,8 @@ operations:
     route: POST /api/v1/guest-links
     tag: account
     summary: Email a guest's booking link again
-    description: Sends the link if the reference and the address belong to a paid guest order whose link has not expired. A guest gets at most
-      three such emails, then one every four hours.
+    description: Sends the link if the reference and the address belong to a paid booking of a guest or a counter buyer, and its link has not
+      expired. A guest gets at most three such emails, then one every four hours.
     access: public
     priority: hold
     rateLimit: sign_in
@@ -49,6 +49,23 @@ operations:
     responses:
       204: {description: Accepted. The response is the same whether or not there is such an order.}
     errors: [BadRequest, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
+  correctGuestEmail:
+    route: PUT /api/v1/guest-email
+    tag: account
+    summary: Correct a guest's email address
+    description: Needs the token of the checkout; a link or an account gets `checkout_token_required`. Confirmations are sent again to the new
+      address, and links that went to the old one stop working. A guest may do this three times, then once every four hours.
+    access: guest
+    permission: {zh: 更正免注册购票的邮箱, en: Correct a guest's email address, roles: [customer]}
+    priority: order_read
+    rateLimit: sign_in
+    scoresRisk: false
+    pool: printers
+    body: GuestEmail
+    responses:
+      204: {description: The address is stored.}
+    errors: [BadRequest, Unauthenticated, Forbidden, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   createOrder:
     route: POST /api/v1/orders
@@ -113,6 +130,7 @@ operations:
     permission: {zh: 查看自己的行程, en: List own trips, roles: [customer]}
     priority: order_read
     pool: readers
+    queryName: TripsQuery
     parameters:
       - name: when
         in: query
@@ -325,6 +343,13 @@ schemas:
       email: {type: string, x-unchecked: [required, type], maxLength: 254}
       language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
 
+  GuestEmail:
+    type: object
+    required: [email]
+    additionalProperties: false
+    properties:
+      email: {type: string, x-unchecked: [required, type], maxLength: 254}
+
   GuestSession:
     type: object
     required: [token, ordering_ends_at, expires_at]
@@ -346,11 +371,12 @@ schemas:
     properties:
       expires_at: {type: string, format: date-time, description: Of the token.}
       orders: {type: array, items: {$ref: Order}}
+      email: {type: string, description: Where emails go. Only for the token of the checkout.}
 
   LostGuestLink:
     type: object
     required: [reference, email]
     additionalProperties: false
     properties:
-      reference: {type: string, x-unchecked: [required, type], description: "The order's short reference. Case, spaces and dashes do not matter."}
+      reference: {type: string, x-unchecked: [required, type], description: "The reference of any order of the booking. Case, spaces and dashes do not matter."}
       email: {type: string, x-unchecked: [required, type], maxLength: 254}

@@ -132,7 +132,8 @@ schemas:
   Order:
     x-rendered: true
     type: object
-    required: [order_id, status, created_at, hold_expires_at, total, due, refunded, replaces, tickets, waits_for, legs, reference]
+    required:
+      [order_id, status, created_at, hold_expires_at, total, due, refunded, replaces, tickets, waits_for, legs, reference, booking_id, booking_reference]
     properties:
       order_id: {type: string, description: 32 hex digits., pattern: "^[0-9a-f]{32}$"}
       status: {$ref: OrderStatus}
@@ -152,7 +153,11 @@ schemas:
         required: [order_id, ticket_ids, fee, reference]
         properties:
           order_id: {type: string, pattern: "^[0-9a-f]{32}$"}
-          ticket_ids: {type: array, items: {type: string}, minItems: 1}
+          ticket_ids:
+            type: array
+            items: {type: string}
+            minItems: 1
+            description: They may also be of other orders of the booking, or tickets that a disruption had refunded.
           fee: {$ref: Money}
           reference: {$ref: OrderReference}
       tickets: {type: array, items: {$ref: Ticket}, description: "None while it waits for seats, or waited in vain."}
@@ -162,6 +167,8 @@ schemas:
         items: {$ref: OrderLeg}
         description: The trains of the tickets, in order of travel. Empty without tickets.
       reference: {$ref: OrderReference}
+      booking_id: {type: string, description: The id of the booking's first order., pattern: "^[0-9a-f]{32}$"}
+      booking_reference: {$ref: OrderReference, description: The reference of that order. Show this one to passengers.}
       channel: {$ref: OrderChannel, description: Only in the staff's order list and search.}
       customer:
         description: Only in the staff's order list and search. Null if the account was erased.
@@ -434,7 +441,12 @@ schemas:
             refund_outcome_unknown,
             shift_required,
             fare_in_review,
-            deduction_too_large
+            deduction_too_large,
+            connection_broken,
+            return_before_outward,
+            too_many_changes,
+            ambiguous_reference,
+            checkout_token_required
           ]
       detail: {type: string, description: "Text for people, in English."}
       detail_zh: {type: string, description: The same in Chinese.}

@@ -368,7 +368,7 @@ schemas:
     type: object
     required: [ticket_ids, price, new_price, fee, difference_fee]
     properties:
-      ticket_ids: {type: array, items: {type: string}, minItems: 1}
+      ticket_ids: {type: array, items: {type: string}, description: Empty if the passenger only rebooks tickets that a disruption refunded.}
       price: {$ref: Money}
       new_price: {description: Of the ticket instead; null for a refund., oneOf: [{$ref: Money}, {type: "null"}]}
       fee: {$ref: Money}
@@ -386,6 +386,8 @@ schemas:
       to_pay: {$ref: Money}
       to_return: {$ref: Money}
       tickets: {type: array, items: {$ref: QuoteLine}, minItems: 1}
+      promo_code: {type: string, description: The promo code whose discount a change keeps.}
+      discount: {$ref: Money, description: That discount. The new prices are after it.}
     examples:
       - order_id: 0194f7a1c5d2700083b65a1f0c9e4d27
         quote: 0000000000000000000000000000c35a

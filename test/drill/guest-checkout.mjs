@@ -99,17 +99,17 @@ async function links(check, { call, hold, leg, inbox }, { email, linkToken, orde
   check('it changes tickets, and opens the new order', after.map(({ status }) => status).join() === 'TICKETED,CHANGED', JSON.stringify(changed))
   const refunded = await call('POST', `orders/${changed.order_id}/refunds`, {}, linkToken)
   check('and refunds that', refunded.body.status === 'REFUNDED', refunded.text)
-  check('later emails have a link too', await eventually(() => inbox.emailsTo(email).some(({ text, link }) => link && /refund/i.test(text) && text.includes(changed.reference))))
+  check('later emails have a link too', await eventually(() => inbox.emailsTo(email).some(({ text, link }) => link && text.includes(`refund for booking ${changed.booking_reference}`))))
 }
 
-// Every operation of the contract that takes a bearer token, but for those of an order.
+// Every operation of the contract that takes a bearer token, but for those of an order or a booking.
 async function needsAccount(check, { client, call, hold, tokens }, { token }) {
   const { paths } = (await client.call('GET', '/openapi.json')).body
   const reached = []
   let tried = 0
   for (const [path, operations] of Object.entries(paths)) {
     for (const [method, { security, operationId }] of Object.entries(operations)) {
-      if (!security?.[0]?.bearer || path.startsWith('/api/v1/orders/{id}') || ['createOrder', 'quoteOrder', 'getPayment'].includes(operationId)) continue
+      if (!security?.[0]?.bearer || /^\/api\/v1\/(orders|bookings)\/\{/.test(path) || ['createOrder', 'quoteOrder', 'getPayment', 'correctGuestEmail'].includes(operationId)) continue
       ++tried
       const response = await client.call(method.toUpperCase(), path.replace(/\{\w+\}/g, '1'), { token })
       if (!['account_required', 'not_found'].includes(response.body?.code)) reached.push(`${operationId} ${codeOf(response)}`)
@@ -136,6 +136,23 @@ async function lostLinks(check, { call, guest, hold, buy, inbox }) {
   const { token } = await inbox.email(email, 4)
   check('the new link works', (await call('GET', `orders/${order.order_id}`, undefined, token)).status === 200)
   return { email, order, token }
+}
+
+async function otherAddresses(check, { call, guest, buy, leg, inbox, tokens }) {
+  const opens = async ({ reference }, { token }) => (await call('GET', `bookings/${reference}`, undefined, token)).status === 200
+  const token = await guest('jo@exmaple.example')
+  const order = await buy(token, 10, [alex])
+  const astray = await inbox.email('jo@exmaple.example', 1)
+  await call('PUT', 'guest-email', { email: 'jo@example.org' }, token)
+  check('a corrected address gets the confirmation, and the only link that works', (await opens(order, await inbox.email('jo@example.org', 1))) && !(await opens(order, astray)))
+
+  const email = 'walk-in@example.org'
+  const sold = (await call('POST', 'admin/counter/orders', { legs: [await leg(10)], passengers: [alex], email }, tokens.head)).body
+  await call('POST', `admin/orders/${sold.order_id}/payments`, { method: 'counter' }, tokens.head)
+  const changed = (await call('POST', `orders/${sold.order_id}/changes`, await leg(11), (await inbox.email(email, 1)).token)).body
+  await inbox.email(email, 2)
+  await call('POST', 'guest-links', { reference: changed.reference, email })
+  check('a counter buyer finds their booking by the reference of a change', await opens(sold, await inbox.email(email, 3)))
 }
 
 async function staff(check, { call, inbox, tokens }, { email, order, token }) {
@@ -218,6 +235,7 @@ export async function drill(check) {
     const bought = await purchase(check, shop)
     await links(check, shop, bought)
     await needsAccount(check, shop, bought)
+    await otherAddresses(check, shop)
     await staff(check, shop, await lostLinks(check, shop))
     guards = [] // from the restart in retention() on
     await retention(check, shop, bought)

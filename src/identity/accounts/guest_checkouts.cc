@@ -15,13 +15,15 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/values.h"
+#include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kGuestTokenPrefix = std::string_view{"guest."};
-// The account, the order (zero for none) and the expiry, followed by their signature.
+// The account, the order (zero for none) and the expiry. A link adds `sent_to`. The signature
+// follows.
 constexpr auto kGuestClaimBytes = std::size_t{32};
 // The longest presale period and the lifetime of a link.
 constexpr auto kGuestSessionLifetime = std::chrono::days{60} + kGuestLinkLifetime;
@@ -43,7 +45,10 @@ void set_guest_review(identity_db& db, account_id account, instant at) {
 }  // namespace
 
 guest_checkouts::guest_checkouts(identity_means const& with, guest_accounts const& accounts)
-    : with_{with}, accounts_{accounts}, link_emails_{kLinkEmailsPerGuest} {}
+    : with_{with},
+      accounts_{accounts},
+      link_emails_{kLinkEmailsPerGuest},
+      corrections_{kLinkEmailsPerGuest} {}
 
 void guest_checkouts::begin(guest_contact const& contact,
                             std::string peer,
@@ -84,6 +89,7 @@ std::string guest_checkouts::token_for(guest_grant const& grant) const {
   token.put(order.high);
   token.put(order.low);
   token.put(grant.expires_at.time_since_epoch().count());
+  if (grant.sent_to) token.put(*grant.sent_to);
   auto message = byte_writer{};
   // No other message under this key starts with these two texts.
   message.put_text("");
@@ -96,7 +102,7 @@ std::string guest_checkouts::token_for(guest_grant const& grant) const {
 result<guest_grant> guest_checkouts::verify(std::string_view token) const {
   auto const bytes =
       is_token(token) ? from_base64url(token.substr(kGuestTokenPrefix.size())) : std::nullopt;
-  if (!bytes || bytes->size() != kGuestClaimBytes + sizeof(digest256)) {
+  if (!bytes || bytes->size() < kGuestClaimBytes + sizeof(digest256)) {
     return refuse(refusal_code::guest_link_invalid);
   }
   auto claims = byte_reader{*bytes};
@@ -107,19 +113,71 @@ result<guest_grant> guest_checkouts::verify(std::string_view token) const {
     grant.order = order;
   }
   grant.expires_at = instant{milliseconds{claims.get<std::int64_t>()}};
+  if (bytes->size() > kGuestClaimBytes + sizeof(digest256)) {
+    grant.sent_to = claims.get<std::uint64_t>();
+  }
   auto const expected = token_for(grant);
   if (!equal_in_constant_time(std::as_bytes(std::span{token}),
                               std::as_bytes(std::span{expected}))) {
     return refuse(refusal_code::guest_link_invalid);
   }
-  if (with_.time.now() >= grant.expires_at) {
+  if (!grant.order && with_.time.now() >= grant.expires_at) {
     return refuse(refusal_code::guest_link_expired);
   }
   return grant;
 }
 
-std::string guest_checkouts::link_for(guest_grant const& grant) const {
+std::uint64_t guest_checkouts::address_hash(account_id account, std::string_view email) const {
+  auto message = byte_writer{};
+  message.put_text("");
+  message.put_text("guest address");
+  message.put(account);
+  message.put_text(lower_case(email));
+  return first_u64(with_.keys.link.of(message.bytes()));
+}
+
+std::string guest_checkouts::link_for(guest_grant grant, std::string_view email) const {
+  grant.sent_to = address_hash(grant.account, email);
   return fmt::format("{}/booking#token={}", site_, token_for(grant));
+}
+
+void guest_checkouts::correct_email(account_id account,
+                                    std::string const& normal,
+                                    std::move_only_function<void(result<void>)> callback) {
+  auto const now = with_.time.now();
+  if (!corrections_.admit(customer_id_text(account), now)) {
+    return callback(refuse(refusal_code::too_many_attempts));
+  }
+  decide<void>(
+      with_.writes,
+      [this, account, normal, now](identity_db& db) -> result<void> {
+        auto const guest = db.contacts.find(account);
+        if (!guest) return refuse(refusal_code::guest_link_invalid);
+        // A guest's first address dates from the account's creation, and a corrected one never
+        // does.
+        db.contacts.set_email(
+            account, with_.seals.seal(normal, {"accounts.email", std::to_underlying(account)}),
+            email_key(with_.keys, normal), std::max(now, guest->created_at + milliseconds{1}));
+        return {};
+      },
+      std::move(callback));
+}
+
+bool guest_checkouts::is_guest(account_id account) const {
+  return with_.readers.with([&](identity_db& db) {
+    auto row = db.connection.prepare("SELECT 1 FROM accounts WHERE id = ? AND is_guest = 1");
+    return fill(row, account).step();
+  });
+}
+
+bool guest_checkouts::is_current(guest_grant const& grant) const {
+  auto const guest =
+      with_.readers.with([&](identity_db& db) { return db.contacts.find(grant.account); });
+  if (!guest || !grant.order) return guest.has_value();
+  if (!grant.sent_to) return guest->confirmed_at == guest->created_at;
+  auto const email =
+      with_.seals.open(guest->email, {"accounts.email", std::to_underlying(grant.account)});
+  return grant.sent_to == address_hash(grant.account, email);
 }
 
 bool guest_checkouts::admit_link_email(account_id account) {
@@ -140,8 +198,7 @@ std::vector<account_id> guest_checkouts::with_email(std::string_view normal,
   return with_.readers.with([&](identity_db& db) {
     auto query = db.connection.prepare(
         "SELECT id FROM accounts INDEXED BY accounts_by_email"
-        " WHERE email_key = ? AND is_guest = 1 AND guest_review_at IS NOT NULL"
-        " ORDER BY created_at DESC LIMIT ?");
+        " WHERE email_key = ? AND is_guest = 1 ORDER BY created_at DESC LIMIT ?");
     return guest_ids_in(fill(query, key, limit));
   });
 }

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -31,10 +32,12 @@ inline constexpr auto kUnpaidGuestRetention = std::chrono::days{7};  // after th
 // What a guest token allows.
 struct guest_grant {
   account_id account{};
-  // A link opens this order and its replacements. Without it, the token is the buyer's own: it
+  // A link opens the booking of this order. Without it, the token is the buyer's own: it
   // places orders and opens all of them.
   std::optional<order_id> order;
   instant expires_at{};
+  // A keyed hash of the address that a link was sent to. Links of release 2e9c6ed9 have none.
+  std::optional<std::uint64_t> sent_to{};
 };
 
 struct guest_session {
@@ -53,6 +56,7 @@ class guest_checkouts {
 
   // The public address of the shop. Call before the first request.
   void set_site(std::string site) { site_ = std::move(site); }
+  std::string const& site() const { return site_; }
 
   // Refusals: invalid_field ("email"), overloaded, storage_full, stopping.
   void begin(guest_contact const&,
@@ -60,19 +64,31 @@ class guest_checkouts {
              std::move_only_function<void(result<guest_session>)>);
 
   static bool is_token(std::string_view);
-  // Does not check that the account still exists. Refusals: guest_link_invalid,
+  // Checks the signature, and the expiry of a buyer's own token. The caller checks is_current(),
+  // and the expiry of a link, which its booking can extend. Refusals: guest_link_invalid,
   // guest_link_expired.
   result<guest_grant> verify(std::string_view token) const;
   // The address of the shop's page for this grant, with the token in its fragment.
-  std::string link_for(guest_grant const&) const;
+  // It works while `email` is the guest's address.
+  std::string link_for(guest_grant, std::string_view email) const;
+
+  // Refusals: too_many_attempts, guest_link_invalid after erasure, overloaded, storage_full,
+  // stopping.
+  void correct_email(account_id,
+                     std::string const& normal,
+                     std::move_only_function<void(result<void>)>);
 
   // Whether the guest may be sent a link now. If so, the email is counted.
   bool admit_link_email(account_id);
 
   // These read the database and throw sql::error.
-  // Nothing for any other kind of account, and after erasure.
+  // An online guest or a counter buyer, who is not erased.
+  bool is_guest(account_id) const;
+  // Whether the grant's guest still exists, with the address that its link was sent to.
+  bool is_current(guest_grant const&) const;
+  // Nothing for all but online guests, and after erasure.
   std::optional<instant> started_at(account_id) const;
-  // Newest first.
+  // Online guests and counter buyers, newest first.
   std::vector<account_id> with_email(std::string_view normal, std::size_t limit) const;
   // Guests whose retention may have ended.
   std::vector<account_id> due_for_review(std::size_t limit) const;
@@ -81,10 +97,12 @@ class guest_checkouts {
 
  private:
   std::string token_for(guest_grant const&) const;
+  std::uint64_t address_hash(account_id, std::string_view email) const;
 
   identity_means const with_;
   guest_accounts const& accounts_;
   peer_limit link_emails_;
+  peer_limit corrections_;
   std::string site_;
 };
 

@@ -14,6 +14,8 @@ inline constexpr auto kGuestCheckout = std::to_array<refusal_row>({
      "This booking link is not valid. Open the whole link from your email, or ask for a new one"},
     {"guest_link_expired", 403, "订单链接已过期，如需帮助请联系客服",
      "This booking link has expired. Contact customer service if you need help"},
+    {"checkout_token_required", 403, "请在购票时使用的浏览器中更正邮箱，或联系客服",
+     "Correct the address in the browser that you booked with, or contact customer service"},
     {"document_required", 422, "学生票和残疾军人票须填写身份证件",
      "Student and disabled veteran tickets need an identity document"},
 });
@@ -22,6 +24,8 @@ inline constexpr auto guest_checkout_off = refusal_id{kGuestCheckout, "guest_che
 inline constexpr auto account_required = refusal_id{kGuestCheckout, "account_required"};
 inline constexpr auto guest_link_invalid = refusal_id{kGuestCheckout, "guest_link_invalid"};
 inline constexpr auto guest_link_expired = refusal_id{kGuestCheckout, "guest_link_expired"};
+inline constexpr auto checkout_token_required =
+    refusal_id{kGuestCheckout, "checkout_token_required"};
 inline constexpr auto document_required = refusal_id{kGuestCheckout, "document_required"};
 
 }  // namespace chepiao::refusal_code

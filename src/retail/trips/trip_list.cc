@@ -149,10 +149,8 @@ std::vector<stored_order> trip_list::candidates(account_id account, instant now)
   return found;
 }
 
-order_page trip_list::upcoming(account_id account,
-                               instant now,
-                               std::string_view cursor,
-                               std::size_t limit) {
+order_page trip_list::upcoming(
+    account_id account, instant now, std::string_view cursor, std::size_t limit, trip_unit unit) {
   auto const after =
       cursor.empty() ? sort_key{.departs_ms = -1, .order = {}} : parse_cursor(cursor);
   auto orders = candidates(account, now);
@@ -162,32 +160,41 @@ order_page trip_list::upcoming(account_id account,
       auto const key =
           sort_key{.departs_ms = is_unpaid(orders[i]) ? 0 : departs->time_since_epoch().count(),
                    .order = orders[i].order};
-      if (key > after) {
-        sorted.emplace_back(key, i);
-      }
+      sorted.emplace_back(key, i);
     }
   }
   std::ranges::sort(sorted);
   auto page = order_page{};
-  if (sorted.size() > limit) {
-    sorted.resize(limit);
-    page.next = cursor_of(sorted.back().first);
-  }
+  auto bookings = std::set<order_id>{};
+  auto last = after;
   for (auto const& [key, index] : sorted) {
+    auto const is_repeat =
+        unit == trip_unit::booking && !bookings.insert(orders[index].booking).second;
+    if (is_repeat || key <= after) {
+      continue;
+    }
+    if (page.orders.size() == limit) {
+      page.next = cursor_of(last);
+      break;
+    }
+    last = key;
     page.orders.push_back(std::move(orders[index]));
   }
   return page;
 }
 
-order_page trip_list::past(account_id account,
-                           instant now,
-                           std::string_view cursor,
-                           std::size_t limit) {
+order_page trip_list::past(
+    account_id account, instant now, std::string_view cursor, std::size_t limit, trip_unit unit) {
+  auto const is_past = [now](stored_order const& order) { return !next_departure(order, now); };
+  auto const begins_past_booking = [&](stored_order const& order) {
+    return order.booking == order.order &&
+           std::ranges::all_of(orders_.find_booking(order.order).value().orders, is_past);
+  };
   auto page = order_page{.orders = {}, .next = std::string{cursor}};
   for (auto scans = 0; page.next && scans < kScanPagesMax; ++scans) {
     auto scanned = orders_.orders_of(account, *page.next, kScanPageSize);
     for (auto& order : scanned.orders) {
-      if (next_departure(order, now)) {
+      if (!is_past(order) || (unit == trip_unit::booking && !begins_past_booking(order))) {
         continue;
       }
       if (page.orders.size() == limit) {

@@ -19,6 +19,10 @@ namespace chepiao::trips {
 // two hours ago. That includes a ticket that was refunded because its train is cancelled.
 std::optional<instant> next_departure(stored_order const&, instant now);
 
+// What a list has one entry for. A booking is upcoming while any of its orders is, and one of them
+// stands for it.
+enum class trip_unit : bool { order, booking };
+
 // An account's orders, divided into upcoming and past. Thread-safe. All methods block and throw
 // sql::error, and std::invalid_argument for a cursor of another list.
 class trip_list {
@@ -27,9 +31,10 @@ class trip_list {
 
   // Unpaid orders first, then by next departure. Considers the kUpcomingMax soonest orders.
   static constexpr auto kUpcomingMax = 2000;
-  order_page upcoming(account_id, instant now, std::string_view cursor, std::size_t limit);
+  order_page upcoming(
+      account_id, instant now, std::string_view cursor, std::size_t limit, trip_unit);
   // Latest booking first. A page may be short or empty although another follows.
-  order_page past(account_id, instant now, std::string_view cursor, std::size_t limit);
+  order_page past(account_id, instant now, std::string_view cursor, std::size_t limit, trip_unit);
   // The orders that may still change: the upcoming ones and the latest bookings. May repeat some.
   std::vector<stored_order> current(account_id, instant now);
 

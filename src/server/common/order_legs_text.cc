@@ -7,6 +7,7 @@
 
 #include "platform/text/json_text.h"
 #include "sales/command/expected_times.h"
+#include "sales/journeys/journeys.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/leg_status_text.h"
 
@@ -56,21 +57,18 @@ std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t 
   return out;
 }
 
-ticket_route joined_route(ticket_route const& first, ticket_route const& last) {
-  auto out = first;
-  out.sold.to = last.sold.to;
-  if (first.changed || last.changed) {
-    out.changed = first.current();
-    out.changed->to = last.current().to;
-  }
-  out.status.cancelled = first.status.cancelled || last.status.cancelled;
-  out.status.arrival_delay = last.status.arrival_delay;
-  out.status.arrival_platform = last.status.arrival_platform;
-  out.fee_free = first.fee_free || last.fee_free;
-  return out;
-}
+}  // namespace
 
-void append_leg_route(std::string& out, wire_names const& names, ticket_route const& route) {
+void append_order_leg_fields(std::string& out,
+                             wire_names const& names,
+                             std::size_t leg,
+                             departure_id departure,
+                             ticket_route const& route) {
+  out += "\"leg\":";
+  append_number(out, leg + 1);
+  out += ",\"departure_id\":\"";
+  append_text(out, departure);
+  out += '"';
   if (is_known(route.sold)) {
     auto const& now = route.current();
     append_leg_facts(out, route.sold);
@@ -89,8 +87,6 @@ void append_leg_route(std::string& out, wire_names const& names, ticket_route co
   }
 }
 
-}  // namespace
-
 void append_ticket_route(std::string& out, wire_names const& names, ticket_route const& route) {
   if (!is_known(route.sold)) {
     return append_unknown_route(out, names, route);
@@ -105,26 +101,23 @@ void append_ticket_route(std::string& out, wire_names const& names, ticket_route
 }
 
 void append_order_legs(std::string& out, wire_names const& names, order_view const& order) {
-  auto legs = 0;
+  auto legs = std::size_t{0};
   for (auto const& ticket : order.tickets) {
-    legs = std::max(legs, ticket.leg + 1);
+    legs = std::max(legs, std::size_t{ticket.leg} + 1);
   }
   out += '[';
-  for (auto leg = 0; leg < legs; ++leg) {
+  for (auto leg = std::size_t{0}; leg < legs; ++leg) {
     auto const ends = tickets_on_leg(order, static_cast<std::uint8_t>(leg));
     if (!ends) {
       continue;
     }
-    out += out.back() == '[' ? "{\"leg\":" : ",{\"leg\":";
-    append_number(out, leg + 1);
-    out += ",\"departure_id\":\"";
-    append_text(out, order.tickets[ends->first].departure);
-    out += '"';
+    out += out.back() == '[' ? "{" : ",{";
+    auto const departure = order.tickets[ends->first].departure;
     if (ends->first == ends->last) {
-      append_leg_route(out, names, order.routes[ends->first]);
+      append_order_leg_fields(out, names, leg, departure, order.routes[ends->first]);
     } else {
-      append_leg_route(out, names,
-                       joined_route(order.routes[ends->first], order.routes[ends->last]));
+      append_order_leg_fields(out, names, leg, departure,
+                              joined_route(order.routes[ends->first], order.routes[ends->last]));
     }
     out += '}';
   }

@@ -19,19 +19,12 @@
 namespace chepiao::api {
 namespace {
 
-// What is left of a person who was erased is the type that priced the ticket.
-void append_passenger(std::string& out, order_text const& with, held_ticket const& ticket) {
-  auto const known = readable(with.people, ticket.passenger);
-  auto const name = known ? known->name : "";
-  out += "{\"name\":";
-  append_quoted(out, with.names_are_masked ? masked_name(name) : name);
-  out += ",\"document_type\":";
-  append_document_type(out, known ? known->document : document_type::none);
-  out += ",\"document_number\":";
-  append_quoted(out, known ? known->masked_number : "");
-  out += ",\"type\":\"";
-  out += api::text_of(ticket.type);
-  out += "\"}";
+// The engine may not know the whole chain of a booking of an earlier release. If the store has not
+// seen the order yet, the booking is new and the engine is right.
+order_id first_order_of(order_store& orders, order_view const& order) {
+  if (!order.replaces) return order.order;
+  auto const earliest = orders.find(order.booking());
+  return earliest ? earliest->booking : order.booking();
 }
 
 void append_ticket(std::string& out,
@@ -43,9 +36,9 @@ void append_ticket(std::string& out,
   auto const changed = (order.changed >> index & 1U) != 0;
   out += "{\"ticket_id\":\"";
   append_text(out, ticket_id{.order = order.order, .index = static_cast<std::uint8_t>(index)});
-  out += "\",\"passenger\":";
-  append_passenger(out, with, ticket);
-  out += ",\"leg\":";
+  out += "\",\"passenger\":{";
+  with.append_passenger_fields(out, ticket.passenger, ticket.type);
+  out += "},\"leg\":";
   append_number(out, ticket.leg + 1);
   out += ",\"departure_id\":\"";
   append_text(out, ticket.departure);
@@ -81,10 +74,11 @@ void append_replaced(std::string& out, order_view const& order) {
   out += "\",\"reference\":\"";
   append_text(out, reference_of(old.order));
   out += "\",\"ticket_ids\":[";
-  for (auto left = old.tickets; left != 0; left &= left - 1) {
-    out += left == old.tickets ? "\"" : ",\"";
-    append_text(out, ticket_id{.order = old.order,
-                               .index = static_cast<std::uint8_t>(std::countr_zero(left))});
+  auto replaced = old.parts();
+  add_to(replaced, ticket_ids_in(old.rebooks));
+  for (auto const ticket : ticket_ids_in(replaced)) {
+    out += out.back() == '[' ? "\"" : ",\"";
+    append_text(out, ticket);
     out += '"';
   }
   out += "],\"fee\":";
@@ -163,6 +157,11 @@ void order_text::append(std::string& out, order_view const& order) const {
   append_text(out, order.order);
   out += "\",\"reference\":\"";
   append_text(out, reference_of(order.order));
+  auto const booking = first_order_of(orders, order);
+  out += "\",\"booking_id\":\"";
+  append_text(out, booking);
+  out += "\",\"booking_reference\":\"";
+  append_text(out, reference_of(booking));
   out += "\",\"status\":\"";
   out += status_name(order.status);
   out += "\",\"created_at\":";
@@ -206,8 +205,25 @@ void order_text::append(std::string& out, order_view const& order) const {
   out += '}';
 }
 
+// What is left of a person who was erased is the type that priced the ticket.
+void order_text::append_passenger_fields(std::string& out,
+                                         passenger_id id,
+                                         passenger_type type) const {
+  auto const known = readable(people, id);
+  auto const name = known ? known->name : "";
+  out += "\"name\":";
+  append_quoted(out, names_are_masked ? masked_name(name) : name);
+  out += ",\"document_type\":";
+  append_document_type(out, known ? known->document : document_type::none);
+  out += ",\"document_number\":";
+  append_quoted(out, known ? known->masked_number : "");
+  out += ",\"type\":\"";
+  out += api::text_of(type);
+  out += '"';
+}
+
 bool order_text::is_at_hand(order_view const& order) const {
-  return std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
+  return !order.replaces && std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
     return people.is_at_hand(ticket.passenger);
   });
 }

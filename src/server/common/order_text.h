@@ -17,11 +17,14 @@ struct order_text {
   timetable const& schedule;
   wire_names const& names;
   identity const& people;
+  order_store& orders;
   bool names_are_masked = false;  // for who has no business with them
 
   std::string operator()(order_view const&) const;
   void append(std::string&, order_view const&) const;
-  // Whether the text can be made without reading identity's database.
+  // The members of schema Passenger, without braces.
+  void append_passenger_fields(std::string&, passenger_id, passenger_type) const;
+  // Whether the text can be made without reading a database.
   bool is_at_hand(order_view const&) const;
 };
 

@@ -9,6 +9,8 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
     {"unknown_station", 404, "没有这个车站", "We cannot find this station. Check the spelling"},
     {"ambiguous_station", 404, "有多个车站或城市符合这个名称，请从中选择一个",
      "Several stations or cities match this name. Choose one"},
+    {"ambiguous_reference", 409, "有多个订单使用这个订单号，请搜索后选择其中一个",
+     "Several bookings have this reference. Search for it, and choose one"},
     {"quote_invalid", 422, "报价无效，请重新确认",
      "This quote does not match the request. Check the price and confirm again"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
@@ -19,6 +21,7 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
 
 inline constexpr auto unknown_station = refusal_id{kApi, "unknown_station"};
 inline constexpr auto ambiguous_station = refusal_id{kApi, "ambiguous_station"};
+inline constexpr auto ambiguous_reference = refusal_id{kApi, "ambiguous_reference"};
 inline constexpr auto quote_invalid = refusal_id{kApi, "quote_invalid"};
 inline constexpr auto ticket_invalid = refusal_id{kApi, "ticket_invalid"};
 inline constexpr auto other_departure = refusal_id{kApi, "other_departure"};

@@ -22,5 +22,7 @@ std::string departure_snapshot(timetable const&, pipeline&, std::string_view id)
 std::string job_snapshot(timetable const&, job_board&, std::string_view name);
 // Of the order in the path, without names.
 std::string order_snapshot(request_context const&);
+// The same for each order of the booking in the path, by reference.
+std::string booking_snapshot(request_context const&);
 
 }  // namespace chepiao::api::console

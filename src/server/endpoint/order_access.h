@@ -19,7 +19,7 @@
 namespace chepiao::api {
 
 inline order_text order_renderer(request_context const& c) {
-  return {c.schedule, c.version.names, c.accounts};
+  return {c.schedule, c.version.names, c.accounts, c.orders};
 }
 
 inline v1::past_orders order_history(request_context const& c) {

@@ -1,12 +1,12 @@
 #include "server/v1/after_sale.h"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "catalog/fare/refusals.h"
+#include "contract/bookings.h"
 #include "contract/orders.h"
 #include "platform/base/rng.h"
 #include "server/common/caller.h"
@@ -15,6 +15,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/v1/booking_json.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/new_order.h"
 
@@ -24,21 +25,76 @@
 namespace chepiao::api::v1 {
 namespace {
 
+// The canonical text of a body.
+struct after_sale_body {
+  std::string whole;
+  std::string without_quote;
+};
+
 template <typename Command>
 result<after_sale_request<Command>> after_sale_request_of(
     request_context const& c,
     std::string_view kind,
     Command request,
-    std::optional<contract::text> const& token) {
-  auto const without_quote = TRY(body_meaning(c, "quote"));
+    std::optional<contract::text> const& token,
+    after_sale_body const& body) {
   auto subject = fmt::format("{} {} {} {}", kind, std::to_underlying(c.caller),
-                             to_text(request.order), without_quote);
+                             to_text(request.order), body.without_quote);
   if (token) {
     request.quoted = cost_in(c.accounts.signature(), subject, *token);
     if (!request.quoted) return refuse(refusal_code::quote_invalid, "quote");
   }
-  auto meaning = TRY(body_meaning(c));
-  return after_sale_request<Command>{std::move(request), std::move(subject), std::move(meaning)};
+  return after_sale_request<Command>{std::move(request), std::move(subject), body.whole};
+}
+
+result<after_sale_body> posted_body(request_context const& c) {
+  auto out = after_sale_body{};
+  out.whole = TRY(body_meaning(c));
+  out.without_quote = TRY(body_meaning(c, "quote"));
+  return out;
+}
+
+// The text comes from the struct, because an alternative is quoted before its body is posted.
+template <typename Command, typename Body>
+result<after_sale_request<Command>> booking_request_of(request_context const& c,
+                                                       std::string_view kind,
+                                                       found_booking const& booking,
+                                                       Command request,
+                                                       Body body) {
+  auto& tickets = request.booking_tickets;
+  for (auto i = std::size_t{0}; i < body.ticket_ids.size(); ++i) {
+    auto const ticket = parse_ticket_id(body.ticket_ids[i]);
+    auto const* const order = ticket ? booking.find(ticket->order) : nullptr;
+    if (order == nullptr || ticket->index >= order->tickets.size()) {
+      return refuse(refusal_code::unknown_ticket, path_in("ticket_ids", i));
+    }
+    if (std::ranges::find(tickets, *ticket) == tickets.end()) tickets.push_back(*ticket);
+  }
+  request.order = tickets.at(0).order;
+  request.account = booking.owner();
+  auto const whole = contract::to_json(body);
+  auto const token = std::exchange(body.quote, std::nullopt);
+  return after_sale_request_of(c, kind, std::move(request), token,
+                               {whole, contract::to_json(body)});
+}
+
+result<leg_request> new_leg_of(timetable const& schedule,
+                               auto const& body,
+                               std::string const& prefix) {
+  auto leg =
+      TRY(resolve_leg(schedule, {body.departure_id, body.from, body.to, body.class_}, prefix));
+  if (body.seats) {
+    leg.seats = contract::list_of(*body.seats, [](contract::SeatChoice const& each) {
+      return named_seat{.coach = each.coach, .label = each.seat};
+    });
+  }
+  return leg;
+}
+
+template <auto Read>
+auto of_own_booking(request_context const& c) -> decltype(Read(c, found_booking{})) {
+  auto const booking = TRY(booking_in_path(c, c.caller));
+  return Read(c, booking);
 }
 
 using v1::too_late;
@@ -86,17 +142,19 @@ async_result<order_response> cancel_own_order(request_context const& c,
   return submit_after_sale(c, cancel_order{.order = order, .account = c.caller}, key, "{}");
 }
 
+template <auto Read>
 async_result<order_response> refund_own_tickets(request_context const& c) {
-  auto const request = TRY(read_refund(c));
+  auto const request = TRY(Read(c));
   auto const key = TRY(idempotency_key(c.request));
   return submit_after_sale(c, request.command, key, request.meaning);
 }
 
+template <auto Read>
 async_result<order_response> change_own_tickets(request_context const& c) {
-  auto request = TRY(read_change(c));
+  auto request = TRY(Read(c));
   auto const key = TRY(idempotency_key(c.request));
   auto& change = request.command;
-  change.admitted = TRY(waiting_room_check(c).check(c.caller, c.request, {change.leg.departure}));
+  change.admitted = TRY(admission_for(c, change));
   change.new_order = c.random.next_order_id(c.time.now());
   return submit_after_sale(c, change, key, request.meaning);
 }
@@ -126,7 +184,8 @@ result<after_sale_request<refund_tickets>> read_refund(request_context const& c)
   refund.order = TRY(order_id_in_path(c));
   auto const body = TRY(read_input<contract::NewRefund>(c));
   refund.tickets = TRY(ticket_positions(body.ticket_ids, refund.order));
-  return after_sale_request_of(c, "refund", std::move(refund), body.quote);
+  auto const text = TRY(posted_body(c));
+  return after_sale_request_of(c, "refund", std::move(refund), body.quote, text);
 }
 
 result<after_sale_request<change_tickets>> read_change(request_context const& c) {
@@ -135,14 +194,39 @@ result<after_sale_request<change_tickets>> read_change(request_context const& c)
   change.order = TRY(order_id_in_path(c));
   auto const body = TRY(read_input<contract::NewChange>(c));
   change.tickets = TRY(ticket_positions(body.ticket_ids, change.order));
-  change.leg =
-      TRY(resolve_leg(c.schedule, {body.departure_id, body.from, body.to, body.class_}, ""));
-  if (body.seats) {
-    change.leg.seats = contract::list_of(*body.seats, [](contract::SeatChoice const& each) {
-      return named_seat{.coach = each.coach, .label = each.seat};
-    });
+  change.leg = TRY(new_leg_of(c.schedule, body, ""));
+  auto const text = TRY(posted_body(c));
+  return after_sale_request_of(c, "change", std::move(change), body.quote, text);
+}
+
+result<after_sale_request<refund_tickets>> read_booking_refund(request_context const& c,
+                                                               found_booking const& booking) {
+  auto body = TRY(read_input<contract::BookingRefund>(c));
+  return booking_request_of(c, "refund", booking, refund_tickets{}, std::move(body));
+}
+
+result<after_sale_request<change_tickets>> read_booking_change(request_context const& c,
+                                                               found_booking const& booking) {
+  auto const body = TRY(read_input<contract::BookingChange>(c));
+  return booking_change_of(c, booking, body);
+}
+
+result<after_sale_request<change_tickets>> booking_change_of(request_context const& c,
+                                                             found_booking const& booking,
+                                                             contract::BookingChange const& body) {
+  auto change = change_tickets{};
+  for (auto i = std::size_t{0}; i < body.legs.size(); ++i) {
+    auto& leg = i == 0 ? change.leg : change.onward.emplace_back();
+    leg = TRY(new_leg_of(c.schedule, body.legs[i], path_in("legs", i) + '.'));
   }
-  return after_sale_request_of(c, "change", std::move(change), body.quote);
+  return booking_request_of(c, "change", booking, std::move(change), body);
+}
+
+result<std::optional<hall_admission>> admission_for(request_context const& c,
+                                                    change_tickets const& change) {
+  auto departures = departures_of(change.onward);
+  departures.push_back(change.leg.departure);
+  return waiting_room_check(c).check(c.caller, c.request, departures);
 }
 
 refusal_id too_late(refund_tickets const&, order_status is) {
@@ -164,13 +248,9 @@ contract::Quote quote_json(request_context const& c,
                            std::string_view subject) {
   auto const money = [&](minor_units amount) { return contract::money(amount, cost.money); };
   auto const line_json = [&](quote_view::line const& line) {
-    auto ids = std::vector<contract::text>{};
-    for (auto left = line.tickets; left != 0; left &= left - 1) {
-      auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
-      append_text(ids.emplace_back(), ticket_id{.order = cost.order, .index = index});
-    }
+    auto const tickets = ticket_ids_in(ticket_set_of({cost.order, line.tickets}, line.others));
     return contract::QuoteLine{
-        .ticket_ids = std::move(ids),
+        .ticket_ids = ticket_ids_json(tickets),
         .price = money(line.price),
         .new_price = contract::only_if(!cost.tickets.empty(), money(line.new_price)),
         .fee = money(line.fee),
@@ -180,21 +260,30 @@ contract::Quote quote_json(request_context const& c,
                                    .to_return = cost.to_return,
                                    .fee = cost.fee,
                                    .valid_until = cost.asked_at + c.catalog.limits.quote_lifetime};
-  return {.order_id = to_text(cost.order),
-          .quote = token_of(c.accounts.signature(), subject, promise),
-          .valid_until = {promise.valid_until, seconds{0}},
-          .fee = money(cost.fee),
-          .to_pay = money(cost.to_pay),
-          .to_return = money(cost.to_return),
-          .tickets = contract::list_of(cost.lines, line_json)};
+  auto out = contract::Quote{.order_id = to_text(cost.order),
+                             .quote = token_of(c.accounts.signature(), subject, promise),
+                             .valid_until = {promise.valid_until, seconds{0}},
+                             .fee = money(cost.fee),
+                             .to_pay = money(cost.to_pay),
+                             .to_return = money(cost.to_return),
+                             .tickets = contract::list_of(cost.lines, line_json)};
+  if (cost.promo) {
+    out.promo_code = cost.promo->code;
+    out.discount = money(cost.promo->discount);
+  }
+  return out;
 }
 
 void add_after_sale_endpoints(endpoint_table& table) {
   table.add<op::cancelOrder>(cancel_own_order);
   table.add<op::quoteRefund>(quote_after_sale<read_refund>);
   table.add<op::quoteChange>(quote_after_sale<read_change>);
-  table.add<op::refundTickets>(refund_own_tickets);
-  table.add<op::changeTickets>(change_own_tickets);
+  table.add<op::refundTickets>(refund_own_tickets<read_refund>);
+  table.add<op::changeTickets>(change_own_tickets<read_change>);
+  table.add<op::quoteBookingRefund>(quote_after_sale<of_own_booking<read_booking_refund>>);
+  table.add<op::quoteBookingChange>(quote_after_sale<of_own_booking<read_booking_change>>);
+  table.add<op::refundBooking>(refund_own_tickets<of_own_booking<read_booking_refund>>);
+  table.add<op::changeBooking>(change_own_tickets<of_own_booking<read_booking_change>>);
 }
 
 }  // namespace chepiao::api::v1

@@ -6,10 +6,11 @@
 #include <string_view>
 #include <vector>
 
+#include "contract/schemas/BookingChange.h"
 #include "contract/schemas/Quote.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
-#include "server/endpoint/context.h"
+#include "server/endpoint/booking_access.h"
 
 // What the buyer's and the staff's refunds and changes share.
 
@@ -21,15 +22,28 @@ result<std::vector<std::uint8_t>> ticket_positions(
 
 template <typename Command>
 struct after_sale_request {
-  Command command;      // for the caller's account and the order in the path
+  Command command;
   std::string subject;  // what a quote is about: who, what, which order and tickets
   std::string meaning;  // canonical text of the body, for the idempotency digest
 };
 
-// These read the body, a NewRefund or NewChange. The caller sets the id of a change's new order.
-// Refusals: unknown_order, those of a body and of a leg, unknown_ticket, quote_invalid.
+// These read the body, a NewRefund or NewChange, for the caller's account and the order in the
+// path. The caller sets the id of a change's new order. Refusals: unknown_order, those of a body
+// and of a leg, unknown_ticket, quote_invalid.
 result<after_sale_request<refund_tickets>> read_refund(request_context const&);
 result<after_sale_request<change_tickets>> read_change(request_context const&);
+
+// The same for a BookingRefund or BookingChange, and for the booking's owner.
+result<after_sale_request<refund_tickets>> read_booking_refund(request_context const&,
+                                                               found_booking const&);
+result<after_sale_request<change_tickets>> read_booking_change(request_context const&,
+                                                               found_booking const&);
+result<after_sale_request<change_tickets>> booking_change_of(request_context const&,
+                                                             found_booking const&,
+                                                             contract::BookingChange const&);
+
+// The caller's admission for all new legs. Refusals: waiting_room, admission_invalid.
+result<std::optional<hall_admission>> admission_for(request_context const&, change_tickets const&);
 
 // The refusal for an order that has left the engine: the one it got while it was there.
 refusal_id too_late(refund_tickets const&, order_status);

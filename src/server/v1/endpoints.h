@@ -58,7 +58,7 @@ void add_waitlist_endpoints(endpoint_table&);
 void add_watch_job_endpoints(endpoint_table&);
 
 // Wraps the endpoints that guests may call, once all are added. A link then opens only its own
-// orders and places none, and an erased guest's token opens nothing. Other callers pass through.
+// booking, places no order, and an erased guest's token opens nothing. Others pass through.
 void restrict_guests(endpoint_table&);
 
 }  // namespace chepiao::api::v1

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "contract/booking.h"
+#include "contract/bookings.h"
 #include "contract/orders.h"
 #include "retail/trips/trip_feed.h"
 #include "retail/trips/trip_list.h"
@@ -13,9 +14,11 @@
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/v1/alternatives.h"
+#include "server/v1/booking_json.h"
 #include "server/v1/endpoints.h"
 
-// An account's orders and trips, and the notices and the stream of their changes.
+// An account's orders, bookings and trips, and the notices and the stream of their changes.
 
 namespace chepiao::api::v1 {
 namespace {
@@ -27,35 +30,62 @@ async_result<contract::rendered_json> get_own_order(request_context const& c) {
   });
 }
 
+result<contract::Booking> get_own_booking(request_context const& c) {
+  auto const booking = TRY(booking_in_path(c, c.caller));
+  return booking_json(c, booking);
+}
+
+async_result<contract::JourneyAlternatives> list_own_alternatives(
+    request_context const& c, contract::AlternativesQuery const& query) {
+  auto booking = TRY(booking_in_path(c, c.caller));
+  return quoted_alternatives(c, std::move(booking), query);
+}
+
 // fetch() throws std::invalid_argument for a cursor that it cannot read.
-result<contract::Orders> order_page_json(request_context const& c, auto const& fetch) {
+result<order_page> fetch_order_page(request_context const& c, auto const& fetch) {
   TRY(order_history(c).catch_up_to_show());
-  auto page = order_page{};
   try {
-    page = fetch();
+    return fetch();
   } catch (std::invalid_argument const&) {
     return refuse(refusal_code::invalid_field, "cursor");
   }
+}
+
+result<contract::Orders> order_page_json(request_context const& c, result<order_page> fetched) {
+  auto page = TRY(std::move(fetched));
   return contract::Orders{.orders = render_orders(c, std::move(page.orders)),
                           .next_cursor = page.next};
 }
 
 result<contract::Orders> list_own_orders(request_context const& c,
                                          contract::ListOrdersQuery const& query) {
-  return order_page_json(c, [&] {
+  auto const fetch = [&] {
     return c.orders.orders_of(c.caller, query.cursor.value_or(""), query.limit.as<std::size_t>());
+  };
+  return order_page_json(c, fetch_order_page(c, fetch));
+}
+
+result<order_page> trip_page(request_context const& c,
+                             contract::TripsQuery const& query,
+                             trips::trip_list& list,
+                             trips::trip_unit unit) {
+  auto const cursor = query.cursor.value_or("");
+  auto const limit = query.limit.as<std::size_t>();
+  return fetch_order_page(c, [&] {
+    return query.when == "past" ? list.past(c.caller, c.time.now(), cursor, limit, unit)
+                                : list.upcoming(c.caller, c.time.now(), cursor, limit, unit);
   });
 }
 
-result<contract::Orders> list_trips(request_context const& c,
-                                    contract::ListTripsQuery const& query,
-                                    trips::trip_list& list) {
-  auto const cursor = query.cursor.value_or("");
-  auto const limit = query.limit.as<std::size_t>();
-  return order_page_json(c, [&] {
-    return query.when == "past" ? list.past(c.caller, c.time.now(), cursor, limit)
-                                : list.upcoming(c.caller, c.time.now(), cursor, limit);
-  });
+result<contract::Bookings> list_own_bookings(request_context const& c,
+                                             contract::TripsQuery const& query,
+                                             trips::trip_list& list) {
+  auto const page = TRY(trip_page(c, query, list, trips::trip_unit::booking));
+  auto const convert = [&](stored_order const& each) {
+    return booking_json(c, booking_from_store(c, c.orders.find_booking(each.order).value()));
+  };
+  return contract::Bookings{.bookings = contract::list_of(page.orders, convert),
+                            .next_cursor = page.next};
 }
 
 class trip_event_stream final : public trips::trip_subscriber {
@@ -157,10 +187,14 @@ void add_order_endpoints(endpoint_table& table, trips::trip_list& list, trips::t
   table.add<op::getOrder>(get_own_order);
   table.add<op::listOrders>(list_own_orders);
   table.add<op::listNotices>(list_order_notices);
-  table.add<op::listTrips>(
-      [&list](request_context const& c, contract::ListTripsQuery const& query) {
-        return list_trips(c, query, list);
-      });
+  table.add<op::getBooking>(get_own_booking);
+  table.add<op::listAlternatives>(list_own_alternatives);
+  table.add<op::listTrips>([&list](request_context const& c, contract::TripsQuery const& query) {
+    return order_page_json(c, trip_page(c, query, list, trips::trip_unit::order));
+  });
+  table.add<op::listBookings>([&list](request_context const& c, contract::TripsQuery const& query) {
+    return list_own_bookings(c, query, list);
+  });
   table.add_callback<op::watchTrips>(
       [&list, &feed](request_context const& c, reply_to const& client) {
         watch_trips(c, *client, list, feed);

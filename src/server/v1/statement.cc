@@ -2,10 +2,10 @@
 #include <utility>
 
 #include "contract/orders.h"
-#include "server/common/payment_names.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/v1/booking_json.h"
 #include "server/v1/endpoints.h"
 
 // What somebody paid and got back in a month of the operator's calendar.
@@ -32,18 +32,6 @@ service_day month_after(service_day first) {
   return day;
 }
 
-std::string_view word_for(money_move what) {
-  switch (what) {
-    case money_move::paid:
-      return "paid";
-    case money_move::returned:
-      return "returned";
-    case money_move::fee:
-      return "fee";
-  }
-  std::unreachable();
-}
-
 result<contract::Statement> get_statement(request_context const& c,
                                           contract::GetStatementQuery const& query) {
   auto const this_month = to_text(c.schedule.today(c.time.now())).substr(0, kMonthSize);
@@ -55,11 +43,7 @@ result<contract::Statement> get_statement(request_context const& c,
       .lines = {}, .totals = {}, .complete = lines.size() < order_store::kStatementMax};
   auto sums = std::map<currency, std::map<money_move, minor_units>>{};
   for (auto const& line : lines) {
-    out.lines.push_back({.at = c.local(line.at),
-                         .order_id = to_text(line.order),
-                         .what = word_for(line.what),
-                         .total = contract::money(line.amount, line.money)});
-    if (line.what == money_move::paid) out.lines.back().method = name_of(line.method);
+    out.lines.push_back(money_line_json(c, line));
     sums[line.money][line.what] += line.amount;
   }
   for (auto& [unit, sum] : sums) {

@@ -24,23 +24,39 @@ std::string token_in(std::string const& link) {
   return link.substr(link.find('=') + 1);
 }
 
-TEST(guest_link, opens_its_order_across_a_restart_until_it_expires) {
+std::string link_of(people& with, account_id guest) {
+  return token_in(with->checkouts().link_for(
+      {.account = guest, .order = order_id{.high = 1, .low = 2}, .expires_at = with.time.now()},
+      "Ana@example.org"));
+}
+
+TEST(guest_token, works_across_a_restart_until_it_expires) {
   auto with = people{};
-  auto const order = order_id{.high = 1, .low = 2};
-  auto const token =
-      token_in(with->checkouts().link_for({.account = begin_guest(with).account,
-                                           .order = order,
-                                           .expires_at = with.time.now() + seconds{60}}));
+  auto const guest = begin_guest(with);
   with.open_again();
-  with.time.advance(seconds{59});
-  EXPECT_EQ(with->checkouts().verify(token).value().order, order);
+  with.time.advance(guest.expires_at - with.time.now() - seconds{1});
+  EXPECT_EQ(with->checkouts().verify(guest.token).value().account, guest.account);
   with.time.advance(seconds{1});
-  EXPECT_EQ(with->checkouts().verify(token).error().code, refusal_code::guest_link_expired);
+  EXPECT_EQ(with->checkouts().verify(guest.token).error().code, refusal_code::guest_link_expired);
+}
+
+TEST(guest_link, ends_with_a_corrected_address_even_if_it_names_none) {
+  auto with = people{};
+  auto& guests = with->checkouts();
+  auto const link = guests.verify(link_of(with, begin_guest(with).account)).value();
+  auto of_earlier_release = link;
+  of_earlier_release.sent_to.reset();
+  EXPECT_TRUE(guests.is_current(link));
+  EXPECT_TRUE(guests.is_current(of_earlier_release));
+  ASSERT_TRUE(people::answer_of<void>(
+      [&](auto done) { guests.correct_email(link.account, "anna@example.org", std::move(done)); }));
+  EXPECT_FALSE(guests.is_current(link));
+  EXPECT_FALSE(guests.is_current(of_earlier_release));
 }
 
 TEST(guest_link, is_invalid_with_any_character_changed_or_missing) {
   auto with = people{};
-  auto const token = begin_guest(with).token;
+  auto const token = link_of(with, begin_guest(with).account);
   ASSERT_TRUE(with->checkouts().verify(token));
   for (auto i = std::size_t{0}; i < token.size(); ++i) {
     auto changed = token;

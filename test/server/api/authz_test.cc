@@ -70,6 +70,11 @@ class authz : public testing::TestWithParam<row> {
     if (path.find("{id}") != std::string::npos) {
       replace(path, "{id}", order());
     }
+    if (path.contains("{reference}")) {
+      auto const id = order();
+      replace(path, "{reference}", id);
+      replace(path, "{journey_id}", id + "-1");
+    }
     return path;
   }
   http_response ask(std::string const& path, header_list headers) {

@@ -172,7 +172,7 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern == "/api/v1/agency/price-list") {
     return {{"the prices of somebody who is not approved", "", ""}};
   }
-  if (r.pattern.find("/orders/{id}") != std::string_view::npos) {
+  if (r.pattern.contains("/orders/{id}") || r.pattern.contains("/bookings/{reference}")) {
     return all.orders;
   }
   if (r.pattern.find("/letters/{id}") != std::string_view::npos) {
@@ -370,6 +370,7 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
       for (auto const& who : all.subjects) {
         auto path = replaced(without_draft_captures(std::string{r.pattern}), "{id}", about.id);
         path = replaced(replaced(path, "{name}", about.id), "{n}", "1");
+        path = replaced(replaced(path, "{reference}", about.id), "{journey_id}", about.id + "-1");
         if (r.pattern == "/api/v1/journeys" || r.pattern == "/api/v1/lowest-fares") {
           path += "?from=Aton&to=Cton&date=2026-11-23";
         } else if (r.pattern.ends_with("/seats") || r.pattern.ends_with("/availability")) {

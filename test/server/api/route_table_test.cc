@@ -41,7 +41,7 @@ TEST(route_table, audits_what_the_console_reads) {
       {"/dashboard", "/failed-payments", "/orders", "/customer", "/counter/", "/shifts",
        "/cash-reconciliation", "/report", "/catalog/settings", "/price-test", "/fares", "/diagram",
        "/station-matches", "/feed", "/chart", "/departures/{id}/impact", "/passengers",
-       "/manifest"});
+       "/manifest", "/bookings"});
   for (auto const& row : api::contract::operations()) {
     auto const is_listed =
         std::ranges::any_of(kParts, [&](auto part) { return row.pattern.contains(part); });
@@ -54,7 +54,8 @@ TEST(route_table, audits_what_the_console_reads) {
 
 TEST(route_table, keeps_names_and_secrets_out_of_the_audit_log) {
   for (auto const& row : api::contract::operations()) {
-    if (row.pattern.contains("/orders/") || row.pattern.contains("/clients/")) {
+    if (row.pattern.contains("/orders/") || row.pattern.contains("/clients/") ||
+        row.pattern.contains("/bookings/")) {
       EXPECT_NE(row.audit, api::audit_mode::with_response) << row.pattern;
     }
   }

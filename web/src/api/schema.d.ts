@@ -1313,6 +1313,126 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/bookings/{reference}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get any booking
+         * @description Passenger names are masked. The access is audited.
+         */
+        get: operations["getAnyBooking"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/change-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote a change of any journey
+         * @description A quote is valid only for the caller. Refused for the caller's own booking: `own_order`.
+         */
+        post: operations["quoteAnyBookingChange"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change a journey of any booking
+         * @description Cash is paid out as for one order at the counter. Refused for the caller's own booking: `own_order`.
+         */
+        post: operations["changeAnyBooking"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/journeys/{journey_id}/alternatives": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find other routes for a journey of any booking
+         * @description A quote is valid only for the caller. Refused for the caller's own booking: `own_order`.
+         */
+        get: operations["listAnyAlternatives"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/refund-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote a refund of any booking
+         * @description A quote is valid only for the caller. Refused for the caller's own booking: `own_order`.
+         */
+        post: operations["quoteAnyBookingRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Refund tickets of any booking, with the fee of their rules
+         * @description Cash is paid out as for one order at the counter. Refused for the caller's own booking: `own_order`.
+         */
+        post: operations["refundAnyBooking"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/cash-reconciliation": {
         parameters: {
             query?: never;
@@ -1980,7 +2100,7 @@ export interface paths {
         put?: never;
         /**
          * Pay out the cash that is due back for an order
-         * @description Settles every payout of a cash payment for this order and for those that it replaces. Each is paid once: the same key gets the same amount again, and another key gets 0. Refused for the caller's own order: `own_order`. Needs a shift that the caller opened: `shift_required`.
+         * @description Settles every payout of a cash payment for any order of this order's booking. Each is paid once: the same key gets the same amount again, and another key gets 0. Refused for the caller's own order: `own_order`. Needs a shift that the caller opened: `shift_required`.
          */
         post: operations["payOutCash"];
         delete?: never;
@@ -2875,7 +2995,7 @@ export interface paths {
         put?: never;
         /**
          * Resend the confirmation email
-         * @description Sends it to the customer's confirmed address, with the valid tickets attached as a PDF. At most five times in 24 hours for one order. Refusals: `no_valid_tickets`, `email_not_configured`, `no_email_address`, `too_many_resends`.
+         * @description Sends it to the customer's confirmed address, with the booking's valid tickets as a PDF. At most five times in 24 hours for one order. Refusals: `no_valid_tickets`, `email_not_configured`, `no_email_address`, `too_many_resends`.
          */
         post: operations["resendConfirmation"];
         delete?: never;
@@ -4407,6 +4527,212 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/bookings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List my upcoming or past bookings
+         * @description A booking is upcoming while one of its orders is, as in `/trips`. Upcoming bookings come unpaid first, then by their next departure. Past ones come latest purchase first. The journeys of a list have no `remedies`.
+         */
+        get: operations["listBookings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get one of my bookings */
+        get: operations["getBooking"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/calendar.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a booking as a calendar file */
+        get: operations["getBookingCalendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/change-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get a change quote for a journey */
+        post: operations["quoteBookingChange"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change a journey, or a part of it
+         * @description All passengers get all new legs, or nothing changes. Fees and quotes work as for one order. Refused with `connection_broken` or `return_before_outward` if the rest of the booking could no longer be travelled.
+         */
+        post: operations["changeBooking"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List a booking's invoices and credit notes
+         * @description Once a booking has an invoice, refunds get credit notes and changes are invoiced to the same buyer, so the list adds up to what the booking has cost.
+         */
+        get: operations["listBookingInvoices"];
+        /**
+         * Issue the invoices for a booking
+         * @description One for each order that has tickets or fees, under the rules for an order's invoice. Refused with `unknown_ticket` if there is nothing to invoice and no earlier invoice.
+         */
+        put: operations["issueBookingInvoices"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/invoices.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a booking's invoices and credit notes as a PDF */
+        get: operations["getBookingInvoicesPdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/journeys/{journey_id}/alternatives": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find other routes for a journey
+         * @description Routes for the legs that are not travelled yet, by expected times and with seats for the whole party. Each has just been quoted, but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. Of the routes that arrive closest to the booked time, at most 12 are listed, or 64 with `date`.
+         */
+        get: operations["listAlternatives"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/refund-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get a refund quote for tickets of a booking */
+        post: operations["quoteBookingRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Refund tickets of a booking
+         * @description The tickets may be of several orders. All are refunded, or none. Fees and quotes work as for one order.
+         */
+        post: operations["refundBooking"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/tickets.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a booking's valid tickets as a PDF */
+        get: operations["getBookingTicketsPdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/challenges": {
         parameters: {
             query?: never;
@@ -4683,6 +5009,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/guest-email": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct a guest's email address
+         * @description Needs the token of the checkout; a link or an account gets `checkout_token_required`. Confirmations are sent again to the new address, and links that went to the old one stop working. A guest may do this three times, then once every four hours.
+         */
+        put: operations["correctGuestEmail"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/guest-links": {
         parameters: {
             query?: never;
@@ -4694,7 +5040,7 @@ export interface paths {
         put?: never;
         /**
          * Email a guest's booking link again
-         * @description Sends the link if the reference and the address belong to a paid guest order whose link has not expired. A guest gets at most three such emails, then one every four hours.
+         * @description Sends the link if the reference and the address belong to a paid booking of a guest or a counter buyer, and its link has not expired. A guest gets at most three such emails, then one every four hours.
          */
         post: operations["resendGuestLink"];
         delete?: never;
@@ -4714,7 +5060,7 @@ export interface paths {
         put?: never;
         /**
          * List the orders that a guest token opens
-         * @description For the token of an emailed link: its order and the orders that replace it. That token is also a bearer token for the operations below `/orders/{id}`. Errors: `guest_link_invalid`, `guest_link_expired`.
+         * @description For the token of an emailed link: all orders of its booking. That token is also a bearer token for the operations below `/orders/{id}` and `/bookings/{reference}`. Errors: `guest_link_invalid`, `guest_link_expired`.
          */
         post: operations["listGuestOrders"];
         delete?: never;
@@ -4734,7 +5080,7 @@ export interface paths {
         put?: never;
         /**
          * Start a guest checkout
-         * @description Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders, and for the operations below `/orders/{id}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and sends no email.
+         * @description Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders, and for the operations below `/orders/{id}` and `/bookings/{reference}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and sends no email.
          */
         post: operations["beginGuestCheckout"];
         delete?: never;
@@ -4792,7 +5138,7 @@ export interface paths {
         };
         /**
          * Search journeys, with prices and live availability
-         * @description Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city. With `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including a 304. With `Accept-Encoding: gzip`, a long response to a search by `from`, `to` and `date` alone is compressed. Errors: `past_date`, `not_on_sale` outside the presale window, and `unknown_station` or `ambiguous_station`, both with `suggestions`.
+         * @description Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city, by the timetable and by expected times. With `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including a 304. With `Accept-Encoding: gzip`, a long response to a search by `from`, `to` and `date` alone is compressed. Errors: `past_date`, `not_on_sale` outside the presale window, and `unknown_station` or `ambiguous_station`, both with `suggestions`.
          */
         get: operations["findJourneys"];
         put?: never;
@@ -7869,6 +8215,134 @@ export interface components {
             skipped?: boolean;
             station: components["schemas"]["StationRef"];
         };
+        /** @description An order with all its changes and moves. */
+        Booking: {
+            /** @description The id of its first order. */
+            booking_id: string;
+            /** @description By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment. */
+            journeys: components["schemas"]["BookingJourney"][];
+            money: components["schemas"]["BookingMoney"];
+            /** @description Oldest first, including changes that were never paid. */
+            orders: components["schemas"]["Order"][];
+            reference: components["schemas"]["OrderReference"];
+        };
+        BookingChange: {
+            /** @description In order of travel. */
+            legs: components["schemas"]["BookingChangeLeg"][];
+            /** @description The quote for the same body: it is done at that cost, or refused. */
+            quote?: string;
+            /** @description For each passenger, consecutive legs of one journey. They may be `lost` ones. */
+            ticket_ids: string[];
+        };
+        BookingChangeLeg: {
+            /** @description Class code. */
+            class: string;
+            /** @description From a search. */
+            departure_id: string;
+            /** @description Station code or name. */
+            from: string;
+            /** @description One for each passenger who needs a seat, in the order of `ticket_ids`. Default: any seats, together if possible. */
+            seats?: components["schemas"]["SeatChoice"][];
+            /** @description Station code or name. */
+            to: string;
+        };
+        BookingInvoices: {
+            /** @description The booking has paid tickets or fees that can be invoiced. */
+            can_request: boolean;
+            /** @description Oldest first. */
+            invoices: components["schemas"]["Invoice"][];
+        };
+        /** @description Connecting trains to one destination, for the passengers who share all of them. */
+        BookingJourney: {
+            from: components["schemas"]["StationRef"];
+            /** @description The id of its first ticket. */
+            journey_id: string;
+            legs: components["schemas"]["BookingLeg"][];
+            passengers: components["schemas"]["JourneyPassenger"][];
+            remedies?: components["schemas"]["JourneyRemedies"];
+            /**
+             * @description `disrupted`: it can be travelled, but also left free of charge. `broken`: a leg is not `valid`. `cancelled`: all legs are `lost`. Whether it is paid is the status of its order.
+             * @enum {string}
+             */
+            status: "confirmed" | "disrupted" | "broken" | "cancelled";
+            to: components["schemas"]["StationRef"];
+        };
+        /** @description One train of a journey or of an alternative route. `leg` counts within that. */
+        BookingLeg: {
+            /** @description A train that is offered because this one will be missed. No seats are held: change the tickets to take it. */
+            alternative?: components["schemas"]["ScheduledLeg"];
+            /** @description Likewise. */
+            arrival_platform?: string;
+            /**
+             * Format: date-time
+             * @description Likewise.
+             */
+            arrives_at: string | null;
+            /** @description Class code. */
+            class: string;
+            /** @description Name in Chinese. */
+            class_name: string;
+            /** @description Name in English. */
+            class_name_en: string;
+            /**
+             * Format: date-time
+             * @description As sold. Null only for a ticket of release 0.1.0 whose service had left the timetable before the upgrade.
+             */
+            departs_at: string | null;
+            /** @description The departure's present id. */
+            departure_id: string;
+            /** @description Present if it is known. */
+            departure_platform?: string;
+            /**
+             * Format: date-time
+             * @description When it arrives, likewise.
+             */
+            expected_arrives_at: string | null;
+            /**
+             * Format: date-time
+             * @description When the train leaves: the present schedule plus any delay. Null like `departs_at`.
+             */
+            expected_departs_at: string | null;
+            /** @description Its tickets can be refunded or changed without a fee. */
+            fee_free: boolean;
+            from: components["schemas"]["StationRef"];
+            /** @description As in the tickets. */
+            leg: number;
+            /** @description The train and scheduled times now. Present if they are not those that were sold. */
+            schedule_change?: components["schemas"]["ScheduledLeg"];
+            /** @description Train number as sold. */
+            service: string;
+            /**
+             * @description `not_running`: the train or a stop is cancelled, and the tickets are still live. `lost`: the operator has refunded them. `missed`: the train before is expected too late. `unreachable`: an earlier leg is in one of these states.
+             * @enum {string}
+             */
+            state: "valid" | "not_running" | "lost" | "missed" | "unreachable";
+            status: components["schemas"]["LegStatus"];
+            /** @description In an alternative: the tickets that are kept, so empty for a new leg. */
+            ticket_ids: string[];
+            to: components["schemas"]["StationRef"];
+        };
+        /** @description `paid` less `refunded` and `fees` is the price of the paid tickets that are left, or a waitlist deposit. */
+        BookingMoney: {
+            /** @description What a promo code took off the first order. Prices are after the discount. */
+            discount: components["schemas"]["Money"];
+            fees: components["schemas"]["Money"];
+            /** @description Oldest first. */
+            history: components["schemas"]["StatementLine"][];
+            paid: components["schemas"]["Money"];
+            refunded: components["schemas"]["Money"];
+        };
+        BookingRefund: {
+            /** @description The quote for the same body: it is done at that cost, or refused. */
+            quote?: string;
+            /** @description Of any orders of the booking. */
+            ticket_ids: string[];
+        };
+        Bookings: {
+            bookings: components["schemas"]["Booking"][];
+            /** @description Pass as `cursor` for the next page; null at the end. */
+            next_cursor: string | null;
+        };
         BookPnrRequest: {
             /** @description A two-character airline code. It may be left out when `flight` starts with it. */
             airline?: string;
@@ -8256,7 +8730,7 @@ export interface components {
             /** @description The train continues as the next leg, so passengers need not leave it. Each leg has its own ticket, and the seat may differ. */
             stay_on_board: boolean;
             to: components["schemas"]["StationRef"];
-            /** @description From the arrival at `from` to the departure at `to`, which may be another station of the city. */
+            /** @description By the timetable, from the arrival at `from` to the departure at `to`, which may be another station of the city. */
             wait_minutes: number;
         };
         ChangeFeeRate: {
@@ -8285,6 +8759,8 @@ export interface components {
             said: string;
         };
         ChartTicket: {
+            /** @description The reference on the ticket. */
+            booking_reference: string;
             /** @enum {string} */
             channel: "web" | "counter" | "agency";
             /** @description Class code. */
@@ -8312,6 +8788,8 @@ export interface components {
             to: number;
         };
         CheapestClasses: {
+            /** @description As in ClassOffer. */
+            child_price?: components["schemas"]["Money"];
             /** @description The class of each leg, in order of travel. */
             classes: string[];
             price: components["schemas"]["Money"];
@@ -8330,6 +8808,8 @@ export interface components {
         ClassOffer: {
             /** @description Seats available for the whole journey. */
             available: number;
+            /** @description Of one child with a seat. Only with `child_prices`, and where there is a fare. */
+            child_price?: components["schemas"]["Money"];
             /** @description What the API calls the class. */
             class: string;
             /** @description Name in Chinese. */
@@ -9608,7 +10088,12 @@ export interface components {
         Grants: {
             grants: components["schemas"]["Grant"][];
         };
+        GuestEmail: {
+            email: string;
+        };
         GuestOrders: {
+            /** @description Where emails go. Only for the token of the checkout. */
+            email?: string;
             /**
              * Format: date-time
              * @description Of the token.
@@ -9713,6 +10198,23 @@ export interface components {
             /** @enum {string} */
             kind: "fares" | "days" | "capacity" | "stations" | "tickets";
         };
+        Invoice: {
+            buyer: string;
+            /** @description Of a credit note: number of its invoice. */
+            corrects: string | null;
+            /** Format: date */
+            date: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note";
+            /** @description Year, then one after the other. */
+            number: string;
+            /** @description The order that it belongs to. */
+            order_id: string;
+            tax: components["schemas"]["Money"];
+            /** @description Empty where none was given. */
+            tax_number: string;
+            total: components["schemas"]["Money"];
+        };
         InvoiceBuyer: {
             address?: string;
             /**
@@ -9726,21 +10228,7 @@ export interface components {
             tax_number?: string;
         };
         Invoices: {
-            invoices: {
-                buyer: string;
-                /** @description Of a credit note: number of its invoice. */
-                corrects: string | null;
-                /** Format: date */
-                date: string;
-                /** @enum {string} */
-                kind: "invoice" | "credit_note";
-                /** @description Year, then one after the other. */
-                number: string;
-                tax: components["schemas"]["Money"];
-                /** @description Empty where none was given. */
-                tax_number: string;
-                total: components["schemas"]["Money"];
-            }[];
+            invoices: components["schemas"]["Invoice"][];
         };
         IssueTicketRequest: {
             api_key?: string;
@@ -9821,6 +10309,51 @@ export interface components {
             formation_assumed: boolean;
             /** @description In order of travel. */
             legs: components["schemas"]["Leg"][];
+        };
+        JourneyAlternative: {
+            /** @description The body to send to `changes`, with its quote. */
+            change: components["schemas"]["BookingChange"];
+            /** @description The promo discount that the new tickets keep. */
+            discount?: components["schemas"]["Money"];
+            fee: components["schemas"]["Money"];
+            /** @description The route from the first open leg on, with the trains that are kept. */
+            legs: components["schemas"]["BookingLeg"][];
+            to_pay: components["schemas"]["Money"];
+            to_return: components["schemas"]["Money"];
+            /**
+             * Format: date-time
+             * @description Of the quote.
+             */
+            valid_until: string;
+        };
+        JourneyAlternatives: {
+            alternatives: components["schemas"]["JourneyAlternative"][];
+            /** @description Why the list is empty, if there are routes but the journey cannot be changed to any of them. As in `Problem`. */
+            refusal?: {
+                code: string;
+                detail: string;
+                detail_zh: string;
+            };
+        };
+        JourneyPassenger: {
+            /** @description With all but its ends masked; empty without a document, or when it was erased. */
+            document_number: string;
+            document_type: components["schemas"]["DocumentType"] | null;
+            /** @description Name; empty when it was erased. */
+            name: string;
+            on_lap: boolean;
+            /** @description Their tickets for this journey, in order of travel. */
+            ticket_ids: string[];
+            type: components["schemas"]["PassengerType"];
+        };
+        /** @description Present while the passengers may take another route, or give up the journey, free of charge. */
+        JourneyRemedies: {
+            /** @description The first `leg` that is not travelled yet. */
+            first_open_leg: number;
+            /** @description Absent if no ticket is left to refund. */
+            refund?: components["schemas"]["RefundOffer"];
+            /** @description Also their later journeys, if they have any. */
+            refund_with_return?: components["schemas"]["RefundOffer"];
         };
         Journeys: {
             /**
@@ -9976,7 +10509,7 @@ export interface components {
         };
         LostGuestLink: {
             email: string;
-            /** @description The order's short reference. Case, spaces and dashes do not matter. */
+            /** @description The reference of any order of the booking. Case, spaces and dashes do not matter. */
             reference: string;
         };
         LowestFare: {
@@ -10574,6 +11107,10 @@ export interface components {
             version: number;
         };
         Order: {
+            /** @description The id of the booking's first order. */
+            booking_id: string;
+            /** @description The reference of that order. Show this one to passengers. */
+            booking_reference: components["schemas"]["OrderReference"];
             /** @description Only in the staff's order list and search. */
             channel?: components["schemas"]["OrderChannel"];
             /**
@@ -10605,6 +11142,7 @@ export interface components {
                 fee: components["schemas"]["Money"];
                 order_id: string;
                 reference: components["schemas"]["OrderReference"];
+                /** @description They may also be of other orders of the booking, or tickets that a disruption had refunded. */
                 ticket_ids: string[];
             } | null;
             status: components["schemas"]["OrderStatus"];
@@ -10614,7 +11152,7 @@ export interface components {
             waits_for: components["schemas"]["Waiting"] | null;
         };
         OrderCash: {
-            /** @description Due back in cash, for this order and those that it replaces. */
+            /** @description Due back in cash, for the whole booking. */
             due: components["schemas"]["Money"];
             movements: components["schemas"]["CashMovement"][];
             paid_out: components["schemas"]["Money"];
@@ -10679,6 +11217,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             note_id: number;
+            order_id: string;
             staff: components["schemas"]["StaffMember"];
             /** @description Empty if the stored note is damaged. */
             text: string;
@@ -10721,6 +11260,11 @@ export interface components {
             limit?: number;
             /** @description The text as it was typed or scanned; a binary barcode in base64url. */
             q: string;
+            /**
+             * @description With `booking`, each booking that has a match is listed once, as its latest order with valid tickets, or else its latest paid one.
+             * @enum {string}
+             */
+            scope?: "order" | "booking";
         };
         OrderSearchResult: {
             orders: components["schemas"]["Order"][];
@@ -10766,6 +11310,8 @@ export interface components {
              * @enum {string}
              */
             reason?: "connection_broken" | "death" | "equipment_failure" | "payment_failure" | "sales_staff_error" | "stop_not_served" | "strike" | "technical_failure" | "ticket_not_used" | "inability_to_travel" | "disruption" | "medical_condition" | "delay_compensation" | "other";
+            /** @description Of the order that it happened to. */
+            reference: components["schemas"]["OrderReference"];
             /** @description The staff member who did it. Null for the customer, a payment provider or the server. */
             staff: components["schemas"]["StaffMember"] | null;
             ticket_ids?: string[];
@@ -11002,7 +11548,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -11201,8 +11747,12 @@ export interface components {
         } | unknown | unknown | unknown;
         /** @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost. */
         Quote: {
+            /** @description That discount. The new prices are after it. */
+            discount?: components["schemas"]["Money"];
             fee: components["schemas"]["Money"];
             order_id: string;
+            /** @description The promo code whose discount a change keeps. */
+            promo_code?: string;
             /** @description To be sent with the same body to refunds or changes. */
             quote: string;
             tickets: components["schemas"]["QuoteLine"][];
@@ -11217,6 +11767,7 @@ export interface components {
             /** @description Of the ticket instead; null for a refund. */
             new_price: components["schemas"]["Money"] | null;
             price: components["schemas"]["Money"];
+            /** @description Empty if the passenger only rebooks tickets that a disruption refunded. */
             ticket_ids: string[];
         };
         Receipt: {
@@ -11238,6 +11789,16 @@ export interface components {
         };
         Refresh: {
             refresh_token: string;
+        };
+        /** @description A refund without a fee, if exactly these tickets are refunded together. */
+        RefundOffer: {
+            amount: components["schemas"]["Money"];
+            ticket_ids: string[];
+            /**
+             * Format: date-time
+             * @description By the times that are expected now.
+             */
+            until: string;
         };
         RefundPeriod: {
             /**
@@ -11615,6 +12176,12 @@ export interface components {
         Settings: {
             /** @description The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable. */
             agency_only: boolean;
+            /** @description After cancelling so many unpaid orders, an account cannot buy until the next day. 0: no limit. */
+            cancellations_per_day: number;
+            /** @description Child tickets are for those under this age, on the day of the last leg. */
+            child_age_limit: number;
+            /** @description Children cannot travel alone. */
+            children_need_adult: boolean;
             /** @description ISO 4217 code of all prices. */
             currency: string;
             /** @description The currency's number of decimals in ISO 4217: an amount is in units of 10 to the power of minus this. */
@@ -11638,6 +12205,8 @@ export interface components {
             has_trains: boolean;
             /** @description Time to pay. */
             hold_seconds: number;
+            /** @description Children under this age may travel free on a lap, one for each adult. */
+            lap_age_limit: number;
             /**
              * Format: date
              * @description Last day on sale.
@@ -12472,6 +13041,8 @@ export interface components {
     parameters: {
         /** @description The admission token, for an on-sale event with a waiting room. */
         Admission: string;
+        /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+        BookingReference: string;
         /** @description A departure_id. */
         DepartureId: string;
         /** @description A kind of entity, or a document. */
@@ -12492,6 +13063,8 @@ export interface components {
         LetterId: string;
         /** @description An order_id. Another account's order looks like one that does not exist. */
         OrderId: string;
+        /** @description With `booking`, the answer covers all orders of this order's booking. */
+        OrderScope: "order" | "booking";
         /** @description A payout_id. */
         PayoutId: string;
         /** @description A comma-separated list of `web`, `counter` and `agency`. */
@@ -15477,6 +16050,239 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getAnyBooking: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The booking. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Booking"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteAnyBookingChange: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingChange"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    changeAnyBooking: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
+                pay_out?: boolean;
+            };
+            header: {
+                /** @description The admission token, for an on-sale event with a waiting room. */
+                Admission?: components["parameters"]["Admission"];
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingChange"];
+            };
+        };
+        responses: {
+            /** @description The new order, and the cash to hand over. */
+            201: {
+                headers: {
+                    /** @description true when this is a replay of the first response */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description The journal position that this response reflects; a later one on a replay. */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAnyAlternatives: {
+        parameters: {
+            query?: {
+                /** @description The local date of departure. Default: the journey's own day and the next. */
+                date?: string;
+                /** @description Another destination: a station's code or name, or a city. */
+                to?: string;
+            };
+            header?: {
+                /** @description The admission token, for an on-sale event with a waiting room. */
+                Admission?: components["parameters"]["Admission"];
+            };
+            path: {
+                /** @description A `journey_id` or any other ticket of that journey. */
+                journey_id: string;
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The routes, earliest arrival first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JourneyAlternatives"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteAnyBookingRefund: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingRefund"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    refundAnyBooking: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
+                pay_out?: boolean;
+            };
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingRefund"];
+            };
+        };
+        responses: {
+            /** @description The order of the first ticket, and the cash to hand over. */
+            200: {
+                headers: {
+                    /** @description true when this is a replay of the first response */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description The journal position that this response reflects; a later one on a replay. */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getCashReconciliation: {
         parameters: {
             query?: {
@@ -17183,7 +17989,10 @@ export interface operations {
     };
     getOrderCash: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `booking`, the answer covers all orders of this order's booking. */
+                scope?: components["parameters"]["OrderScope"];
+            };
             header?: never;
             path: {
                 /** @description An order_id. Another account's order looks like one that does not exist. */
@@ -17205,6 +18014,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -17422,6 +18232,8 @@ export interface operations {
                 lang?: "zh" | "en";
                 /** @description A4 sheets, or an 80 mm roll. */
                 paper?: "a4" | "roll";
+                /** @description With `booking`, the answer covers all orders of this order's booking. */
+                scope?: components["parameters"]["OrderScope"];
                 /** @description The cash that the buyer handed over, in minor units. It is printed with the change, and not stored. */
                 tendered?: number;
             };
@@ -18888,7 +19700,10 @@ export interface operations {
     };
     listOrderNotes: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `booking`, the answer covers all orders of this order's booking. */
+                scope?: components["parameters"]["OrderScope"];
+            };
             header?: never;
             path: {
                 /** @description An order_id. Another account's order looks like one that does not exist. */
@@ -18910,6 +19725,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -18981,7 +19797,10 @@ export interface operations {
     };
     getPassengers: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `booking`, the answer covers all orders of this order's booking. */
+                scope?: components["parameters"]["OrderScope"];
+            };
             header?: never;
             path: {
                 /** @description An order_id. Another account's order looks like one that does not exist. */
@@ -19003,6 +19822,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -19094,7 +19914,10 @@ export interface operations {
     };
     getOrderTimeline: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `booking`, the answer covers all orders of this order's booking. */
+                scope?: components["parameters"]["OrderScope"];
+            };
             header?: never;
             path: {
                 /** @description An order_id. Another account's order looks like one that does not exist. */
@@ -19116,6 +19939,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -22019,6 +22843,414 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listBookings: {
+        parameters: {
+            query?: {
+                /** @description The `next_cursor` of the previous page of the same list. */
+                cursor?: string;
+                /** @description The most bookings on a page. A page may be shorter although another follows. */
+                limit?: number;
+                /** @description Which list. */
+                when?: "upcoming" | "past";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Bookings"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBooking: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The booking. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Booking"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBookingCalendar: {
+        parameters: {
+            query?: {
+                /** @description Language of the file. */
+                lang?: "zh" | "en";
+            };
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description iCalendar (RFC 5545), one event for each leg. An event keeps its UID through changes, and is cancelled when its leg is gone. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteBookingChange: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingChange"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    changeBooking: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The admission token, for an on-sale event with a waiting room. */
+                Admission?: components["parameters"]["Admission"];
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingChange"];
+            };
+        };
+        responses: {
+            /** @description The new order: TICKETED, or RESERVED when something is to be paid. The old tickets stay valid until then. */
+            201: {
+                headers: {
+                    /** @description true when this is a replay of the first response */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description The journal position that this response reflects; a later one on a replay. */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listBookingInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Empty if none was requested. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingInvoices"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    issueBookingInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InvoiceBuyer"];
+            };
+        };
+        responses: {
+            /** @description All invoices and credit notes of the booking. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingInvoices"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBookingInvoicesPdf: {
+        parameters: {
+            query?: {
+                /** @description Only this one. */
+                number?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4, each on pages of its own. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAlternatives: {
+        parameters: {
+            query?: {
+                /** @description The local date of departure. Default: the journey's own day and the next. */
+                date?: string;
+                /** @description Another destination: a station's code or name, or a city. */
+                to?: string;
+            };
+            header?: {
+                /** @description The admission token, for an on-sale event with a waiting room. */
+                Admission?: components["parameters"]["Admission"];
+            };
+            path: {
+                /** @description A `journey_id` or any other ticket of that journey. */
+                journey_id: string;
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The routes, earliest arrival first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JourneyAlternatives"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteBookingRefund: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingRefund"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    refundBooking: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BookingRefund"];
+            };
+        };
+        responses: {
+            /** @description The order of the first ticket. */
+            200: {
+                headers: {
+                    /** @description true when this is a replay of the first response */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description The journal position that this response reflects; a later one on a replay. */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBookingTicketsPdf: {
+        parameters: {
+            query?: {
+                /** @description How the barcode is written, see docs/reference/barcode-format.md. */
+                format?: "CP1" | "U2";
+                /** @description Language of the file. */
+                lang?: "zh" | "en";
+            };
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4, in order of travel, each ticket with its barcode. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     askForChallenge: {
         parameters: {
             query?: never;
@@ -22469,6 +23701,36 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    correctGuestEmail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GuestEmail"];
+            };
+        };
+        responses: {
+            /** @description The address is stored. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     resendGuestLink: {
         parameters: {
             query?: never;
@@ -22638,6 +23900,8 @@ export interface operations {
                  * @example 2
                  */
                 changes?: number;
+                /** @description Adds `child_price` beside each price. */
+                child_prices?: boolean;
                 /** @description Local date of departure at `from`; with `arrive_by`, of arrival at `to`. */
                 date: string;
                 /**
@@ -22655,7 +23919,7 @@ export interface operations {
                  */
                 only_available?: boolean;
                 /**
-                 * @description The number of passengers, up to the limit for one order.
+                 * @description The number of passengers without lap infants, up to the limit for one order.
                  * @example 2
                  */
                 passengers?: number;
@@ -23685,7 +24949,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description iCalendar (RFC 5545), one event a journey. */
+            /** @description iCalendar (RFC 5545), with the events of its booking. */
             200: {
                 headers: {
                     [name: string]: unknown;

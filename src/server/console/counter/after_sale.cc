@@ -7,6 +7,7 @@
 
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
+#include "contract/bookings.h"
 #include "contract/counter.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
@@ -18,6 +19,7 @@
 #include "server/console/staff_access.h"
 #include "server/contract/money.h"
 #include "server/v1/after_sale.h"
+#include "server/v1/alternatives.h"
 
 // Refunds and changes by staff, under the same rules and fees as the buyer's own, and the cash that
 // they pay out.
@@ -28,20 +30,51 @@ namespace {
 using counter_response = with_headers<contract::CounterResult>;
 
 // The body is read as the caller's own, so a quote is valid only for whoever asked for it.
-template <typename Request>
-result<Request> for_owner(result<Request> parsed, staff_order const& target) {
-  auto request = TRY(std::move(parsed));
-  if (target.is_past) return refuse(v1::too_late(request.command, target.order.status));
+template <auto Read>
+auto of_any_order(request_context const& c) -> decltype(Read(c)) {
+  auto const target = TRY(others_order_in(c));
+  auto request = TRY(Read(c));
   request.command.account = target.order.account;
   return request;
 }
 
+result<found_booking> others_booking_in(request_context const& c) {
+  auto booking = TRY(booking_in_path(c, std::nullopt));
+  if (booking.owner() == c.caller) return refuse(refusal_code::own_order);
+  return booking;
+}
+
+template <auto Read>
+auto of_any_booking(request_context const& c) -> decltype(Read(c, found_booking{})) {
+  auto const booking = TRY(others_booking_in(c));
+  return Read(c, booking);
+}
+
+async_result<contract::JourneyAlternatives> list_any_alternatives(
+    request_context const& c, contract::AlternativesQuery const& query) {
+  auto booking = TRY(others_booking_in(c));
+  return v1::quoted_alternatives(c, std::move(booking), query);
+}
+
+// The order exists, so it has left an engine that does not know it.
+template <typename Value>
+result<Value> unless_too_late(request_context const& c,
+                              auto const& request,
+                              result<Value> decided) {
+  if (decided || decided.error().code != refusal_code::unknown_order) return decided;
+  auto const order = TRY(find_stored_order(c, request.command.order, std::nullopt));
+  return refuse(v1::too_late(request.command, order.status));
+}
+
+result<reply> decide_for_owner(request_context const& c, auto const& request) {
+  return unless_too_late(c, request, submit_for_owner(c, request.command, request.meaning));
+}
+
 template <auto Read>
 result<contract::Quote> quote_for_owner(request_context const& c) {
-  auto const target = TRY(others_order_in(c));
-  auto const request = TRY(for_owner(Read(c), target));
-  auto const cost = TRY(await_result<quote_view>(
-      [&](auto done) { c.sales.quote(request.command, std::move(done)); }));
+  auto const request = TRY(Read(c));
+  auto const ask = [&](auto done) { c.sales.quote(request.command, std::move(done)); };
+  auto const cost = TRY(unless_too_late(c, request, await_result<quote_view>(ask)));
   return v1::quote_json(c, cost, request.subject);
 }
 
@@ -53,9 +86,9 @@ result<std::uint64_t> payout_identity(request_context const& c, std::uint64_t st
   return byte_reader{digest}.get<std::uint64_t>();
 }
 
-result<minor_units> cash_due(request_context const& c, std::span<order_id const> lineage) {
+result<minor_units> cash_due(request_context const& c, std::span<order_id const> orders) {
   auto sum = minor_units{};
-  for (auto const& each : TRY(c.counter.payouts.due(lineage))) {
+  for (auto const& each : TRY(c.counter.payouts.due(orders))) {
     sum += each.amount;
   }
   return sum;
@@ -71,9 +104,9 @@ result<minor_units> pay_from_drawer(request_context const& c, cash_payout_reques
 
 result<contract::CounterResult> counter_result_json(request_context const& c,
                                                     order_view const& order,
-                                                    std::span<order_id const> lineage,
+                                                    std::span<order_id const> orders,
                                                     minor_units paid_out) {
-  auto const due = TRY(cash_due(c, lineage));
+  auto const due = TRY(cash_due(c, orders));
   return contract::CounterResult{.order = masked_order_json(c, order),
                                  .cash_paid_out = contract::money(paid_out, order.money),
                                  .cash_due = contract::money(due, order.money)};
@@ -84,45 +117,44 @@ result<contract::CounterResult> counter_result_json(request_context const& c,
 result<counter_response> finish_after_sale(request_context const& c,
                                            reply const& decided,
                                            bool pays_out) {
-  auto const lineage = TRY(order_lineage(c, decided.order));
+  auto const orders = TRY(cash_orders_of(c, decided.order));
   auto paid_out = minor_units{};
   if (pays_out && caller_may(c, "payOutCash") && decided.order.status != order_status::reserved) {
     auto const id = TRY(payout_identity(c, decided.order.refunded));
     auto const paid = pay_from_drawer(
         c,
-        {.orders = lineage, .clerk = c.caller, .identity = id, .may_be_repeat = decided.replayed});
+        {.orders = orders, .clerk = c.caller, .identity = id, .may_be_repeat = decided.replayed});
     if (paid || paid.error().code != refusal_code::shift_required) {  // otherwise it stays due
       paid_out = TRY(paid);
     }
   }
-  auto body = TRY(counter_result_json(c, decided.order, lineage, paid_out));
+  auto body = TRY(counter_result_json(c, decided.order, orders, paid_out));
   return counter_response{std::move(body), decision_headers(c, decided)};
 }
 
-result<counter_response> refund_any_order(request_context const& c,
+template <auto Read>
+result<counter_response> refund_for_owner(request_context const& c,
                                           result<contract::PayOutQuery> const& query) {
-  auto const target = TRY(others_order_in(c));
+  auto request = TRY(Read(c));
   auto const pays_out = TRY(query).pay_out;
-  auto request = TRY(for_owner(v1::read_refund(c), target));
-  auto const decided = TRY(submit_for_owner(c, std::move(request.command), request.meaning));
+  auto const decided = TRY(decide_for_owner(c, request));
   return finish_after_sale(c, decided, pays_out);
 }
 
-result<counter_response> change_any_order(request_context const& c,
+template <auto Read>
+result<counter_response> change_for_owner(request_context const& c,
                                           result<contract::PayOutQuery> const& query) {
-  auto const target = TRY(others_order_in(c));
+  auto request = TRY(Read(c));
   auto const pays_out = TRY(query).pay_out;
-  auto request = TRY(for_owner(v1::read_change(c), target));
   auto& command = request.command;
-  auto const admitted = waiting_room_check(c).check(c.caller, c.request, {command.leg.departure});
+  auto const admitted = v1::admission_for(c, command);
   if (admitted) {
     command.admitted = *admitted;
   } else {
     command.quoted = kRepeatOnly;
   }
   command.new_order = c.random.next_order_id(c.time.now());
-  auto const decided =
-      TRY(unless_turned_away(submit_for_owner(c, std::move(command), request.meaning), admitted));
+  auto const decided = TRY(unless_turned_away(decide_for_owner(c, request), admitted));
   return finish_after_sale(c, decided, pays_out);
 }
 
@@ -131,19 +163,19 @@ result<contract::CounterResult> pay_out_cash(request_context const& c,
   auto const target = TRY(others_order_in(c));
   TRY(input);
   auto const id = TRY(payout_identity(c, 0));
-  auto const lineage = TRY(order_lineage(c, target.order));
-  auto const paid = TRY(pay_from_drawer(c, {.orders = lineage, .clerk = c.caller, .identity = id}));
-  return counter_result_json(c, target.order, lineage, paid);
+  auto const orders = TRY(cash_orders_of(c, target.order));
+  auto const paid = TRY(pay_from_drawer(c, {.orders = orders, .clerk = c.caller, .identity = id}));
+  return counter_result_json(c, target.order, orders, paid);
 }
 
-result<contract::OrderCash> get_order_cash(request_context const& c) {
-  auto const target = TRY(any_order_in(c));
-  auto const& order = target.order;
-  auto const lineage = TRY(order_lineage(c, order));
-  auto const due = TRY(cash_due(c, lineage));
+result<contract::OrderCash> get_order_cash(request_context const& c,
+                                           contract::GetOrderCashQuery const& query) {
+  auto const shown = TRY(orders_in_scope(c, query.scope));
+  auto const& order = shown.front();
+  auto const orders = TRY(cash_orders_of(c, order));
+  auto const due = TRY(cash_due(c, orders));
   auto const is_current = c.reporting.catch_up();
-  auto const movements =
-      c.reporting.read([&](sql::connection& db) { return cash_movements_of(db, order.order); });
+  auto const movements = order_cash_movements(c, shown);
   auto taken = minor_units{};
   auto net = minor_units{};
   for (auto const& each : movements) {
@@ -161,10 +193,20 @@ result<contract::OrderCash> get_order_cash(request_context const& c) {
 }  // namespace
 
 void add_counter_after_sale_endpoints(endpoint_table& table) {
-  table.add<op::quoteAnyRefund>(quote_for_owner<v1::read_refund>);
-  table.add<op::refundAnyOrder>(refund_any_order, kCounterOrderAudit);
-  table.add<op::quoteAnyChange>(quote_for_owner<v1::read_change>);
-  table.add<op::changeAnyOrder>(change_any_order, kCounterOrderAudit);
+  constexpr auto kOrderRefund = of_any_order<v1::read_refund>;
+  constexpr auto kOrderChange = of_any_order<v1::read_change>;
+  constexpr auto kBookingRefund = of_any_booking<v1::read_booking_refund>;
+  constexpr auto kBookingChange = of_any_booking<v1::read_booking_change>;
+  constexpr auto kBookingAudit = audit_hooks{booking_snapshot, counter_audit_summary};
+  table.add<op::quoteAnyRefund>(quote_for_owner<kOrderRefund>);
+  table.add<op::refundAnyOrder>(refund_for_owner<kOrderRefund>, kCounterOrderAudit);
+  table.add<op::quoteAnyChange>(quote_for_owner<kOrderChange>);
+  table.add<op::changeAnyOrder>(change_for_owner<kOrderChange>, kCounterOrderAudit);
+  table.add<op::listAnyAlternatives>(list_any_alternatives);
+  table.add<op::quoteAnyBookingRefund>(quote_for_owner<kBookingRefund>);
+  table.add<op::refundAnyBooking>(refund_for_owner<kBookingRefund>, kBookingAudit);
+  table.add<op::quoteAnyBookingChange>(quote_for_owner<kBookingChange>);
+  table.add<op::changeAnyBooking>(change_for_owner<kBookingChange>, kBookingAudit);
   table.add<op::payOutCash>(pay_out_cash, kCounterOrderAudit);
   table.add<op::getOrderCash>(get_order_cash);
 }

@@ -4,17 +4,23 @@
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "contract/bookings.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/personal_data.h"
 #include "platform/base/await_result.h"
+#include "platform/base/order_reference.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/waiver_names.h"
 #include "server/console/audit_snapshots.h"
+#include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/after_sale.h"
+#include "server/v1/booking_json.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -26,19 +32,27 @@ async_result<contract::rendered_json> get_any_order(request_context const& c) {
   });
 }
 
-result<contract::Passengers> get_unmasked_passengers(request_context const& c) {
-  auto const id = TRY(order_id_in_path(c));
-  auto const order = TRY(find_stored_order(c, id, std::nullopt));
+result<contract::Booking> get_any_booking(request_context const& c) {
+  auto const booking = TRY(booking_in_path(c, std::nullopt));
+  return v1::booking_json(c, booking, passenger_names::masked);
+}
+
+result<contract::Passengers> get_unmasked_passengers(request_context const& c,
+                                                     contract::GetPassengersQuery const& query) {
+  auto const orders = TRY(orders_in_scope(c, query.scope));
   auto out = contract::Passengers{};
-  for (auto const& each : order.tickets) {
-    auto const index = static_cast<std::uint8_t>(out.passengers.size());
-    auto const who = c.accounts.personal().traveller_of(each.passenger);
-    auto const document = who ? who->document : document_type::none;
-    out.passengers.push_back({.ticket_id = to_text(ticket_id{.order = id, .index = index}),
-                              .name = who ? who->name : "",
-                              .document_type = contract::only_if(document != document_type::none,
-                                                                 api::text_of(document)),
-                              .document_number = who ? who->document_number : ""});
+  for (auto const& order : orders) {
+    auto index = std::uint8_t{0};
+    for (auto const& each : order.tickets) {
+      auto const who = c.accounts.personal().traveller_of(each.passenger);
+      auto const document = who ? who->document : document_type::none;
+      out.passengers.push_back(
+          {.ticket_id = to_text(ticket_id{.order = order.order, .index = index++}),
+           .name = who ? who->name : "",
+           .document_type =
+               contract::only_if(document != document_type::none, api::text_of(document)),
+           .document_number = who ? who->document_number : ""});
+    }
   }
   return out;
 }
@@ -83,8 +97,20 @@ std::string order_snapshot(request_context const& c) {
   return found ? state_text(*found) : "";
 }
 
+std::string booking_snapshot(request_context const& c) {
+  auto const booking = booking_in_path(c, std::nullopt);
+  if (!booking) return "";
+  auto out = std::string{};
+  for (auto const& each : booking->orders) {
+    out += fmt::format(R"({}"{}":{})", out.empty() ? '{' : ',', to_text(reference_of(each.order)),
+                       state_text(each));
+  }
+  return out + '}';
+}
+
 void add_any_order_endpoints(endpoint_table& table) {
   table.add<op::getAnyOrder>(get_any_order);
+  table.add<op::getAnyBooking>(get_any_booking);
   table.add<op::getPassengers>(get_unmasked_passengers, {order_snapshot});
   table.add<op::waiveFee>(refund_without_fee, {order_snapshot});
 }

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "sales/journeys/booking_view.h"
+#include "sales/read_model/order_store.h"
+#include "server/endpoint/context.h"
+
+// Lookup of bookings for the handlers of passengers and staff. Staff give no `owner`, and another
+// owner's booking is like none. All functions but the last block. Refusals: unknown_order,
+// ambiguous_reference, and those of catch_up_to_show().
+
+namespace chepiao::api {
+
+struct found_booking : booking_view {
+  std::vector<money_line> money;  // oldest first
+
+  order_id id() const { return orders.front().order; }
+  account_id owner() const { return orders.front().account; }
+  order_view const* find(order_id) const;  // null: not of this booking
+};
+
+// The order whose id or reference is the route's first placeholder. An id is not looked up, so its
+// owner is not checked.
+result<order_id> booking_order_in_path(request_context const&, std::optional<account_id> owner);
+
+// The booking of this order: what the engine has of it, with remedies, and the rest from the store.
+result<found_booking> load_booking(request_context const&,
+                                   order_id,
+                                   std::optional<account_id> owner);
+result<found_booking> booking_in_path(request_context const&, std::optional<account_id> owner);
+
+// Without the engine, and so without remedies.
+found_booking booking_from_store(public_context const&, stored_booking);
+
+// make(the caller's booking in the path) on that pool, for what takes long to make.
+template <typename Make>
+auto with_own_booking(request_context const& c, pool_name pool, Make const& make) {
+  return c.run_on(pool_name::readers, [&c] { return booking_in_path(c, c.caller); })
+      .then([&c, pool, make](found_booking found) {
+        return c.run_on(pool, [make, booking = std::move(found)] { return make(booking); });
+      });
+}
+
+}  // namespace chepiao::api

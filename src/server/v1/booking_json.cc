@@ -1,0 +1,171 @@
+#include "server/v1/booking_json.h"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "platform/base/order_reference.h"
+#include "server/common/order_legs_text.h"
+#include "server/common/payment_names.h"
+#include "server/common/place_class_text.h"
+#include "server/contract/money.h"
+#include "server/endpoint/station_json.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+std::string_view leg_state_name(leg_state state) {
+  switch (state) {
+    case leg_state::valid:
+      return "valid";
+    case leg_state::not_running:
+      return "not_running";
+    case leg_state::lost:
+      return "lost";
+    case leg_state::missed:
+      return "missed";
+    case leg_state::unreachable:
+      return "unreachable";
+  }
+  std::unreachable();
+}
+
+std::string_view money_move_name(money_move what) {
+  switch (what) {
+    case money_move::paid:
+      return "paid";
+    case money_move::returned:
+      return "returned";
+    case money_move::fee:
+      return "fee";
+  }
+  std::unreachable();
+}
+
+// A journey from the store has no remedies, but its tickets still show their rights.
+std::string_view journey_status_name(party_journey const& journey) {
+  if (journey.is_lost()) return "cancelled";
+  if (journey.first_broken_leg()) return "broken";
+  auto const is_free = [](journey_leg const& leg) { return leg.route.fee_free; };
+  return journey.remedies || std::ranges::any_of(journey.legs, is_free) ? "disrupted" : "confirmed";
+}
+
+// Namesakes without documents share a passenger id, so people are told apart by the document key.
+contract::rendered_json journey_passenger_json(order_text const& renderer,
+                                               found_booking const& booking,
+                                               party_journey const& journey,
+                                               passenger_ref const& who) {
+  auto tickets = std::vector<ticket_id>{};
+  for (auto const& leg : journey.legs) {
+    for (auto const id : leg.tickets) {
+      auto const& ticket = booking.find(id.order)->tickets.at(id.index);
+      if (ticket.passenger == who.passenger && ticket.document == who.document) {
+        tickets.push_back(id);
+      }
+    }
+  }
+  auto out = contract::rendered_json{"{"};
+  renderer.append_passenger_fields(out.json, who.passenger, who.type);
+  auto fields = contract::writer{out.json};
+  fields.required("on_lap", who.on_lap);
+  fields.required("ticket_ids", ticket_ids_json(tickets));
+  out.json += '}';
+  return out;
+}
+
+contract::JourneyRemedies remedies_json(party_journey const& journey, currency const& unit) {
+  auto const& remedies = *journey.remedies;
+  auto const offset = journey.legs.at(remedies.first_open_leg).route.current().from.utc_offset;
+  auto const offer_json = [&](refund_offer const& offer) {
+    return contract::RefundOffer{.ticket_ids = ticket_ids_json(offer.tickets),
+                                 .amount = contract::money(offer.amount, unit),
+                                 .until = {offer.until, offset}};
+  };
+  return {.first_open_leg = remedies.first_open_leg + 1,
+          .refund = remedies.refund.transform(offer_json),
+          .refund_with_return = remedies.refund_with_return.transform(offer_json)};
+}
+
+contract::BookingJourney booking_journey_json(public_context const& c,
+                                              order_text const& renderer,
+                                              found_booking const& booking,
+                                              party_journey const& journey) {
+  auto const passenger_json = [&](passenger_ref const& who) {
+    return journey_passenger_json(renderer, booking, journey, who);
+  };
+  auto out = contract::BookingJourney{
+      .journey_id = to_text(journey.legs.front().tickets.front()),
+      .from = station_ref_json(journey.legs.front().route.current().from.station),
+      .to = station_ref_json(journey.legs.back().route.current().to.station),
+      .status = journey_status_name(journey),
+      .passengers = contract::list_of(journey.passengers, passenger_json),
+      .legs = journey_legs_json(c, journey.legs)};
+  if (journey.remedies) out.remedies = remedies_json(journey, booking.orders.front().money);
+  return out;
+}
+
+contract::BookingMoney booking_money_json(public_context const& c, found_booking const& booking) {
+  auto const& first = booking.orders.front();
+  auto sums = std::map<money_move, minor_units>{};
+  for (auto const& line : booking.money) {
+    sums[line.what] += line.amount;
+  }
+  auto const money = [&](minor_units amount) { return contract::money(amount, first.money); };
+  auto const line_json = [&](money_line const& line) { return money_line_json(c, line); };
+  return {.paid = money(sums[money_move::paid]),
+          .refunded = money(sums[money_move::returned]),
+          .fees = money(sums[money_move::fee]),
+          .discount = money(first.promo ? first.promo->discount : minor_units{}),
+          .history = contract::list_of(booking.money, line_json)};
+}
+
+}  // namespace
+
+contract::Booking booking_json(request_context const& c,
+                               found_booking const& booking,
+                               passenger_names names) {
+  auto renderer = order_renderer(c);
+  renderer.names_are_masked = names == passenger_names::masked;
+  auto const order_json = [&](order_view const& order) {
+    return contract::rendered_json{renderer(order)};
+  };
+  auto const journey_json = [&](party_journey const& journey) {
+    return booking_journey_json(c, renderer, booking, journey);
+  };
+  return {.booking_id = to_text(booking.id()),
+          .reference = to_text(reference_of(booking.id())),
+          .orders = contract::list_of(booking.orders, order_json),
+          .journeys = contract::list_of(booking.journeys, journey_json),
+          .money = booking_money_json(c, booking)};
+}
+
+std::vector<contract::rendered_json> journey_legs_json(public_context const& c,
+                                                       std::span<journey_leg const> legs) {
+  auto out = std::vector<contract::rendered_json>(legs.size(), {"{"});
+  for (auto i = std::size_t{0}; i < legs.size(); ++i) {
+    auto& text = out[i].json;
+    append_order_leg_fields(text, c.version.names, i, legs[i].departure, legs[i].route);
+    append_class(text, c.schedule, legs[i].place_class);
+    auto fields = contract::writer{text};
+    fields.required("state", contract::text{leg_state_name(legs[i].state)});
+    fields.required("ticket_ids", ticket_ids_json(legs[i].tickets));
+    text += '}';
+  }
+  return out;
+}
+
+std::vector<contract::text> ticket_ids_json(std::span<ticket_id const> tickets) {
+  return contract::list_of(tickets, [](ticket_id id) { return to_text(id); });
+}
+
+contract::StatementLine money_line_json(public_context const& c, money_line const& line) {
+  auto out = contract::StatementLine{.at = c.local(line.at),
+                                     .order_id = to_text(line.order),
+                                     .what = money_move_name(line.what),
+                                     .total = contract::money(line.amount, line.money)};
+  if (line.what == money_move::paid) out.method = name_of(line.method);
+  return out;
+}
+
+}  // namespace chepiao::api::v1

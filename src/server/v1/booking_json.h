@@ -1,0 +1,25 @@
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "contract/schemas/Booking.h"
+#include "server/endpoint/booking_access.h"
+#include "server/endpoint/order_access.h"
+
+// Bookings and their parts in responses.
+
+namespace chepiao::api::v1 {
+
+// Blocks.
+contract::Booking booking_json(request_context const&,
+                               found_booking const&,
+                               passenger_names = passenger_names::whole);
+
+// Schema BookingLeg.
+std::vector<contract::rendered_json> journey_legs_json(public_context const&,
+                                                       std::span<journey_leg const>);
+std::vector<contract::text> ticket_ids_json(std::span<ticket_id const>);
+contract::StatementLine money_line_json(public_context const&, money_line const&);
+
+}  // namespace chepiao::api::v1

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <vector>
+
+#include "identity/accounts/guest_checkouts.h"
+#include "sales/read_model/order_store.h"
+#include "server/endpoint/context.h"
+
+// The scope of guest tokens. restrict_guests() applies it to every operation that guests may call.
+
+namespace chepiao::api::v1 {
+
+// Refusal: guest_checkout_off.
+result<void> check_guest_checkout_on(request_context const&);
+
+// What guest_checkouts::verify() leaves open: the guest and their address are still there, and a
+// link has not expired. Blocks. Refusals: guest_link_invalid, guest_link_expired.
+result<void> check_guest_grant(request_context const&, guest_grant const&);
+
+// A link lasts longer than it says if its booking was changed to a later train. Blocks.
+result<instant> guest_grant_expiry(request_context const&, guest_grant const&);
+
+// The orders that the grant opens, newest first. Blocks.
+result<std::vector<stored_order>> guest_orders(request_context const&, guest_grant const&);
+
+}  // namespace chepiao::api::v1
