@@ -107,7 +107,7 @@ operations:
         description: Language of the page.
         schema: {type: string, enum: [zh, en], default: zh}
     responses:
-      200: {description: "iCalendar (RFC 5545), one event a journey.", content: {text/calendar: {schema: {type: string}}}}
+      200: {description: "iCalendar (RFC 5545), with the events of its booking.", content: {text/calendar: {schema: {type: string}}}}
     errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
 
   makeOutInvoice:
@@ -209,17 +209,18 @@ schemas:
     type: object
     required: [invoices]
     properties:
-      invoices:
-        type: array
-        items:
-          type: object
-          required: [number, kind, date, corrects, buyer, tax_number, total, tax]
-          properties:
-            number: {type: string, description: "Year, then one after the other.", examples: [2026-000012]}
-            kind: {type: string, enum: [invoice, credit_note]}
-            date: {type: string, format: date, x-unchecked: [format]}
-            corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
-            buyer: {type: string}
-            tax_number: {type: string, description: Empty where none was given.}
-            total: {$ref: Money}
-            tax: {$ref: Money}
+      invoices: {type: array, items: {$ref: Invoice}}
+
+  Invoice:
+    type: object
+    required: [number, kind, date, corrects, buyer, tax_number, total, tax, order_id]
+    properties:
+      number: {type: string, description: "Year, then one after the other.", examples: [2026-000012]}
+      kind: {type: string, enum: [invoice, credit_note]}
+      date: {type: string, format: date, x-unchecked: [format]}
+      corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
+      buyer: {type: string}
+      tax_number: {type: string, description: Empty where none was given.}
+      total: {$ref: Money}
+      tax: {$ref: Money}
+      order_id: {type: string, description: The order that it belongs to.}

@@ -1,6 +1,5 @@
 #include "retail/documents/calendar_file.h"
 
-#include <algorithm>
 #include <string_view>
 #include <vector>
 
@@ -44,45 +43,45 @@ void line(std::string& out, std::string_view name, std::string_view value) {
   out += rest + "\r\n";
 }
 
-bool same_journey(paper_ticket const& a, paper_ticket const& b) {
-  return a.service == b.service && a.departs_at == b.departs_at && a.from == b.from && a.to == b.to;
+// Each line ends with a line feed.
+std::string seats_and_changes(calendar_event const& leg) {
+  auto out = std::string{};
+  for (auto const& t : leg.tickets) {
+    out += fmt::format("{}: {} · {}\n", t.passenger, t.place_class, t.place);
+  }
+  for (auto const& change : leg.tickets.front().changes) {
+    out += change + '\n';
+  }
+  return out;
 }
 
 }  // namespace
 
-std::string calendar_of(paper_order const& order, instant now, paper_language language) {
+std::string calendar_of(calendar_header const& header,
+                        std::span<calendar_event const> events,
+                        paper_language language) {
+  // Some calendars ignore STATUS in an imported file.
+  auto const* const cancelled = language == paper_language::zh ? "已取消：" : "Cancelled: ";
   auto out = std::string{};
   line(out, "BEGIN", "VCALENDAR");
   line(out, "VERSION", "2.0");
   line(out, "PRODID", "-//chepiao//tickets//EN");
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    auto const& first = order.tickets[i];
-    auto const before = std::ranges::find_if(
-        order.tickets, [&](paper_ticket const& t) { return same_journey(t, first); });
-    if (before != order.tickets.begin() + static_cast<std::ptrdiff_t>(i)) {
-      continue;
-    }
-    auto places = std::string{};
-    for (auto const& t : order.tickets) {
-      if (same_journey(t, first)) {
-        places += fmt::format("{}{}: {} {}", places.empty() ? "" : "\n", t.passenger, t.place_class,
-                              t.place);
-      }
-    }
-    for (auto const& change : first.changes) {
-      places += '\n' + change;
-    }
-    if (!order.reference.empty()) {
-      places += fmt::format("\n{} {}", ticket_labels_in(language).reference, order.reference);
-    }
+  for (auto const& each : events) {
+    auto const& first = each.tickets.front();
     line(out, "BEGIN", "VEVENT");
-    line(out, "UID", first.number + "@chepiao");
-    line(out, "DTSTAMP", stamp(now));
+    line(out, "UID", each.id + "@chepiao");
+    line(out, "SEQUENCE", std::to_string(header.sequence));
+    line(out, "STATUS", each.is_cancelled ? "CANCELLED" : "CONFIRMED");
+    line(out, "DTSTAMP", stamp(header.written_at));
     line(out, "DTSTART", stamp(first.departs_at));
     line(out, "DTEND", stamp(first.arrives_at));
-    line(out, "SUMMARY", ics_text(fmt::format("{} {} - {}", first.service, first.from, first.to)));
+    line(out, "SUMMARY",
+         ics_text(fmt::format("{}{} {} - {}", each.is_cancelled ? cancelled : "", first.service,
+                              first.from, first.to)));
     line(out, "LOCATION", ics_text(first.from));
-    line(out, "DESCRIPTION", ics_text(places));
+    line(out, "DESCRIPTION",
+         ics_text(fmt::format("{}{} {}", each.is_cancelled ? "" : seats_and_changes(each),
+                              ticket_labels_in(language).reference, header.reference)));
     line(out, "END", "VEVENT");
   }
   line(out, "END", "VCALENDAR");

@@ -50,16 +50,17 @@ void add_roll_ticket(slip_layout& slip,
     slip.add_text(change, 9, true);
   }
   slip.add_rule();
-  slip.add_pair(l.place, t.place_class + "  " + t.place, 11, true);
+  slip.add_pair(l.place, t.place_class);
+  slip.add_pair("", t.place, 11, true);
   slip.add_pair(l.passenger, t.passenger);
   if (!t.document.empty()) {
     slip.add_pair("", t.document);
   }
-  slip.add_pair(l.price, t.price);
+  slip.add_pair(l.price, t.passenger_kind + "  " + t.price);
   slip.add_pair(l.reference, order.reference, 11, true);
   slip.add_barcode(t.barcode);
   slip.add_centered(t.number, 7);
-  if (order.is_test) {
+  if (t.is_test) {
     slip.add_centered(l.test, 10, true);
   }
   if (!t.document.empty()) {

@@ -77,6 +77,9 @@ double draw_head(page_pen& p, paper_invoice const& i) {
   p.text_before(kRight, 44, i.number, {.size = 14, .bold = true});
   p.text_before(kRight, 64, i.date, {.size = 10});
   p.text(kLeft, 76, "订单 Order  " + i.order, kSmall);
+  if (!i.reference.empty()) {
+    p.text(kLeft, 87, "预订号 Booking ref.  " + i.reference, {.size = 8, .bold = true});
+  }
   if (!i.corrects.empty()) {
     p.text_before(kRight, 78, "对应发票 Corrects  " + i.corrects, kSmall);
   }

@@ -195,8 +195,13 @@ std::string ubl_of(paper_invoice const& i) {
   if (!out.is_exact(i.net()) || !out.is_exact(i.gross())) {
     out.text("Note", exact_totals(i));  // BT-22
   }
-  out.text("DocumentCurrencyCode", i.money.text());               // BT-5
-  out.group("OrderReference", [&] { out.text("ID", i.order); });  // BT-13
+  out.text("DocumentCurrencyCode", i.money.text());  // BT-5
+  out.group("OrderReference", [&] {
+    out.text("ID", i.order);  // BT-13
+    if (!i.reference.empty()) {
+      out.text("SalesOrderID", i.reference);  // BT-14
+    }
+  });
   if (!i.corrects.empty()) {
     out.group("BillingReference", [&] {  // BT-25
       out.group("InvoiceDocumentReference", [&] { out.text("ID", i.corrects); });

@@ -73,6 +73,9 @@ std::vector<std::byte> to_bytes(paper_invoice const& i) {
     out.put(l.gross);
     out.put(l.net);
   }
+  if (!i.reference.empty()) {
+    out.put_text(i.reference);
+  }
   return out.take();
 }
 
@@ -99,6 +102,9 @@ paper_invoice invoice_in(std::span<std::byte const> bytes) {
     line.gross = in.get<minor_units>();
     line.net = in.get<minor_units>();
     out.lines.push_back(std::move(line));
+  }
+  if (!in.at_end()) {
+    out.reference = in.get_text();
   }
   return out;
 }

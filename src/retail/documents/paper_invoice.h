@@ -39,6 +39,7 @@ struct paper_invoice {
   currency money = {};
   std::int32_t tax_permille = 0;  // contained in what was paid; 0: not taxed
   std::vector<invoice_line> lines = {};
+  std::string reference = {};  // of the booking; empty on invoices of earlier releases
 
   minor_units gross() const;
   minor_units net() const;

@@ -23,8 +23,9 @@ struct paper_ticket {
   std::string departs;
   std::string arrives;
   std::string place_class;
-  std::string place;  // "05 12F", or that one stands
+  std::string place;  // "Coach 05, seat 12F", or that one stands
   std::string passenger;
+  std::string passenger_kind = {};  // "Child"
   std::string document;  // masked
   std::string price;
   std::string barcode;  // what it says
@@ -32,14 +33,14 @@ struct paper_ticket {
   instant departs_at{};
   instant arrives_at{};
   std::vector<std::string> changes = {};  // since the sale, a sentence each; at most three
+  bool is_test = false;                   // no money was paid for it
 };
 
 struct paper_order {
   std::string number;
   std::string operator_name;
   std::vector<paper_ticket> tickets;  // those that can be used
-  bool is_test = false;               // no money was paid for them
-  std::string reference = {};         // the short one, to read out
+  std::string reference = {};         // the booking's
 };
 
 }  // namespace chepiao

@@ -68,14 +68,15 @@ class ticket_layout {
 
     y += 4;
     auto const name_end = add_field(kFirstColumn, y, l.passenger, t.passenger);
+    auto const place_end = add_field(kSecondColumn, y, l.place, t.place);
     y = std::max(add(kFirstColumn, name_end, t.document, {.size = 9}, {kColumnWidth, 16}),
-                 add_field(kSecondColumn, y, l.place, t.place_class + "  " + t.place));
+                 add(kSecondColumn, place_end, t.place_class, {.size = 9}, {kColumnWidth, 54}));
     y += 4;
-    y = std::max(add_field(kFirstColumn, y, l.price, t.price),
+    y = std::max(add_field(kFirstColumn, y, l.price, t.passenger_kind + "  " + t.price),
                  add_field(kSecondColumn, y, l.ticket, t.number, 7.5));
     y += 2;
     constexpr auto kNoteRoom = text_room{kTextRight - kFirstColumn, 26};
-    if (order.is_test) {
+    if (t.is_test) {
       y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);
     }
     if (!t.document.empty()) {

@@ -1,5 +1,7 @@
 #include "server/common/ticket_papers.h"
 
+#include <algorithm>
+#include <bit>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -8,7 +10,11 @@
 
 #include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
+#include "retail/documents/calendar_file.h"
+#include "retail/documents/ticket_pdf.h"
 #include "sales/command/expected_times.h"
+#include "sales/read_model/order_view.h"
+#include "server/common/calendar_legs.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
 #include "server/common/rail_papers.h"
@@ -24,15 +30,45 @@ std::string place_text(held_ticket const& t, paper_language language) {
   auto const zh = language == paper_language::zh;
   switch (t.place) {
     case ticket_place::seat:
-      return t.coach + " " + t.label;
+      return zh ? fmt::format("{}车 {}号", t.coach, t.label)
+                : fmt::format("Coach {}, seat {}", t.coach, t.label);
     case ticket_place::standing:
-      return zh ? "无座" : "standing";
+      return zh ? "无座" : "Standing";
     case ticket_place::lap:
-      return zh ? "随成人" : "on a lap";
+      return zh ? "随成人，不占座" : "On an adult's lap";
     case ticket_place::none:
-      return zh ? "座位调整中" : "to be seated";
+      return zh ? "座位调整中" : "Seat to be assigned";
   }
   std::unreachable();
+}
+
+std::string passenger_kind_text(held_ticket const& t, paper_language language) {
+  auto const zh = language == paper_language::zh;
+  if (t.place == ticket_place::lap) {
+    return zh ? "婴幼儿" : "Infant";
+  }
+  switch (t.type) {
+    case passenger_type::adult:
+      return zh ? "成人" : "Adult";
+    case passenger_type::child:
+      return zh ? "儿童" : "Child";
+    case passenger_type::student:
+      return zh ? "学生" : "Student";
+    case passenger_type::disabled:
+      return zh ? "残疾军人" : "Disabled veteran";
+  }
+  std::unreachable();
+}
+
+// Orders keep no count of their delays, which come and go, so the booking's age stands in for one.
+// Refunds and changes are added, as they may follow within a second.
+std::int64_t calendar_sequence(std::span<order_view const> orders, instant now) {
+  auto const age = std::chrono::floor<seconds>(now - orders.front().created_at);
+  auto out = std::max<std::int64_t>(age.count(), 0);
+  for (auto const& each : orders) {
+    out += was_ticketed(each.status) ? 1 + std::popcount(each.refunded) : 0;
+  }
+  return out;
 }
 
 // "11:29", and "+1" when that is the day after.
@@ -138,50 +174,105 @@ std::string ticket_papers::barcode(order_view const& order,
   return out;
 }
 
+paper_ticket ticket_papers::texts_of(order_view const& order,
+                                     std::size_t ticket,
+                                     paper_language language) const {
+  auto const& t = order.tickets[ticket];
+  auto const& route = order.routes.at(ticket);
+  auto const& leg = route.current();
+  auto const leaves = local(leg.from);
+  // A later timetable may have fewer classes.
+  auto const index = std::size_t{std::to_underlying(t.place_class)};
+  auto const of =
+      index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
+  auto const who = readable(people, t.passenger);
+  auto const origin = printed_names(route.sold.from.station, language);
+  auto const destination = printed_names(route.sold.to.station, language);
+  return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
+          .service = leg.numbers.front(),
+          .from = origin.name,
+          .to = destination.name,
+          .from_other = origin.other_name,
+          .to_other = destination.other_name,
+          .date = leaves.substr(0, kDate),
+          .departs = leaves.substr(kDate + 1, kTime),
+          .arrives = arrival_text(leaves, local(leg.to)),
+          .place_class = language == paper_language::zh ? of.name_zh : of.name_en,
+          .place = place_text(t, language),
+          .passenger = who ? who->name : "",
+          .passenger_kind = passenger_kind_text(t, language),
+          .document = who ? who->masked_number : "",
+          .price = std::string{order.money.text()} + " " + amount_text(t.price, order.money),
+          .barcode = {},
+          .departs_at = leg.from.at + route.status.departure_delay,
+          .arrives_at = expected_arrival(route),
+          .changes = change_notes(route, language),
+          .is_test = order.is_test};
+}
+
 paper_order ticket_papers::printed(order_view const& order,
                                    paper_language language,
                                    barcode_form form) const {
-  auto out = paper_order{.number = to_text(order.order),
+  return printed(std::span{&order, 1}, language, form);
+}
+
+paper_order ticket_papers::printed(std::span<order_view const> orders,
+                                   paper_language language,
+                                   barcode_form form) const {
+  auto out = paper_order{.number = to_text(orders.front().order),
                          .operator_name = operator_name,
                          .tickets = {},
-                         .is_test = order.is_test,
-                         .reference = to_text(reference_of(order.order))};
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    auto const& t = order.tickets[i];
-    auto const& route = order.routes.at(i);
-    auto const& leg = route.current();
-    if (!is_usable(order, i) || !is_known(leg)) {
-      continue;
+                         .reference = to_text(reference_of(orders.front().booking()))};
+  for (auto const& order : orders) {
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      if (is_usable(order, i) && is_known(order.routes.at(i).current())) {
+        auto& added = out.tickets.emplace_back(texts_of(order, i, language));
+        added.barcode = barcode(order, i, form);
+      }
     }
-    auto const leaves = local(leg.from);
-    // A later timetable may have fewer classes.
-    auto const index = std::size_t{std::to_underlying(t.place_class)};
-    auto const of =
-        index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
-    auto const who = readable(people, t.passenger);
-    auto const origin = printed_names(route.sold.from.station, language);
-    auto const destination = printed_names(route.sold.to.station, language);
-    out.tickets.push_back(
-        {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(i)}),
-         .service = leg.numbers.front(),
-         .from = origin.name,
-         .to = destination.name,
-         .from_other = origin.other_name,
-         .to_other = destination.other_name,
-         .date = leaves.substr(0, kDate),
-         .departs = leaves.substr(kDate + 1, kTime),
-         .arrives = arrival_text(leaves, local(leg.to)),
-         .place_class = language == paper_language::zh ? of.name_zh : of.name_en,
-         .place = place_text(t, language),
-         .passenger = who ? who->name : "",
-         .document = who ? who->masked_number : "",
-         .price = std::string{order.money.text()} + " " + amount_text(t.price, order.money),
-         .barcode = barcode(order, i, form),
-         .departs_at = leg.from.at + route.status.departure_delay,
-         .arrives_at = expected_arrival(route),
-         .changes = change_notes(route, language)});
+  }
+  if (orders.size() > 1) {
+    std::ranges::stable_sort(out.tickets, {}, &paper_ticket::departs_at);
   }
   return out;
+}
+
+std::optional<std::string> ticket_papers::tickets_pdf(std::span<order_view const> orders,
+                                                      paper_language language,
+                                                      barcode_form form) const {
+  auto const all = printed(orders, language, form);
+  return all.tickets.empty() ? std::nullopt : std::optional{pdf_of(all, language)};
+}
+
+std::optional<std::string> ticket_papers::calendar(std::span<order_view const> orders,
+                                                   paper_language language,
+                                                   instant now,
+                                                   std::optional<order_id> only) const {
+  auto entries = std::vector<calendar_event>{};
+  for (auto const& leg : calendar_legs(orders)) {
+    auto const& order = *leg.order;
+    if (only && order.order != *only) {
+      continue;
+    }
+    auto entry = calendar_event{.id = to_text(leg.id), .tickets = {}};
+    for (auto const i : ticket_indices(leg.tickets)) {
+      if (is_usable(order, i)) {
+        entry.tickets.push_back(texts_of(order, i, language));
+      }
+    }
+    entry.is_cancelled = entry.tickets.empty();
+    if (entry.is_cancelled) {
+      entry.tickets.push_back(texts_of(order, leg.first_ticket(), language));
+    }
+    entries.push_back(std::move(entry));
+  }
+  if (entries.empty()) {
+    return std::nullopt;
+  }
+  return calendar_of({.reference = to_text(reference_of(orders.front().booking())),
+                      .sequence = calendar_sequence(orders, now),
+                      .written_at = now},
+                     entries, language);
 }
 
 }  // namespace chepiao::api

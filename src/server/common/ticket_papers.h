@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -38,7 +40,22 @@ struct ticket_papers {
   // All that can be used. Throws sql::error.
   paper_order printed(order_view const&, paper_language, barcode_form) const;
 
+  // The next three take the orders of one booking, oldest first and at least one. They block, and
+  // throw sql::error and std::runtime_error.
+  paper_order printed(std::span<order_view const>, paper_language, barcode_form) const;
+  // Nothing without a ticket that can be used.
+  std::optional<std::string> tickets_pdf(std::span<order_view const>,
+                                         paper_language,
+                                         barcode_form = barcode_form::compact) const;
+  // An iCalendar file, with all events or those of one order. Nothing if it would have none.
+  std::optional<std::string> calendar(std::span<order_view const>,
+                                      paper_language,
+                                      instant now,
+                                      std::optional<order_id> only = std::nullopt) const;
+
  private:
+  // Without its barcode. Requires a known route.
+  paper_ticket texts_of(order_view const&, std::size_t ticket, paper_language) const;
   ticket_claims claims_of(order_view const&, std::size_t ticket) const;
 };
 

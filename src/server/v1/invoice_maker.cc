@@ -5,7 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/order_reference.h"
 #include "retail/documents/invoice_rules.h"
+#include "sales/read_model/order_view.h"
 #include "server/common/leg_facts_text.h"
 
 namespace chepiao::api::v1 {
@@ -48,6 +50,9 @@ bool is_seller_corrected(paper_invoice const& issued, invoice_party const& selle
 
 std::vector<invoice_line> lines_of(order_view const& o) {
   auto out = std::vector<invoice_line>{};
+  if (!was_ticketed(o.status)) {
+    return out;
+  }
   auto given_back = minor_units{};  // what those tickets had cost
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
@@ -81,11 +86,10 @@ invoice_maker::invoice_maker(invoice_terms const& terms,
   }
 }
 
-std::vector<paper_invoice> invoice_maker::next(std::string const& order,
-                                               currency const& money,
-                                               std::vector<invoice_line> const& now,
+std::vector<paper_invoice> invoice_maker::next(order_view const& order,
                                                std::optional<invoice_party> const& buyer) const {
   auto out = std::vector<paper_invoice>{};
+  auto const now = lines_of(order);
   auto worth = minor_units{};
   for (auto const& l : now) {
     worth += l.gross;
@@ -95,14 +99,18 @@ std::vector<paper_invoice> invoice_maker::next(std::string const& order,
   auto const too_much = is_issued_anew ? left_ : left_ - worth;
   if (open_ && count(too_much) > 0) {
     out.push_back(note_on(*open_, too_much));
+    if (order.changed != 0) {
+      out.back().lines.front().text = "改签或退票 Change or refund";
+    }
   }
   if (is_issued_anew && !now.empty()) {
     out.push_back(invoice_for(*buyer));
     out.back().lines = now;
   }
   for (auto& each : out) {
-    each.order = order;
-    each.money = money;
+    each.order = to_text(order.order);
+    each.reference = to_text(reference_of(order.booking()));
+    each.money = order.money;
     take_tax_out(each);
   }
   return out;

@@ -12,7 +12,7 @@
 namespace chepiao::api::v1 {
 
 // What an order stands for by now: its tickets, and what was kept of those that were given back. An
-// order that was changed for another one is invoiced there.
+// order that was changed for another one is invoiced there. Nothing before it is ticketed.
 std::vector<invoice_line> lines_of(order_view const&);
 
 // What is to be written so that the invoices of an order say what it stands for: nothing, an
@@ -23,9 +23,7 @@ class invoice_maker {
   // `kept`: oldest first. `date`: of today, 2026-11-23.
   invoice_maker(invoice_terms const&, std::vector<paper_invoice> const& kept, std::string date);
 
-  std::vector<paper_invoice> next(std::string const& order,
-                                  currency const&,
-                                  std::vector<invoice_line> const& now,
+  std::vector<paper_invoice> next(order_view const&,
                                   std::optional<invoice_party> const& buyer) const;
 
  private:

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "contract/booking_documents.h"
 #include "contract/documents.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/invoice_book.h"
@@ -17,6 +18,7 @@
 #include "retail/documents/invoice_rules.h"
 #include "retail/documents/invoice_ubl.h"
 #include "server/contract/money.h"
+#include "server/endpoint/booking_access.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
@@ -83,20 +85,13 @@ std::string content_of(paper_invoice const& i) {
 }
 
 // All of the order, after what is missing was written. Without a buyer only what there is already
-// is put right. Refusals: unknown_ticket where there is nothing to invoice or no invoice, those of
-// identity's writes.
+// is put right. Refusals: those of identity's writes.
 result<invoices> settled_invoices(request_context const& c,
                                   order_view const& order,
                                   std::optional<invoice_party> const& buyer) {
   auto const date = to_text(c.schedule.today(c.time.now()));
-  auto const is_sold = order.status == order_status::ticketed ||
-                       order.status == order_status::refunded ||
-                       order.status == order_status::changed;
   auto kept = c.accounts.invoices().of(order.order);
-  auto const lines = is_sold ? lines_of(order) : std::vector<invoice_line>{};
-  if (kept.empty() && (!buyer || lines.empty())) return refuse(refusal_code::unknown_ticket);
-  auto const missing = invoice_maker{c.version.invoicing, read_kept(kept), date}.next(
-      to_text(order.order), order.money, lines, buyer);
+  auto const missing = invoice_maker{c.version.invoicing, read_kept(kept), date}.next(order, buyer);
   if (!missing.empty()) {
     auto entry = invoice_book::entry{.order = order.order,
                                      .account = order.account,
@@ -118,13 +113,15 @@ async_result<Body> with_invoices(request_context const& c,
   auto const id = TRY(order_id_in_path(c));
   return with_own_order(c, id, pool_name::printers,
                         [&c, show, buyer](order_view const& order) -> result<Body> {
-                          return show(TRY(settled_invoices(c, order, buyer)));
+                          auto const all = TRY(settled_invoices(c, order, buyer));
+                          if (all.empty()) return refuse(refusal_code::unknown_ticket);
+                          return show(all);
                         });
 }
 
 contract::Invoices invoices_json(invoices const& all) {
   return {contract::list_of(all, [](paper_invoice const& each) {
-    return contract::InvoicesInvoicesItem{
+    return contract::Invoice{
         .number = each.number,
         .kind = each.what == paper_invoice::kind::invoice ? "invoice" : "credit_note",
         .date = each.date,
@@ -132,7 +129,8 @@ contract::Invoices invoices_json(invoices const& all) {
         .buyer = each.buyer.name,
         .tax_number = each.buyer.tax_number,
         .total = contract::money(each.gross(), each.money),
-        .tax = contract::money(each.gross() - each.net(), each.money)};
+        .tax = contract::money(each.gross() - each.net(), each.money),
+        .order_id = each.order};
   })};
 }
 
@@ -167,6 +165,58 @@ async_result<http::response> get_invoice_xml(request_context const& c,
   });
 }
 
+// Those of all its orders, by number. A change gives the old order a credit note, so its new order
+// is invoiced to the same buyer without a request.
+result<invoices> settled_invoices(request_context const& c,
+                                  found_booking const& booking,
+                                  std::optional<invoice_party> const& buyer) {
+  auto out = invoices{};
+  for (auto const& order : booking.orders) {
+    auto own = TRY(settled_invoices(c, order, buyer));
+    if (own.empty() && !buyer && !out.empty()) {
+      own = TRY(settled_invoices(c, order, out.back().buyer));
+    }
+    std::ranges::move(own, std::back_inserter(out));
+  }
+  std::ranges::sort(out, {}, &paper_invoice::number);
+  return out;
+}
+
+async_result<contract::BookingInvoices> booking_invoices(
+    request_context const& c, std::optional<invoice_party> const& buyer) {
+  auto const list = [&c, buyer](found_booking const& booking) -> result<contract::BookingInvoices> {
+    auto const all = TRY(settled_invoices(c, booking, buyer));
+    if (buyer && all.empty()) return refuse(refusal_code::unknown_ticket);
+    auto const has_lines = [](order_view const& each) { return !lines_of(each).empty(); };
+    return contract::BookingInvoices{.invoices = invoices_json(all).invoices,
+                                     .can_request = std::ranges::any_of(booking.orders, has_lines)};
+  };
+  return with_own_booking(c, pool_name::printers, list);
+}
+
+async_result<contract::BookingInvoices> issue_booking_invoices(request_context const& c,
+                                                               contract::InvoiceBuyer const& body) {
+  return booking_invoices(c, TRY(invoice_buyer_of(body)));
+}
+
+async_result<contract::BookingInvoices> list_booking_invoices(request_context const& c) {
+  return booking_invoices(c, std::nullopt);
+}
+
+async_result<http::response> get_booking_invoices_pdf(
+    request_context const& c, contract::GetBookingInvoicesPdfQuery const& query) {
+  auto const print = [&c, query](found_booking const& booking) -> result<http::response> {
+    auto all = TRY(settled_invoices(c, booking, std::nullopt));
+    if (all.empty()) return refuse(refusal_code::unknown_ticket);
+    if (query.number) {
+      std::erase_if(all, [&](paper_invoice const& each) { return each.number != *query.number; });
+      if (all.empty()) return refuse(refusal_code::not_found, "number");
+    }
+    return file_response(pdf_of(all), "application/pdf", all.front().number + ".pdf");
+  };
+  return with_own_booking(c, pool_name::printers, print);
+}
+
 }  // namespace
 
 void add_invoice_endpoints(endpoint_table& table) {
@@ -174,6 +224,9 @@ void add_invoice_endpoints(endpoint_table& table) {
   table.add<op::getInvoices>(list_invoices);
   table.add<op::getInvoicePdf>(get_invoice_pdf);
   table.add<op::getInvoiceData>(get_invoice_xml);
+  table.add<op::issueBookingInvoices>(issue_booking_invoices);
+  table.add<op::listBookingInvoices>(list_booking_invoices);
+  table.add<op::getBookingInvoicesPdf>(get_booking_invoices_pdf);
 }
 
 }  // namespace chepiao::api::v1

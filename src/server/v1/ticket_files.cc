@@ -2,13 +2,14 @@
 #include <string>
 #include <utility>
 
+#include "contract/booking_documents.h"
 #include "contract/documents.h"
+#include "platform/base/order_reference.h"
 #include "platform/render/aztec.h"
 #include "platform/render/qr_code.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
-#include "retail/documents/calendar_file.h"
-#include "retail/documents/ticket_pdf.h"
+#include "server/endpoint/booking_access.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
@@ -47,26 +48,66 @@ async_result<http::response> get_ticket_code(request_context const& c,
   return with_own_order(c, id, pool_name::readers, draw);
 }
 
-// An order without a ticket that can be used has nothing to print.
-template <ticket_file Kind>
-async_result<http::response> get_ticket_file(request_context const& c,
-                                             result<contract::TicketFileQuery> const& input) {
+result<http::response> ticket_file_response(ticket_file kind,
+                                            std::optional<std::string> content,
+                                            std::string const& name) {
+  if (!content) return refuse(refusal_code::unknown_ticket);
+  if (kind == ticket_file::pdf) {
+    return file_response(*std::move(content), "application/pdf", name + ".pdf");
+  }
+  return file_response(*std::move(content), "text/calendar; charset=utf-8", name + ".ics");
+}
+
+std::string order_file_name(order_id id) {
+  return to_text(id).substr(0, 8);
+}
+
+async_result<http::response> get_order_tickets(request_context const& c,
+                                               result<contract::TicketFileQuery> const& input) {
   auto const id = TRY(order_id_in_path(c));
   auto const query = TRY(input);
-  auto const print = [&c, query](order_view const& order) -> result<http::response> {
-    auto const language = language_from_code<paper_language>(query.lang);
-    auto const printed =
-        ticket_documents(c).printed(order, language, barcode_form_named(query.format));
-    if (printed.tickets.empty()) return refuse(refusal_code::unknown_ticket);
-    auto const name = printed.number.substr(0, 8);
-    if (Kind == ticket_file::pdf) {
-      return file_response(pdf_of(printed, language), "application/pdf", name + ".pdf");
+  return with_own_order(c, id, pool_name::printers, [&c, query](order_view const& order) {
+    auto pdf = ticket_documents(c).tickets_pdf(std::span{&order, 1},
+                                               language_from_code<paper_language>(query.lang),
+                                               barcode_form_named(query.format));
+    return ticket_file_response(ticket_file::pdf, std::move(pdf), order_file_name(order.order));
+  });
+}
+
+// The ids of its events depend on the orders before it.
+async_result<http::response> get_order_calendar(request_context const& c,
+                                                result<contract::TicketFileQuery> const& input) {
+  auto const id = TRY(order_id_in_path(c));
+  auto const language = language_from_code<paper_language>(TRY(input).lang);
+  return c.run_on(pool_name::readers, [&c, id, language]() -> result<http::response> {
+    auto const booking = TRY(load_booking(c, id, c.caller));
+    auto const* const order = booking.find(id);
+    if (order == nullptr || order->status != order_status::ticketed) {
+      return refuse(refusal_code::unknown_ticket);
     }
-    return file_response(calendar_of(printed, c.time.now(), language),
-                         "text/calendar; charset=utf-8", name + ".ics");
-  };
-  return with_own_order(c, id, Kind == ticket_file::pdf ? pool_name::printers : pool_name::readers,
-                        print);
+    auto file = ticket_documents(c).calendar(booking.orders, language, c.time.now(), id);
+    return ticket_file_response(ticket_file::calendar, std::move(file), order_file_name(id));
+  });
+}
+
+async_result<http::response> get_booking_tickets(request_context const& c,
+                                                 contract::GetBookingTicketsPdfQuery const& query) {
+  return with_own_booking(c, pool_name::printers, [&c, query](found_booking const& booking) {
+    auto pdf = ticket_documents(c).tickets_pdf(booking.orders,
+                                               language_from_code<paper_language>(query.lang),
+                                               barcode_form_named(query.format));
+    return ticket_file_response(ticket_file::pdf, std::move(pdf),
+                                to_text(reference_of(booking.id())));
+  });
+}
+
+result<http::response> get_booking_calendar(request_context const& c,
+                                            contract::GetBookingCalendarQuery const& query) {
+  auto const booking = TRY(booking_in_path(c, c.caller));
+  auto file = ticket_documents(c).calendar(
+      booking.orders, language_from_code<paper_language>(query.lang), c.time.now());
+  return ticket_file_response(ticket_file::calendar, std::move(file),
+                              to_text(reference_of(booking.id())));
 }
 
 result<contract::TicketKeys> get_ticket_keys(request_context const& c) {
@@ -84,8 +125,10 @@ void add_ticket_file_endpoints(endpoint_table& table) {
   table.add<op::getTicketKeys>(get_ticket_keys);
   table.add<op::getTicketAztec>(get_ticket_code<ticket_code::aztec>);
   table.add<op::getTicketQr>(get_ticket_code<ticket_code::qr>);
-  table.add<op::getTicketsPdf>(get_ticket_file<ticket_file::pdf>);
-  table.add<op::getJourneyCalendar>(get_ticket_file<ticket_file::calendar>);
+  table.add<op::getTicketsPdf>(get_order_tickets);
+  table.add<op::getJourneyCalendar>(get_order_calendar);
+  table.add<op::getBookingTicketsPdf>(get_booking_tickets);
+  table.add<op::getBookingCalendar>(get_booking_calendar);
 }
 
 }  // namespace chepiao::api::v1

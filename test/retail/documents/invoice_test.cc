@@ -47,6 +47,13 @@ TEST(invoice, comes_back_as_it_was_kept) {
   EXPECT_EQ(again, i);
 }
 
+TEST(invoice, has_a_booking_reference_only_if_it_was_issued_with_one) {
+  auto i = some_invoice();
+  EXPECT_FALSE(ubl_of(invoice_in(to_bytes(i))).contains("SalesOrderID"));
+  i.reference = "K7M2QX";
+  EXPECT_TRUE(ubl_of(invoice_in(to_bytes(i))).contains("SalesOrderID>K7M2QX<"));
+}
+
 TEST(invoice, is_written_in_the_words_of_the_european_standard) {
   auto const text = ubl_of(some_invoice());
   for (auto const* part :
