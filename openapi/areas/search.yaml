@@ -43,7 +43,8 @@ operations:
     summary: Search journeys, with prices and live availability
     description: "Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is
       left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested
-      sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city. With
+      sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city, by
+      the timetable and by expected times. With
       `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a
       journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including
       a 304. With `Accept-Encoding: gzip`, a long response to a search by `from`, `to` and `date` alone is compressed. Errors: `past_date`,
@@ -89,9 +90,14 @@ operations:
       - name: passengers
         in: query
         required: false
-        description: The number of passengers, up to the limit for one order.
+        description: The number of passengers without lap infants, up to the limit for one order.
         schema: {type: integer, minimum: 1, maximum: 16, default: 1}
         example: 2
+      - name: child_prices
+        in: query
+        required: false
+        description: Adds `child_price` beside each price.
+        schema: {type: boolean, default: false}
       - name: depart_after
         in: query
         required: false
@@ -465,6 +471,7 @@ schemas:
       price:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: Of one adult; null where there is no fare, so that it cannot be bought.
+      child_price: {$ref: Money, description: "Of one child with a seat. Only with `child_prices`, and where there is a fare."}
 
   Leg:
     type: object
@@ -522,7 +529,7 @@ schemas:
       to: {$ref: StationRef}
       wait_minutes:
         type: integer
-        description: From the arrival at `from` to the departure at `to`, which may be another station of the city.
+        description: By the timetable, from the arrival at `from` to the departure at `to`, which may be another station of the city.
         minimum: 0
       stay_on_board:
         type: boolean
@@ -533,6 +540,7 @@ schemas:
     required: [price, classes]
     properties:
       price: {$ref: Money}
+      child_price: {$ref: Money, description: As in ClassOffer.}
       classes: {type: array, items: {type: string}, description: "The class of each leg, in order of travel.", minItems: 1}
 
   Journey:
@@ -733,8 +741,12 @@ schemas:
         last_date,
         presale_days,
         hold_seconds,
+        cancellations_per_day,
         passengers_max,
         legs_max,
+        child_age_limit,
+        lap_age_limit,
+        children_need_adult,
         waitlist,
         place_classes,
         sample_data,
@@ -767,8 +779,12 @@ schemas:
       last_date: {type: string, description: Last day on sale., format: date}
       presale_days: {type: integer, description: "Days on sale, today included.", minimum: 1}
       hold_seconds: {type: integer, description: Time to pay., minimum: 1}
+      cancellations_per_day: {type: integer, description: "After cancelling so many unpaid orders, an account cannot buy until the next day. 0: no limit.", minimum: 0}
       passengers_max: {type: integer, description: Passengers in one order., minimum: 1}
       legs_max: {type: integer, description: Legs in one order., minimum: 1}
+      child_age_limit: {type: integer, description: "Child tickets are for those under this age, on the day of the last leg.", minimum: 1}
+      lap_age_limit: {type: integer, description: "Children under this age may travel free on a lap, one for each adult.", minimum: 1}
+      children_need_adult: {type: boolean, description: Children cannot travel alone.}
       waitlist:
         type: object
         required: [pay_seconds, wishes_max, dates_max, services_max, requests_max, passengers_max, cut_off_minutes]

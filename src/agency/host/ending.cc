@@ -44,14 +44,12 @@ asked<void> check_contact(pnr_text const& text) {
 
 // A resident's card tells how old somebody is; for other documents that is looked at on the way.
 bool age_fits(person const& who, service_day day) {
-  constexpr auto kLapUnder = 6;
-  constexpr auto kChildUnder = 14;
   auto const born = birth_date_in(*who.document, normal_number(who.document_number));
   if (!born || who.type != passenger_type::child) {
     return true;
   }
   return age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}}) <
-         (who.on_lap ? kLapUnder : kChildUnder);
+         (who.on_lap ? kLapAgeLimit : kChildAgeLimit);
 }
 
 asked<void> check_documents(turn const& t, draft const& work) {

@@ -15,6 +15,7 @@
 
 namespace chepiao {
 
+class known_delays;
 struct planner_network;
 
 struct journey_question {
@@ -23,6 +24,7 @@ struct journey_question {
   service_day date;      // of the first departure: the calendar day at its station
   instant not_before{};  // nothing that leaves earlier
   std::size_t changes_max = 2;
+  known_delays const* delays = nullptr;  // null: all trains are on time
 };
 
 struct planned_journey {
@@ -54,6 +56,10 @@ class planner {
   // and the longest time, the whole keeps the longest duration. Later legs do not call at any of
   // `from`: nobody is sent round in a circle. Staying on board as a train becomes another counts as
   // a change that needs no time. Requires changes_max <= kChangesMax.
+  //
+  // With delays, arrivals are compared as expected, and each change works both as expected and as
+  // scheduled, since a train may make up time. A first train that is overdue at `not_before` counts
+  // on that day. Legs keep their scheduled times.
   std::vector<planned_journey> operator()(journey_question const&, leg_filter const&) const;
 
   change_rules const& rules() const { return rules_; }

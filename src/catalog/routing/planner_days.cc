@@ -22,6 +22,7 @@ planner_days::planner_days(timetable const& schedule,
   };
   until_s_ = since_begin(station_day_.end());
   from_s_ = since_begin(std::clamp(not_before, station_day_.begin(), station_day_.end()));
+  has_begun_ = station_day_.begin() <= not_before && not_before < station_day_.end();
   first_ = -(network.days_max + kSlackDays);
   count_ = (until_s_ + duration_max_s) / kDaySeconds + 2 * kSlackDays - first_;
   starts_.reserve(schedule.zones.size() * static_cast<std::size_t>(count_));

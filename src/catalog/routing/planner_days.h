@@ -35,6 +35,9 @@ class planner_days {
     return second >= from_s_ && station_day_.holds(station_id{station}, at(second));
   }
 
+  // Whether `not_before` is on the question's day, so that earlier trains may still be waited for.
+  bool has_begun() const { return has_begun_; }
+
   instant at(std::int32_t second) const { return begin_ + seconds{second}; }
   service_day date_of(std::int32_t day) const { return date_ + day; }
 
@@ -76,6 +79,7 @@ class planner_days {
   service_day date_;
   station_day station_day_;
   instant begin_{};
+  bool has_begun_ = false;
   std::int32_t from_s_ = 0;
   std::int32_t until_s_ = 0;
   std::int32_t first_ = 0;  // days that are looked at

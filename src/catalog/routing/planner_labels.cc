@@ -8,10 +8,12 @@ planner_arrivals::planner_arrivals(planner_network const& network,
                                    std::vector<planner_label> const& labels,
                                    std::vector<std::uint8_t> const& wanted,
                                    std::vector<std::int32_t> const& departures,
-                                   service_day date)
+                                   service_day date,
+                                   known_delays const* delays)
     : network_{network},
       labels_{labels},
       date_{date},
+      delays_{delays},
       begins_(network.onward.groups() + 1, 0),
       soonest_s_(network.onward.groups(), planner_network::kNever) {
   for (auto i = std::size_t{0}; i < labels.size(); ++i) {
@@ -30,6 +32,7 @@ planner_arrivals::planner_arrivals(planner_network const& network,
       lasts_s[l.station] = std::min(lasts_s[l.station], l.arrives_s - departures[l.rank]);
       earliest_s_ = std::min(earliest_s_, l.arrives_s);
       latest_s_ = std::max(latest_s_, l.arrives_s);
+      has_late_arrivals_ = has_late_arrivals_ || l.delay_s > 0;
     }
   }
   for (auto s = std::uint32_t{0}; s < lasts_s.size(); ++s) {
@@ -54,7 +57,17 @@ bool planner_arrivals::connects(planner_network::way const& way,
   auto const arrives =
       train_stop{.departure = {network_.runs[label.run].service, date_ + label.day},
                  .stop = stop_index{label.to}};
-  return departs_s - arrival.arrives_s >= network_.least_s(way, arrives, departure);
+  auto const least = seconds{network_.least_s(way, arrives, departure)};
+  auto const scheduled = seconds{departs_s - arrival.arrives_s};
+  if (scheduled < least) {
+    return false;
+  }
+  if (label.delay_s == 0 || arrives.departure == departure.departure ||
+      (way.has_links && stays_on_board(network_.schedule, arrives, departure))) {
+    return true;
+  }
+  auto const expected = scheduled - seconds{label.delay_s} + delays_->departure_delay(departure);
+  return expected >= least && !delays_->is_missed(scheduled, expected);
 }
 
 std::optional<planner_arrivals::found> planner_arrivals::best_for(train_stop departure,
@@ -65,13 +78,14 @@ std::optional<planner_arrivals::found> planner_arrivals::best_for(train_stop dep
   for (auto const& way : network_.inward.of(station)) {
     auto const here = at(way.station);
     auto const end = std::ranges::upper_bound(here, departs_s - way.least_s, {}, &entry::arrives_s);
+    auto const always_connects = !way.depends_on_trains() && !has_late_arrivals_;
     for (auto i = end; i != here.begin();) {
       --i;
       if (i->arrives_s < departs_s - wait_max_s || (best && i->highest <= best->rank)) {
         break;
       }
       if ((!best || i->rank > best->rank) &&
-          (!way.depends_on_trains() || connects(way, *i, departure, departs_s))) {
+          (always_connects || connects(way, *i, departure, departs_s))) {
         best = {.rank = i->rank, .label = i->label, .wait_s = departs_s - i->arrives_s};
       }
     }

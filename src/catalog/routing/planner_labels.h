@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "catalog/routing/known_delays.h"
 #include "catalog/routing/planner_network.h"
 
 namespace chepiao {
@@ -23,6 +24,9 @@ struct planner_label {
   std::int32_t day = 0;          // of the run, counted from the question's
   std::uint16_t from = 0;
   std::uint16_t to = 0;
+  std::int32_t delay_s = 0;  // of the arrival
+
+  std::int32_t expected_s() const { return arrives_s + delay_s; }
 };
 
 // What one round found, by station and time of arrival.
@@ -34,7 +38,8 @@ class planner_arrivals {
                    std::vector<planner_label> const& labels,
                    std::vector<std::uint8_t> const& wanted,
                    std::vector<std::int32_t> const& departures,
-                   service_day date);
+                   service_day date,
+                   known_delays const*);
 
   struct found {
     std::uint32_t rank = 0;
@@ -76,6 +81,8 @@ class planner_arrivals {
   planner_network const& network_;
   std::span<planner_label const> labels_;
   service_day date_;
+  known_delays const* delays_;
+  bool has_late_arrivals_ = false;
   std::vector<entry> all_;
   std::vector<std::uint32_t> begins_;  // by station
   std::vector<std::int32_t> soonest_s_;

@@ -57,22 +57,39 @@ void planner_search::set_ends() {
 }
 
 void planner_search::set_departures() {
+  constexpr auto kOverdueMaxSeconds = 24 * 3600;
+  auto const waits_for_late_trains = question_.delays != nullptr && days_.has_begun();
+  auto const earliest = days_.from_s() - (waits_for_late_trains ? kOverdueMaxSeconds : 0);
   for (auto const position_of_run : runs_out_) {
     auto const& run = network_.runs[position_of_run];
     auto const stops = network_.stops_of(run);
-    auto const add = [&](std::int32_t, std::int32_t start) {
-      for (auto const& stop : stops) {
+    auto const add = [&](std::int32_t day, std::int32_t start) {
+      auto const id = departure_id{run.service, days_.date_of(day)};
+      for (auto i = std::size_t{0}; i < stops.size(); ++i) {
+        auto const& stop = stops[i];
         auto const at = start + stop.departs_s;
-        if (stop.boards && ends_.origin[stop.station] != 0 && days_.may_begin(stop.station, at)) {
+        if (stop.boards && ends_.origin[stop.station] != 0 && at >= earliest &&
+            may_begin({id, static_cast<stop_index>(i)}, stop.station, at)) {
           departures_.push_back(at);
         }
       }
     };
-    days_.each(run, stops.front(), stops.back(), days_.from_s(), days_.until_s(), add);
+    days_.each(run, stops.front(), stops.back(), earliest, days_.until_s(), add);
   }
   std::ranges::sort(departures_);
   auto const doubles = std::ranges::unique(departures_);
   departures_.erase(doubles.begin(), doubles.end());
+}
+
+bool planner_search::may_begin(train_stop departure,
+                               std::uint32_t station,
+                               std::int32_t departs_s) const {
+  if (departs_s >= days_.from_s()) {
+    return days_.may_begin(station, departs_s);
+  }
+  return question_.delays != nullptr && days_.has_begun() &&
+         question_.delays->departure_delay(departure).count() >= days_.from_s() - departs_s &&
+         days_.may_begin(station, days_.from_s());
 }
 
 void planner_search::round(std::size_t leg) {
@@ -87,7 +104,8 @@ void planner_search::round(std::size_t leg) {
     gather(leg);  // less is of use now
   }
   if (leg == question_.changes_max) {  // one more leg is allowed
-    last_legs_.emplace(network_, ends_, days_, days_.from_s(), days_.until_s() + duration_max_s_);
+    last_legs_.emplace(network_, ends_, days_, departures_.front(),
+                       days_.until_s() + duration_max_s_);
   }
   extend(leg, goal::change);
 }
@@ -103,7 +121,7 @@ void planner_search::gather(std::size_t leg) {
     auto const& l = before[i];
     wanted[i] = useless(l.rank, l.arrives_s + after[l.station]) ? 0 : 1;
   }
-  arrivals_.emplace(network_, before, wanted, departures_, question_.date);
+  arrivals_.emplace(network_, before, wanted, departures_, question_.date, question_.delays);
 }
 
 void planner_search::extend(std::size_t leg, goal g) {
@@ -164,7 +182,7 @@ void planner_search::extend_run(std::uint32_t run, std::size_t leg) {
                 .first = static_cast<std::uint16_t>(first - stops.begin()),
                 .last = static_cast<std::uint16_t>(last - stops.begin() - 1)};
   set_run_after({stops.begin(), last}, leg);
-  auto const earliest = leg == 1 ? days_.from_s() : arrivals_->earliest_s();
+  auto const earliest = leg == 1 ? departures_.front() : arrivals_->earliest_s();
   auto const latest = leg == 1 ? days_.until_s() : arrivals_->latest_s() + wait_max_s_;
   days_.each(network_.runs[run], stops[r.first], stops[r.last], earliest, latest,
              [&](std::int32_t day, std::int32_t start) {
@@ -229,16 +247,16 @@ void planner_search::board(ride const& r, std::uint16_t stop, std::size_t leg) {
   auto const& here = network_.stops_of(network_.runs[r.run])[stop];
   auto const at = r.start_s + here.departs_s;
   auto made = boarding{.stop = stop};
+  auto const departure = train_stop{
+      .departure = {network_.runs[r.run].service, days_.date_of(r.day)}, .stop = stop_index{stop}};
   if (leg == 1) {
-    if (!days_.may_begin(here.station, at)) {
+    // A delay that was announced during this search has no rank.
+    auto const rank = std::ranges::lower_bound(departures_, at);
+    if (rank == departures_.end() || *rank != at || !may_begin(departure, here.station, at)) {
       return;
     }
-    made.rank =
-        static_cast<std::uint32_t>(std::ranges::lower_bound(departures_, at) - departures_.begin());
+    made.rank = static_cast<std::uint32_t>(rank - departures_.begin());
   } else {
-    auto const departure =
-        train_stop{.departure = {network_.runs[r.run].service, days_.date_of(r.day)},
-                   .stop = stop_index{stop}};
     auto const found = arrivals_->best_for(departure, here.station, at, wait_max_s_);
     if (!found || useless(found->rank, r.start_s + run_after_s_[stop])) {
       return;
@@ -266,10 +284,13 @@ void planner_search::alight(ride const& r, std::uint16_t stop, std::size_t leg) 
     if (useless(b.rank, ends)) {
       return;  // so are those behind it
     }
-    if (filter_ &&
-        !filter_({run.service, days_.date_of(r.day)}, stop_index{b.stop}, stop_index{stop})) {
+    auto const id = departure_id{run.service, days_.date_of(r.day)};
+    if (filter_ && !filter_(id, stop_index{b.stop}, stop_index{stop})) {
       continue;
     }
+    auto const* const delays = question_.delays;
+    auto const delay_s = static_cast<std::int32_t>(
+        delays != nullptr ? delays->arrival_delay({id, stop_index{stop}}).count() : 0);
     (to_end_ ? arrived_ : changing_)[leg - 1].push_back({.station = here.station,
                                                          .arrives_s = arrives,
                                                          .rank = b.rank,
@@ -277,9 +298,10 @@ void planner_search::alight(ride const& r, std::uint16_t stop, std::size_t leg) 
                                                          .run = r.run,
                                                          .day = r.day,
                                                          .from = b.stop,
-                                                         .to = stop});
+                                                         .to = stop,
+                                                         .delay_s = delay_s});
     if (to_end_) {
-      front_->add(b.rank, arrives);
+      front_->add(b.rank, arrives + delay_s);
     }
     return;
   }
@@ -297,11 +319,11 @@ std::vector<planned_journey> planner_search::best() {
   for (auto leg = std::size_t{1}; leg <= arrived_.size(); ++leg) {
     auto& labels = arrived_[leg - 1];
     std::ranges::stable_sort(labels, [](planner_label const& a, planner_label const& b) {
-      return std::tie(a.arrives_s, b.rank) < std::tie(b.arrives_s, a.rank);
+      return std::pair{a.expected_s(), b.rank} < std::pair{b.expected_s(), a.rank};
     });
     for (auto const& l : labels) {
-      if (!seen.beats(l.rank, l.arrives_s)) {
-        seen.add(l.rank, l.arrives_s);
+      if (!seen.beats(l.rank, l.expected_s())) {
+        seen.add(l.rank, l.expected_s());
         out.push_back(journey_of(leg, l));
       }
     }

@@ -51,6 +51,7 @@ class planner_search {
 
   void set_ends();
   void set_departures();
+  bool may_begin(train_stop, std::uint32_t station, std::int32_t departs_s) const;
   void round(std::size_t leg);
   void gather(std::size_t leg);  // where the round before led to, as far as it is still of use
   void extend(std::size_t leg, goal);

@@ -188,11 +188,12 @@ std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
   auto const all = wish.passengers.size();
   auto const enough =
       std::max<std::size_t>(wish.fewest == 0 ? all : std::min<std::size_t>(wish.fewest, all), 1);
+  auto const live = live_timetable{places.schedule, places.limits, seats};
   for (auto i = std::size_t{0}; i < options.size(); ++i) {
     auto const& option = options[i];
     auto const version = version_of(seats, option);
     auto const is_sold = option.not_before <= places.now && places.now < option.departs();
-    if (!is_sold || option.refused_at == version + 1) {
+    if (!is_sold || option.refused_at == version + 1 || option.is_broken(live)) {
       continue;
     }
     if (auto chance = chance_of(*this, wish, option, enough)) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "retail/watch/train_wish.h"
+#include "retail/watch/watch_options.h"
 #include "sales/live_catalog/ride.h"
 
 namespace chepiao {
@@ -57,13 +58,42 @@ watched_leg leg_of(timetable const& schedule, direct_journey const& way) {
           .number = std::move(taken.number)};
 }
 
+std::optional<direct_journey> next_onward_train(live_timetable const& live,
+                                                change_rules const& rules,
+                                                watch_wish const& wish,
+                                                direct_journey const& feeder,
+                                                direct_journey const& missed) {
+  auto const& schedule = live.schedule();
+  auto const trains = train_wish{schedule, wish};
+  auto const ends = stations_of(schedule, missed);
+  auto const least = rules.least(schedule, stations_of(schedule, feeder).to, ends.from);
+  if (!least) {
+    return std::nullopt;
+  }
+  auto const earliest = live.arrives(feeder) + *least;
+  auto const latest = feeder.arrives + rules.wait_max;
+  for (auto day = schedule.local_date(ends.from, earliest);
+       day <= schedule.local_date(ends.from, latest); day = day + 1) {
+    for (auto const& next : direct_journeys(schedule, {ends.from}, {ends.to}, day)) {
+      auto const& run = *schedule.find(next.departure.service);
+      if (next.departs >= earliest && next.departs <= latest && live.connects(feeder, next) &&
+          trains.may_be(run) && !trains.classes_of(run).empty() &&
+          is_wanted(wish, planned_journey{.legs = {feeder, next}})) {
+        return next;
+      }
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::vector<watched_trip> trips_of(planner const& plan,
-                                   timetable const& schedule,
+                                   live_timetable const& live,
                                    watch_wish const& wish,
                                    instant now) {
   auto out = std::vector<watched_trip>{};
+  auto const& schedule = live.schedule();
   auto const trains = train_wish{schedule, wish};
   auto asked = std::size_t{0};
   for (auto const& between : wish.ways) {
@@ -73,12 +103,13 @@ std::vector<watched_trip> trips_of(planner const& plan,
       if (asked++ == kTripQuestionsMax) {
         return out;
       }
-      auto found = plan({.from = from,
-                         .to = to,
-                         .date = day,
-                         .not_before = now + milliseconds{1},
-                         .changes_max = 1},
-                        trip_legs{.trains = trains, .from = from, .to = to});
+      auto found = live.plan(plan,
+                             {.from = from,
+                              .to = to,
+                              .date = day,
+                              .not_before = now + milliseconds{1},
+                              .changes_max = 1},
+                             trip_legs{.trains = trains, .from = from, .to = to});
       std::erase_if(found, [&](planned_journey const& each) { return !is_wanted(wish, each); });
       std::ranges::stable_sort(
           found, {}, [](planned_journey const& each) { return each.arrives() - each.departs(); });
@@ -87,6 +118,23 @@ std::vector<watched_trip> trips_of(planner const& plan,
         out.push_back(
             {.first = leg_of(schedule, each.legs[0]), .then = leg_of(schedule, each.legs[1])});
       }
+    }
+  }
+  return out;
+}
+
+std::vector<watched_trip> replacement_trips(live_timetable const& live,
+                                            change_rules const& rules,
+                                            watch_wish const& wish) {
+  auto out = std::vector<watched_trip>{};
+  for (auto const& trip : wish.trips) {
+    auto const first = way_of(live.schedule(), trip.first);
+    auto const then = way_of(live.schedule(), trip.then);
+    if (!first || !then || live.connects(*first, *then)) {
+      continue;
+    }
+    if (auto const next = next_onward_train(live, rules, wish, *first, *then)) {
+      out.push_back({.first = trip.first, .then = leg_of(live.schedule(), *next)});
     }
   }
   return out;

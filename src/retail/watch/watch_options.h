@@ -12,6 +12,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/refusal.h"
 #include "retail/watch/watch_job.h"
+#include "sales/availability/live_timetable.h"
 #include "sales/command/sale_limits.h"
 
 namespace chepiao {
@@ -33,6 +34,9 @@ struct watch_option {
   std::uint64_t refused_at = 0;  // one more than the counts' version when it was not to be had
 
   instant departs() const { return legs.front().way.departs; }
+  bool is_broken(live_timetable const& live) const {
+    return legs.size() > 1 && !live.connects(legs.front().way, legs.back().way);
+  }
 };
 
 // A leg of a trip as it runs now; nothing when the timetable has it no longer.

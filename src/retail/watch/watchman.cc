@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "platform/base/failure.h"
+#include "retail/watch/trip_search.h"
 #include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
 #include "retail/watch_rules/lasting_refusal.h"
@@ -141,12 +142,28 @@ void watchman::follow_catalog() {
   }
 }
 
+void watchman::follow_delays(live_job& job) const {
+  auto const live = live_timetable{catalog_->schedule(), catalog_->limits, with_.sales.seats()};
+  auto const is_broken = [&live](watch_option const& each) { return each.is_broken(live); };
+  if (!job.is_outdated && job.replacements.empty() &&
+      std::ranges::none_of(job.options, is_broken)) {
+    return;
+  }
+  auto current = replacement_trips(live, catalog_->changes, job.what.wish);
+  if (current != job.replacements) {
+    job.replacements = std::move(current);
+    job.is_outdated = true;
+  }
+}
+
 // Not while the job is asking: the answer refers to an option by its position.
 void watchman::find_options(place_in_line place, live_job& job) {
   auto const now = with_.time.now();
   auto const& schedule = catalog_->schedule();
   departures_.erase(place, job.options);
-  job.options = options_of(schedule, catalog_->limits, job.what.wish, now);
+  auto wish = job.what.wish;
+  wish.trips.insert(wish.trips.end(), job.replacements.begin(), job.replacements.end());
+  job.options = options_of(schedule, catalog_->limits, wish, now);
   job.is_outdated = false;
   departures_.insert(place, job.options);
   if (auto const party = check_watch_party(job.what.wish, catalog_->limits); !party) {
@@ -334,6 +351,7 @@ void watchman::look_after(place_in_line place, live_job& job) {
   if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
     return;  // what comes of it is looked after
   }
+  follow_delays(job);
   if (job.is_outdated && !job.failure) {
     find_options(place, job);
   }

@@ -111,14 +111,16 @@ class watchman final : public durable_listener {
     std::vector<watch_option> options;
     instant rests_until{};         // after a refusal that is no train's fault
     instant due{};                 // when it is looked after though nothing changes
-    bool is_outdated = false;      // the options are those of an earlier catalog version
+    bool is_outdated = false;      // the options predate the catalog version or a delay
     bool is_asking = false;        // an order is under way
     bool is_deposit_paid = false;  // of its order on the waitlist
     std::optional<refusal_id> not_joined = {};  // why it was not let on it last
     std::optional<refusal_id> failure = {};     // why it is about to be stopped
+    std::vector<watched_trip> replacements = {};  // of trips whose connection is broken
   };
 
   void follow_catalog();
+  void follow_delays(live_job&) const;
   void find_options(place_in_line, live_job&);
   bool waits_for_its_group(watch_job const&) const;
   live_job& take_in(watch_job, std::vector<watch_option>);

@@ -10,15 +10,16 @@
 
 namespace chepiao {
 
-// What an adult would be asked for at this moment, as the sale would be: some fares rise with what
-// is sold. `counts` as free_seats() takes them.
+// What a passenger would be asked for at this moment, as the sale would be: some fares rise with
+// what is sold. `counts` as free_seats() takes them.
 inline result<fare_answer> live_fare(tariff const& prices,
                                      timetable const& schedule,
                                      service const& run,
                                      direct_journey const& way,
                                      class_seats const& of,
                                      free_counts const* counts,
-                                     instant now) {
+                                     instant now,
+                                     passenger_type passenger = passenger_type::adult) {
   auto const seats = std::max(static_cast<std::int32_t>(of.seats.size()), 1);
   // The counts may be those of larger coaches while a catalog version is being activated.
   auto const free = std::min<std::int32_t>(free_seats(counts, of, way.from, way.to), seats);
@@ -28,7 +29,7 @@ inline result<fare_answer> live_fare(tariff const& prices,
                   .from = way.from,
                   .to = way.to,
                   .place_class = of.place_class,
-                  .passenger = passenger_type::adult,
+                  .passenger = passenger,
                   .sold_at = now,
                   .load_permille = (seats - free) * 1000 / seats,
                   .berth = std::nullopt});

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sales/availability/coaches_run.h"
+#include "sales/availability/live_fare.h"
 
 namespace chepiao::api {
 namespace {
@@ -38,6 +39,7 @@ std::vector<class_offer> journey_offer::through_classes() const {
       }
       known.available = std::min(known.available, same->available);
       known.price = sum(known.price, same->price);
+      known.child_price = sum(known.child_price, same->child_price);
       known.standing = std::min(known.standing, same->standing);
       return false;
     });
@@ -49,11 +51,13 @@ std::vector<journey_offer> offers_of(live_places const& places,
                                      tariff const& prices,
                                      availability const& seats,
                                      std::vector<planned_journey> ways,
-                                     std::uint16_t passengers) {
+                                     std::uint16_t passengers,
+                                     bool with_child_prices) {
   auto out = std::vector<journey_offer>{};
   out.reserve(ways.size());
   for (auto& way : ways) {
-    auto made = journey_offer{.way = std::move(way), .legs = {}, .price = minor_units{0}};
+    auto made = journey_offer{
+        .way = std::move(way), .legs = {}, .price = minor_units{0}, .child_price = minor_units{0}};
     for (auto const& leg : made.way.legs) {
       auto& offer = made.legs.emplace_back();
       offer.run = places.schedule.find(leg.departure.service);
@@ -62,13 +66,19 @@ std::vector<journey_offer> offers_of(live_places const& places,
       auto const left = places.of(*offer.run, leg.departure, counts);
       for (auto const& each : offer.coaches->classes) {
         offer.classes.push_back(offer_of(prices, *offer.run, leg, left, each, places.now));
+        if (with_child_prices) {
+          auto const fare = live_fare(prices, places.schedule, *offer.run, leg, each, counts,
+                                      places.now, passenger_type::child);
+          offer.classes.back().child_price = fare ? std::optional{fare->to_pay} : std::nullopt;
+        }
       }
       offer.status = status_of(counts, *offer.run, leg.from, leg.to);
       if (offer.status.is_sold()) {
         offer.cheapest = cheapest_of(offer.classes, passengers);
       }
-      made.price =
-          sum(made.price, offer.cheapest ? offer.classes[*offer.cheapest].price : std::nullopt);
+      auto const cheapest = offer.cheapest ? offer.classes[*offer.cheapest] : class_offer{};
+      made.price = sum(made.price, cheapest.price);
+      made.child_price = sum(made.child_price, cheapest.child_price);
     }
     out.push_back(std::move(made));
   }

@@ -29,6 +29,7 @@ struct journey_offer {
   std::vector<leg_offer> legs;
   // Of one adult who takes the cheapest class of each leg; none when a leg has no class left.
   std::optional<minor_units> price;
+  std::optional<minor_units> child_price{};  // in the same classes; only on request
 
   // What can be taken on all legs: the fewest seats, and the sum of the prices.
   std::vector<class_offer> through_classes() const;
@@ -38,6 +39,7 @@ std::vector<journey_offer> offers_of(live_places const&,
                                      tariff const&,
                                      availability const&,
                                      std::vector<planned_journey>,
-                                     std::uint16_t passengers);
+                                     std::uint16_t passengers,
+                                     bool with_child_prices = false);
 
 }  // namespace chepiao::api

@@ -41,7 +41,15 @@ void append_offer(std::string& out,
   } else {
     out += "null";
   }
+  append_child_price(out, offer.child_price, money);
   out += '}';
+}
+
+void append_child_price(std::string& out, std::optional<minor_units> price, currency const& money) {
+  if (price) {
+    out += ",\"child_price\":";
+    append_money(out, *price, money);
+  }
 }
 
 void append_live_status(std::string& out,

@@ -26,6 +26,7 @@ struct class_offer {
   std::uint16_t available = 0;
   std::optional<minor_units> price;  // none: no fare, so that it cannot be bought
   std::optional<std::uint16_t> standing = std::nullopt;  // none: the class lets nobody stand
+  std::optional<minor_units> child_price = std::nullopt;  // only on request
 };
 
 inline std::int64_t minutes_between(instant from, instant to) {
@@ -41,6 +42,9 @@ class_offer offer_of(tariff const&,
 
 // {"class":"second",...,"available":4,"price":{...}}
 void append_offer(std::string&, wire_names const&, currency const&, class_offer const&);
+
+// ,"child_price":{...} if there is one.
+void append_child_price(std::string&, std::optional<minor_units>, currency const&);
 
 // The fields of append_leg_status, and "sales_closed".
 void append_live_status(std::string&,

@@ -6,9 +6,7 @@
 #include <utility>
 
 #include "catalog/timetable/local_dates.h"
-#include "sales/availability/live_status.h"
 #include "server/common/bookable_legs.h"
-#include "server/common/search_answers.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -29,20 +27,6 @@ leg_filter leg_filter_of(public_context const& c,
                        .places = places.quotas == nullptr ? nullptr : &places};
 }
 
-// The planner compares only journeys that leave on the same day. Requires order of departure.
-std::vector<planned_journey> without_beaten_journeys(std::vector<planned_journey> const& all) {
-  auto out = std::vector<planned_journey>{};
-  for (auto each = all.begin(); each != all.end(); ++each) {
-    auto const beats = [&each](planned_journey const& later) {
-      return later.arrives() <= each->arrives() && later.changes() <= each->changes();
-    };
-    if (std::none_of(std::next(each), all.end(), beats)) {
-      out.push_back(*each);
-    }
-  }
-  return out;
-}
-
 }  // namespace
 
 journey_finder::journey_finder(public_context const& c, journey_wish const& criteria, instant now)
@@ -50,6 +34,7 @@ journey_finder::journey_finder(public_context const& c, journey_wish const& crit
       criteria_{criteria},
       not_before_{std::max(criteria.not_before, now + milliseconds{1})},
       first_day_{first_search_date(c.schedule, now)},
+      live_{c.schedule, c.catalog.limits, c.inventory.seats()},
       start_{c.schedule, c.catalog.limits, now},
       places_{c.schedule, c.catalog.limits, c.catalog.quotas.get(), now},
       filter_{leg_filter_of(c, criteria, start_, places_)},
@@ -59,17 +44,20 @@ std::vector<planned_journey> journey_finder::direct(service_day day) {
   return gather(day, direct_, &journey_finder::direct_leaving_on);
 }
 
-// Changes are planned around cancelled trains, which would hide slower ways that work. Cancelled
-// direct trains are still listed, so that nobody wonders where theirs is, and so are late ones
-// that the planner takes for gone.
+// Cancelled and late direct trains stay listed, so that nobody wonders where theirs is.
 std::vector<planned_journey> journey_finder::best(service_day day) {
   auto out = gather(day, planned_, &journey_finder::planned_leaving_on);
   if (criteria_.arrive_by) {
-    out = without_beaten_journeys(out);
+    out = without_beaten(out);
   }
   for (auto& each : direct(day)) {
     auto const& leg = each.legs.front();
-    if (leg.departs < not_before_ || is_leg_cancelled(leg.departure, leg.from, leg.to)) {
+    auto const is_disrupted =
+        !live_.runs(leg) || live_.departs(leg) != leg.departs || live_.arrives(leg) != leg.arrives;
+    auto const is_this_train = [&leg](planned_journey const& listed) {
+      return listed.changes() == 0 && listed.legs.front().departure == leg.departure;
+    };
+    if (is_disrupted && std::ranges::none_of(out, is_this_train)) {
       out.push_back(std::move(each));
     }
   }
@@ -77,9 +65,19 @@ std::vector<planned_journey> journey_finder::best(service_day day) {
   return out;
 }
 
+std::vector<direct_journey> journey_finder::direct_trains_seen() const {
+  auto out = std::vector<direct_journey>{};
+  for (auto const& [day, journeys] : direct_) {
+    for (auto const& each : journeys) {
+      out.push_back(each.legs.front());
+    }
+  }
+  return out;
+}
+
 std::vector<journey_offer> journey_finder::offers(std::vector<planned_journey> journeys) const {
   return offers_of(places_, context_.catalog.prices(), context_.inventory.seats(),
-                   std::move(journeys), criteria_.passengers);
+                   std::move(journeys), criteria_.passengers, criteria_.child_prices);
 }
 
 std::vector<planned_journey> journey_finder::gather(service_day day,
@@ -107,10 +105,7 @@ std::vector<planned_journey> journey_finder::direct_leaving_on(service_day day) 
   auto out = std::vector<planned_journey>{};
   for (auto const& leg :
        journeys_to_catch(context_.schedule, places.from, places.to, day, places_.now)) {
-    auto const leaves = leg.departs > places_.now
-                            ? leg.departs
-                            : leg.departs + announced_delay(context_.inventory.seats(), leg);
-    if (leaves >= not_before_ && filter_(leg.departure, leg.from, leg.to)) {
+    if (can_be_caught(leg) && filter_(leg.departure, leg.from, leg.to)) {
       out.push_back({.legs = {leg}});
     }
   }
@@ -118,14 +113,15 @@ std::vector<planned_journey> journey_finder::direct_leaving_on(service_day day) 
 }
 
 std::vector<planned_journey> journey_finder::planned_leaving_on(service_day day) const {
-  return context_.version.plan({.from = criteria_.places.from,
-                                .to = criteria_.places.to,
-                                .date = day,
-                                .not_before = not_before_,
-                                .changes_max = criteria_.changes_max},
-                               [this](departure_id id, stop_index from, stop_index to) {
-                                 return !is_leg_cancelled(id, from, to) && filter_(id, from, to);
-                               });
+  auto out = live_.plan(context_.version.plan,
+                        {.from = criteria_.places.from,
+                         .to = criteria_.places.to,
+                         .date = day,
+                         .not_before = not_before_,
+                         .changes_max = criteria_.changes_max},
+                        filter_);
+  std::erase_if(out, [this](auto const& each) { return !can_be_caught(each.legs.front()); });
+  return out;
 }
 
 // Whatever beats a journey leaves no earlier and arrives no later, so filtering the planner's
@@ -141,7 +137,7 @@ bool journey_finder::is_in_time(planned_journey const& journey, service_day day)
   }
   if (criteria_.arrive_by) {
     auto const& leg = journey.legs.back();
-    auto const arrival = since_midnight(local_time(leg, leg.to, leg.arrives));
+    auto const arrival = since_midnight(local_time(leg, leg.to, live_.arrives(leg)));
     return arrival.count() >= 0 && arrival <= *criteria_.arrive_by;
   }
   return true;
@@ -153,9 +149,25 @@ instant journey_finder::local_time(direct_journey const& leg, stop_index stop, i
   return at + offsets_.at(run.calls[std::to_underlying(stop)].at, at);
 }
 
-bool journey_finder::is_leg_cancelled(departure_id id, stop_index from, stop_index to) const {
-  return is_cancelled(context_.inventory.seats().find(id), *context_.schedule.find(id.service),
-                      from, to);
+// Until its scheduled time has passed, a late train may still leave on time.
+bool journey_finder::can_be_caught(direct_journey const& leg) const {
+  return (leg.departs > places_.now ? leg.departs : live_.departs(leg)) >= not_before_;
+}
+
+// The planner compares only journeys that leave on the same day. Requires order of departure.
+std::vector<planned_journey> journey_finder::without_beaten(
+    std::vector<planned_journey> const& all) const {
+  auto out = std::vector<planned_journey>{};
+  for (auto each = all.begin(); each != all.end(); ++each) {
+    auto const arrives = live_.arrives(each->legs.back());
+    auto const beats = [&](planned_journey const& later) {
+      return later.changes() <= each->changes() && live_.arrives(later.legs.back()) <= arrives;
+    };
+    if (std::none_of(std::next(each), all.end(), beats)) {
+      out.push_back(*each);
+    }
+  }
+  return out;
 }
 
 }  // namespace chepiao::api::v1

@@ -6,6 +6,7 @@
 #include "catalog/routing/planner.h"
 #include "catalog/timetable/local_offsets.h"
 #include "sales/availability/live_places.h"
+#include "sales/availability/live_timetable.h"
 #include "sales/availability/sale_start.h"
 #include "server/common/journey_offers.h"
 #include "server/endpoint/context.h"
@@ -24,9 +25,11 @@ class journey_finder {
 
   // Every direct train, in order of departure.
   std::vector<planned_journey> direct(service_day);
-  // The journeys with at most `changes_max` changes that no other beats, and the cancelled direct
-  // trains, in order of departure.
+  // The journeys with at most `changes_max` changes that no other beats by expected times, and the
+  // cancelled and late direct trains, in order of departure.
   std::vector<planned_journey> best(service_day);
+  // The direct trains of the days searched so far, also those at the wrong time of day.
+  std::vector<direct_journey> direct_trains_seen() const;
 
   // The journeys with their current prices and counts.
   std::vector<journey_offer> offers(std::vector<planned_journey>) const;
@@ -41,12 +44,14 @@ class journey_finder {
   std::vector<planned_journey> planned_leaving_on(service_day) const;
   bool is_in_time(planned_journey const&, service_day);
   instant local_time(direct_journey const&, stop_index, instant);
-  bool is_leg_cancelled(departure_id, stop_index from, stop_index to) const;
+  bool can_be_caught(direct_journey const&) const;
+  std::vector<planned_journey> without_beaten(std::vector<planned_journey> const&) const;
 
   public_context const& context_;
   journey_wish const& criteria_;
   instant not_before_;
   service_day first_day_;
+  live_timetable live_;
   sale_start start_;
   live_places places_;
   leg_filter filter_;  // refers to start_ and places_

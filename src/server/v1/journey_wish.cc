@@ -96,6 +96,7 @@ result<journey_wish> read_wish(public_context const& c, instant now) {
       query_number(c.request, "changes", {.least = 0, .most = kJourneyChangesMax, .otherwise = 0}));
   out.order = TRY(one_of(c.request, "sort", kOrders, journey_order::departure));
   out.only_available = TRY(one_of(c.request, "only_available", kYesNo, false));
+  out.child_prices = TRY(one_of(c.request, "child_prices", kYesNo, false));
   auto const most =
       static_cast<std::size_t>(std::max(c.catalog.limits.passengers_per_order_max, 1));
   out.passengers = static_cast<std::uint16_t>(
@@ -117,7 +118,7 @@ api_error search_error(public_context const& c, refusal const& why) {
 bool wishes_more(http::request const& request) {
   return std::ranges::any_of(
       std::array{"changes", "sort", "only_available", "passengers", "depart_after", "arrive_by",
-                 "not_before"},
+                 "not_before", "child_prices"},
       [&](char const* name) { return request.query_value(name).has_value(); });
 }
 

@@ -35,6 +35,7 @@ struct journey_wish {
   std::optional<std::chrono::minutes> depart_after;
   std::optional<std::chrono::minutes> arrive_by;
   instant not_before{};
+  bool child_prices = false;
 };
 
 // Most that anybody may ask for.

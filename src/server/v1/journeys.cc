@@ -93,13 +93,15 @@ result<http::response> direct_search_response(public_context const& c) {
 
 void sort_offers(std::vector<journey_offer>& all, journey_order order) {
   auto const rank = [order](journey_offer const& j) -> std::int64_t {
+    auto const departs = j.way.departs() + j.legs.front().status.leg.departure_delay;
+    auto const arrives = j.way.arrives() + j.legs.back().status.leg.arrival_delay;
     switch (order) {
       case journey_order::departure:
         return j.way.departs().time_since_epoch().count();
       case journey_order::arrival:
-        return j.way.arrives().time_since_epoch().count();
+        return arrives.time_since_epoch().count();
       case journey_order::duration:
-        return (j.way.arrives() - j.way.departs()).count();
+        return (arrives - departs).count();
       case journey_order::price:
         return j.price ? count(*j.price) : std::numeric_limits<std::int64_t>::max();
       case journey_order::changes:

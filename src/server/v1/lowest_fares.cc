@@ -109,8 +109,12 @@ class fare_search {
 
   journey_places const& places() const { return any_criteria_.places; }
 
-  std::vector<planned_journey> direct_trains(service_day day) {
-    return is_in_presale(day) ? any_.direct(day) : std::vector<planned_journey>{};
+  // All that can affect these days: a new delay may bring one within `arrive_by`.
+  std::vector<direct_journey> direct_trains(service_day first, int days) {
+    for (auto i = 0; i < days && is_in_presale(first + i); ++i) {
+      any_.direct(first + i);
+    }
+    return any_.direct_trains_seen();
   }
 
   // Direct trains count apart: a slow one is often the cheapest, and the planner leaves it out.
@@ -190,12 +194,7 @@ std::optional<std::string> fares_cache_key(journey_wish const& criteria, int day
 // A cache entry without its body. Make it first: versions must be read before counts.
 search_answer fares_cache_entry(
     public_context const& c, fare_search& search, service_day first, int days, instant now) {
-  auto trains = std::vector<direct_journey>{};
-  for (auto i = 0; i < days; ++i) {
-    for (auto const& each : search.direct_trains(first + i)) {
-      trains.push_back(each.legs.front());
-    }
-  }
+  auto const trains = search.direct_trains(first, days);
   auto entry =
       dated_answer{c.schedule, c.catalog.limits, c.inventory.seats(), c.catalog.quotas.get(), now}
           .over(trains, [](auto const&...) {});

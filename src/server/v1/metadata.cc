@@ -8,6 +8,7 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
 #include "contract/search.h"
+#include "identity/accounts/document.h"
 #include "platform/base/currency_digits.h"
 #include "retail/payment/payment_counter.h"
 #include "server/common/payment_names.h"
@@ -55,8 +56,12 @@ result<contract::Settings> get_settings(public_context const& c) {
       .last_date = today + (limits.presale_days - 1),
       .presale_days = limits.presale_days,
       .hold_seconds = limits.hold_time.count(),
+      .cancellations_per_day = limits.cancellations_per_day_max,
       .passengers_max = limits.passengers_per_order_max,
       .legs_max = limits.legs_per_order_max,
+      .child_age_limit = kChildAgeLimit,
+      .lap_age_limit = kLapAgeLimit,
+      .children_need_adult = limits.children == sale_limits::child_rule::accompanied,
       .waitlist = waitlist_settings_json(limits.waitlist),
       .payment_methods = contract::list_of(c.offered_payments.methods(c.schedule.money),
                                            [](payment_method each) { return api::name_of(each); }),

@@ -113,15 +113,15 @@ result<void> check_age(traveller const& who,
                        bool on_lap,
                        std::chrono::sys_days day,
                        std::string const& path) {
-  constexpr auto kLapUnder = 6;
-  constexpr auto kChildUnder = 14;
   auto const born = birth_date_in(who.document, who.document_number);
   if (!born || who.type != passenger_type::child) {
     return {};
   }
   auto const age = age_on(*born, day);
-  if (age >= kChildUnder) return refuse(refusal_code::age_does_not_fit, path + ".type");
-  if (on_lap && age >= kLapUnder) return refuse(refusal_code::age_does_not_fit, path + ".on_lap");
+  if (age >= kChildAgeLimit) return refuse(refusal_code::age_does_not_fit, path + ".type");
+  if (on_lap && age >= kLapAgeLimit) {
+    return refuse(refusal_code::age_does_not_fit, path + ".on_lap");
+  }
   return {};
 }
 

@@ -111,7 +111,8 @@ using new_watch_job = with_headers<contract::WatchJob>;
 
 result<new_watch_job> start_watch_job(request_context const& c, watch_id id, watch_wish criteria) {
   if (criteria.changes) {
-    criteria.trips = trips_of(c.version.plan, c.schedule, criteria, c.time.now());
+    auto const live = live_timetable{c.schedule, c.catalog.limits, c.inventory.seats()};
+    criteria.trips = trips_of(c.version.plan, live, criteria, c.time.now());
   }
   auto const job = TRY(c.watch.add(c.caller, id, std::move(criteria)));
   if (!c.accounts.username_of(c.caller)) {  // erased while this waited

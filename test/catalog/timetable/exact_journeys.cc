@@ -4,6 +4,7 @@
 #include <deque>
 #include <utility>
 
+#include "catalog/routing/known_delays.h"
 #include "test/catalog/timetable/reference_transfers.h"
 
 namespace chepiao::test {
@@ -27,6 +28,11 @@ bool leaves_in_time(timetable const& t, journey_question const& q, station_id fr
   return t.local_date(from, at) == q.date && at >= q.not_before;
 }
 
+instant arrival_with(known_delays const* delays, direct_journey const& leg) {
+  return delays != nullptr ? leg.arrives + delays->arrival_delay({leg.departure, leg.to})
+                           : leg.arrives;
+}
+
 // Tries all legs after what was travelled so far.
 struct attempt {
   timetable const& t;
@@ -40,13 +46,25 @@ struct attempt {
                   station_id from,
                   instant at) const {
     if (before == nullptr) {
-      return among(q.from, from) && leaves_in_time(t, q, from, at);
+      auto const is_awaited = q.delays != nullptr && at < q.not_before &&
+                              at + q.delays->departure_delay(next) >= q.not_before;
+      return among(q.from, from) && leaves_in_time(t, q, from, is_awaited ? q.not_before : at);
     }
     if (at < before->arrives || at > before->arrives + rules.wait_max) {
       return false;
     }
     auto const least = reference_minimum(t, rules, {before->departure, before->to}, next);
-    return least && at >= before->arrives + *least;
+    if (!least || at < before->arrives + *least) {
+      return false;
+    }
+    if (q.delays == nullptr || before->departure == next.departure ||
+        stays_on_board(t, {before->departure, before->to}, next)) {
+      return true;
+    }
+    auto const gap = std::chrono::floor<seconds>(at + q.delays->departure_delay(next) -
+                                                 arrival_with(q.delays, *before));
+    return gap >= *least &&
+           !q.delays->is_missed(std::chrono::floor<seconds>(at - before->arrives), gap);
   }
 
   void ride(instant began,
@@ -73,7 +91,7 @@ struct attempt {
         continue;
       }
       if (among(q.to, c.at)) {
-        out.push_back({began, leg.arrives, changes});
+        out.push_back({began, arrival_with(q.delays, leg), changes});
       } else if (!among(q.from, c.at) && changes < q.changes_max) {
         next(&leg, began, changes + 1);
       }
@@ -101,10 +119,11 @@ struct attempt {
 
 }  // namespace
 
-std::vector<journey_value> values_of(std::vector<planned_journey> const& all) {
+std::vector<journey_value> values_of(std::vector<planned_journey> const& all,
+                                     known_delays const* delays) {
   auto out = std::vector<journey_value>{};
   for (auto const& j : all) {
-    out.push_back({j.departs(), j.arrives(), j.changes()});
+    out.push_back({j.departs(), arrival_with(delays, j.legs.back()), j.changes()});
   }
   std::ranges::sort(out);
   return out;

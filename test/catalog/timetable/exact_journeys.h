@@ -16,7 +16,8 @@ struct journey_value {
   friend auto operator<=>(journey_value const&, journey_value const&) = default;
 };
 
-std::vector<journey_value> values_of(std::vector<planned_journey> const&);
+std::vector<journey_value> values_of(std::vector<planned_journey> const&,
+                                     known_delays const* = nullptr);
 
 // The ones that no other betters, in order, each once.
 std::vector<journey_value> only_best(std::vector<journey_value>);
@@ -29,7 +30,7 @@ std::vector<journey_value> best_by_trying_all(timetable const&,
 
 // The same for a whole country, slowly: backwards from the destination, the earliest arrival for
 // whoever boards some run at some stop with so many legs left, for every run of every day at hand.
-// Knows only rules for whole stations.
+// Knows only rules for whole stations, and no delays.
 class exact_journeys {
  public:
   exact_journeys(timetable const&, change_rules const&, service_day date);

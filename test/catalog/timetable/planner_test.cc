@@ -9,6 +9,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "catalog/routing/known_delays.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/transfer_table.h"
 #include "test/catalog/timetable/exact_journeys.h"
@@ -403,6 +404,47 @@ TEST(planning_by_exact_search, agrees_on_common_days) {
 TEST(planning_by_exact_search, agrees_when_clocks_change) {
   compare_countries("Europe/Berlin", day("2026-03-29"), 60);
   compare_countries("America/Toronto", day("2026-10-31"), 60);
+}
+
+// Half of the trains are up to four hours late, and lose more time at each stop.
+class random_delays final : public known_delays {
+ public:
+  seconds arrival_delay(train_stop where) const override {
+    auto random = test::seeded_rng{std::hash<departure_id>{}(where.departure)};
+    if (random.below(2) == 0) {
+      return {};
+    }
+    return std::chrono::minutes{random.below(240) + position(where.stop) * 5};
+  }
+  seconds departure_delay(train_stop where) const override { return arrival_delay(where); }
+  bool is_missed(seconds scheduled, seconds expected) const override {
+    return expected < std::min(scheduled, seconds{1800});
+  }
+};
+
+TEST(planning_by_exact_search, agrees_when_trains_are_late) {
+  auto const delays = random_delays{};
+  auto replanned = 0;
+  for (auto seed = std::uint64_t{1}; seed <= 80; ++seed) {
+    auto land = country{seed, "Asia/Shanghai"};
+    if (seed % 2 == 0) {
+      land.add_station_zones();
+      land.add_transfers();
+    }
+    auto const plan = planner{land.schedule, land.rules};
+    for (auto n = 0; n < 4; ++n) {
+      auto q = land.ask(day(kDate));
+      q.changes_max = n == 0 ? 2 : 1;
+      auto const on_time = test::values_of(plan(q, {}));
+      q.delays = &delays;
+      auto const got = plan(q, {});
+      ASSERT_EQ(test::values_of(got, &delays),
+                test::best_by_trying_all(land.schedule, land.rules, q, {}))
+          << "country " << seed << ", question " << n;
+      replanned += test::values_of(got) != on_time ? 1 : 0;
+    }
+  }
+  EXPECT_GT(replanned, 40);
 }
 
 TEST(planning_by_exact_search, agrees_with_transfer_rules_through_trains_and_station_zones) {

@@ -58,10 +58,11 @@ class watch_choices : public watched_sale {
       buy_seat(++others_, 1, 0, 1, label);
     }
   }
+  live_timetable live() const { return {world.schedule, world.limits, sales->seats()}; }
   watch_wish with_change(std::uint64_t person) {
     auto out = wish(person);
     out.changes = true;
-    out.trips = trips_of(planner{world.schedule}, world.schedule, out, time.now());
+    out.trips = trips_of(planner{world.schedule}, live(), out, time.now());
     return out;
   }
   // A second job of account 1, and others.
@@ -189,6 +190,25 @@ TEST_F(watch_choices, a_change_is_ordered_when_the_second_train_has_a_seat_again
   EXPECT_TRUE(works_until([&] { return is_ordered(1); }));
 }
 
+TEST_F(watch_choices, a_connection_that_a_delay_breaks_gives_way_to_the_next_train) {
+  close();
+  auto const later = world.add({.number = "G3",
+                                .stops = {"Bton", "Cton"},
+                                .classes = {{.code = "second", .seats = 5}},
+                                .departs_s = 13 * 3600});
+  world.schedule.build_index();
+  open();
+  leave_only_a_change();
+  auto planned_before = with_change(1);
+  planned_before.only_tell = true;
+  add(1, planned_before);
+  ASSERT_TRUE(ask(200, delay_departure{.departure = {service_id{0}, kToday + 1},
+                                       .delays = {{stop_ref{}, std::chrono::hours{3}}}}));
+  ASSERT_TRUE(works_until([&] { return !letters.empty(); }));
+  EXPECT_EQ(letters.front().then.value().departure.service, later);
+  EXPECT_EQ(with_change(2).trips.at(0).then.departure.service, later);
+}
+
 TEST_F(watch_choices, a_change_follows_its_train_to_another_service) {
   auto const trip = with_change(1).trips.at(0);
   auto& services = world.schedule.services;
@@ -218,7 +238,7 @@ TEST_F(watch_choices, a_train_all_the_way_is_liked_better_than_a_change) {
 
 TEST_F(watch_choices, trips_keep_to_the_wish) {
   auto const trips = [&](watch_wish const& asked) {
-    return trips_of(planner{world.schedule}, world.schedule, asked, time.now()).size();
+    return trips_of(planner{world.schedule}, live(), asked, time.now()).size();
   };
   auto asked = wish();
   EXPECT_EQ(trips(asked), 1U);

@@ -63,6 +63,62 @@ class planned : public testing::Test {
   shop world;
 };
 
+class planned_with_delays : public planned {
+ protected:
+  void delay(std::uint32_t service, int minutes) {
+    auto const done = client.post("/api/v1/admin/departures/" + departure(service) + "/delay",
+                                  fmt::format(R"({{"minutes":{}}})", minutes), as(dispatcher));
+    ASSERT_EQ(done.status, 200) << done.body;
+  }
+
+  std::string dispatcher = world.hire("dora");
+  http_client client = world.connect();
+};
+
+TEST_F(planned_with_delays, offers_the_next_connection_that_works) {
+  delay(1, 15);
+  EXPECT_EQ(services(ask("&changes=1")), "K1, G2 G3");
+  delay(1, 40);
+  EXPECT_EQ(services(ask("&changes=1")), "K1, G2 K4");
+  delay(2, 25);
+  EXPECT_EQ(services(ask("&changes=1")), "K1, G2 G3") << "the onward train is late too";
+  delay(2, 300);
+  EXPECT_EQ(services(ask("&changes=1")), "K1, G2 K4") << "and now arrives after the slow one";
+}
+
+TEST_F(planned_with_delays, offers_an_overdue_first_train_once_and_it_can_be_ordered) {
+  delay(0, 120);
+  delay(1, 40);
+  world.advance(*parse_rfc3339("2026-11-23T09:20:00+08:00") - world.time.now());
+  EXPECT_EQ(services(ask("&changes=1")), "K1, G2 K4");
+  auto const body = fmt::format(
+      R"({{"legs":[{{"departure_id":"{}","from":"Aton","to":"Bton","class":"second"}},
+                   {{"departure_id":"{}","from":"Bton","to":"Cton","class":"seat"}}],
+           "passengers":[{}]}})",
+      departure(1), departure(3), kWei);
+  auto const held = world.connect().post("/api/v1/orders", body, as(world.sign_up("wei"), "h"));
+  EXPECT_EQ(held.status, 201) << held.body;
+}
+
+TEST_F(planned_with_delays, takes_the_expected_arrival_for_arrive_by_also_in_cached_fares) {
+  for (auto const minutes : {0, 45, 0}) {
+    delay(0, minutes);
+    EXPECT_EQ(services(ask("&arrive_by=17:30")), minutes == 0 ? "K1" : "");
+    auto const fares =
+        client.get("/api/v1/lowest-fares?from=Aton&to=Cton&date=2026-11-23&days=1&arrive_by=17:30");
+    EXPECT_EQ(text_at(fares, "/days/0/status"), minutes == 0 ? "available" : "no_service");
+  }
+}
+
+TEST_F(planned, adds_child_prices_on_request) {
+  EXPECT_FALSE(ask("&changes=1").body.contains("child_price"));
+  auto const found = ask("&changes=1&child_prices=true");
+  EXPECT_EQ(text_at(found, "/journeys/1/legs/0/classes/0/child_price/amount"), "500");
+  EXPECT_EQ(text_at(found, "/journeys/1/classes/0/child_price/amount"), "1000");
+  EXPECT_EQ(text_at(found, "/journeys/1/cheapest/child_price/amount"), "1000");
+  EXPECT_EQ(text_at(ask("&child_prices=2"), "/field"), "child_prices");
+}
+
 TEST_F(planned, tells_legs_changes_and_the_cheapest_way) {
   auto const told = ask("&changes=1");
   ASSERT_EQ(told.status, 200) << told.body;
