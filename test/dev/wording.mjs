@@ -77,6 +77,11 @@ const permissionTexts = readContract(fileURLToPath(new URL('../../openapi', impo
 const programTexts = [
   ['letter_templates.cc', 'template_of'],
   ['letter_text.cc', 'text_of'],
+  ['booking_email.cc', 'compose'],
+  ['email_news.cc', 'add_news'],
+  ['email_options.cc', 'add_options'],
+  ['email_itinerary.cc', 'add_itinerary'],
+  ['email_amounts.cc', 'add_amounts'],
   ['words.cc', 'kWordings'],
 ].flatMap(([name, marker]) => from(name, stringsIn(productSource(name, marker)))).concat(permissionTexts)
 

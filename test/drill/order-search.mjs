@@ -127,7 +127,7 @@ async function checkResend(check, { must, anna, boss, paid, cash, unpaid }, mail
   const outcomes = []
   for (const key of ['a', 'a', 'b', 'c', 'd', 'e', 'f', 'e']) outcomes.push(await resend(paid, key))
   check('a confirmation is resent once for each key, five times a day', outcomes.join() === '204,204,204,204,204,204,too_many_resends,204', outcomes.join())
-  const attached = pdfText(mimePart(await emailToAnna(mail, `${paid.reference}.pdf`), 'application/pdf'))
+  const attached = pdfText(mimePart(await emailToAnna(mail, `${paid.reference} 的当前行程`), 'application/pdf'))
   check('with the valid tickets attached', attached.includes(maria.name) && !attached.includes(traveller(1).name), attached)
   check('not without tickets, a confirmed address or a new key', [await resend(unpaid), await resend(cash), await resend(cash, 'a')].join() === 'no_valid_tickets,no_email_address,idempotency_key_reused')
 }

@@ -10,6 +10,7 @@
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/or_refusal.h"
+#include "notify/outbox/local_format.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 
@@ -32,8 +33,8 @@ cell place_of_address(account_id account) {
 }
 
 // The clock of the operator's country.
-std::string time_text(instant at) {
-  return to_rfc3339(at, std::chrono::hours{8}).substr(0, 16).replace(10, 1, " ") + " (UTC+8)";
+std::string time_text(instant at, outbound::language in) {
+  return outbound::local_time(at, std::chrono::hours{8}, in) + " (UTC+8)";
 }
 
 }  // namespace
@@ -265,7 +266,8 @@ account_desk::outcome account_desk::renewed(identity_db& db,
     out.told.push_back({.to = *std::move(to),
                         .in = reached->speaks,
                         .kind = outbound::letter_kind::password_changed,
-                        .facts = {{"time", time_text(with_.time.now())}, {"peer", from.peer}}});
+                        .facts = {{"time", time_text(with_.time.now(), reached->speaks)},
+                                  {"peer", from.peer}}});
   }
   return out;
 }

@@ -80,7 +80,7 @@ void delivery_queue::put(letter_row const& row, std::optional<letter_state> befo
   stats_.waiting -= before == letter_state::waiting ? 1U : 0U;
 }
 
-void delivery_queue::add(new_message const& message) {
+std::uint64_t delivery_queue::add(new_message const& message) {
   auto const now = time_.now();
   auto const id = ++last_id_;
   put({.id = id,
@@ -93,6 +93,7 @@ void delivery_queue::add(new_message const& message) {
        .content = options_.seal.seal(message.content, id),
        .trace = options_.seal.seal(bytes_of(message.trace), id)},
       std::nullopt);
+  return id;
 }
 
 result<void> delivery_queue::retry(std::uint64_t id, instant give_up_at_if_failed) {

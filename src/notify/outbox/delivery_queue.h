@@ -80,7 +80,7 @@ class delivery_queue {
   void commit(std::function<void()> const& changes = {});
 
   // Only within `changes`. Refusal: unknown_message.
-  void add(new_message const&);
+  std::uint64_t add(new_message const&);  // its id
   result<void> retry(std::uint64_t id, instant give_up_at_if_failed);
   result<void> drop(std::uint64_t id);
   void fail(std::uint64_t id, std::string const& reason);  // without an attempt

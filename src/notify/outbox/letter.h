@@ -3,8 +3,10 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 
+#include "notify/outbox/email_content.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 
@@ -14,7 +16,8 @@ namespace chepiao::outbound {
 
 enum class language : std::uint8_t { zh, en };
 
-// Each has a template in both languages, which names the facts it wants.
+// Each has a template in both languages, which names the facts it wants. Emails about a booking
+// bring their own content; their templates serve those that an earlier release has queued.
 enum class letter_kind : std::uint8_t {
   confirm_email,     // link, code, minutes
   recover_password,  // link, code, minutes
@@ -51,6 +54,12 @@ constexpr bool is_train_change(letter_kind kind) {
          kind == letter_kind::not_running || kind == letter_kind::running_again;
 }
 
+// Whether the operator has changed or cancelled what was booked.
+constexpr bool is_disruption(letter_kind kind) {
+  return is_train_change(kind) || kind == letter_kind::order_moved ||
+         kind == letter_kind::train_cancelled;
+}
+
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";
 // The optional fact with the signed link that opens a guest's order.
@@ -60,6 +69,10 @@ inline constexpr auto kAttachmentFact = "attachment";
 inline constexpr auto kAttachmentTypeFact = "attachment_type";
 inline constexpr auto kAttachmentNameFact = "attachment_name";
 constexpr auto kAttachmentBytesMax = std::uint32_t{4} << 20U;
+// The optional facts of files that are rendered when the email is sent: the booking whose calendar
+// file is attached, and whether its tickets are too.
+inline constexpr auto kFilesOfFact = "files_of";
+inline constexpr auto kWithTicketsFact = "with_tickets";
 
 struct letter {
   std::string to;  // an address, with or without a name
@@ -67,6 +80,7 @@ struct letter {
   letter_kind kind{};
   std::map<std::string, std::string> facts = {};
   instant deadline = {};  // of what it asks them to do, if it is known; looked at when it is posted
+  std::optional<email_content> content = {};  // instead of the template of its kind
 };
 
 // Any thread.

@@ -112,7 +112,9 @@ letter_template in_chinese(letter_kind kind) {
 
 *{journey}*
 
-我们没有为您下单，余票可能很快售完，请尽快购买。)"};
+我们没有为您下单，余票可能很快售完，请尽快购买。
+
+?[前往购票]({link}))"};
     case letter_kind::waitlist_joined:
       return {"请支付候补预付款：{journey}", R"(您好！
 
@@ -130,7 +132,9 @@ letter_template in_chinese(letter_kind kind) {
 
 原因：{why}
 
-任务没有下单。如仍需购票，请修改条件后新建任务。)"};
+任务没有下单。如仍需购票，请修改条件后新建任务。
+
+?[查看抢票任务]({link}))"};
     case letter_kind::schedule_changed:
       return {"车次信息有调整：{journey}", R"(您好！
 
@@ -344,7 +348,9 @@ Seats are now available for the journey you are watching:
 
 *{journey}*
 
-We have not reserved them, and they may sell out quickly.)"};
+We have not reserved them, and they may sell out quickly.
+
+?[Book now]({link}))"};
     case letter_kind::waitlist_joined:
       return {"Pay your deposit to join the waitlist: {journey}", R"(Hello,
 
@@ -362,7 +368,9 @@ We have stopped your watch job because it cannot get you tickets:
 
 Reason: {why}
 
-Nothing has been booked. If you still want to travel, create a new job with different details.)"};
+Nothing has been booked. If you still want to travel, create a new job with different details.
+
+?[View your watch jobs]({link}))"};
     case letter_kind::schedule_changed:
       return {"Schedule change: {journey}", R"(Hello,
 

@@ -55,11 +55,12 @@ std::string header_safe(std::string text) {
 
 std::string file_part(std::string_view boundary,
                       std::string_view disposition,
-                      mail_attachment const& file) {
+                      mail_attachment const& file,
+                      std::string_view more_headers = {}) {
   return fmt::format(
-      "--{}\r\nContent-Type: {}\r\nContent-Transfer-Encoding: base64\r\n"
+      "--{}\r\nContent-Type: {}\r\nContent-Transfer-Encoding: base64\r\n{}"
       "Content-Disposition: {}; filename=\"{}\"\r\n\r\n{}",
-      boundary, header_safe(file.type), disposition, header_safe(file.name),
+      boundary, header_safe(file.type), more_headers, disposition, header_safe(file.name),
       in_lines(to_base64(chepiao::bytes_of(file.bytes))));
 }
 
@@ -68,8 +69,8 @@ std::string with_files(std::string const& boundary, std::string words, letter_te
   if (!text.picture.empty()) {
     files += file_part(boundary, "inline", {"picture.png", "image/png", text.picture});
   }
-  if (text.attachment) {
-    files += file_part(boundary, "attachment", *text.attachment);
+  for (auto const& file : text.attachments) {
+    files += file_part(boundary, "attachment", file);
   }
   if (files.empty()) {
     return words;
@@ -85,6 +86,19 @@ std::string with_crlf(std::string_view text) {
     out += c == '\n' ? "\r\n" : std::string_view{&c, 1};
   }
   return out;
+}
+
+// RFC 2387: the logo travels with the HTML, so that nothing is loaded from a server.
+std::string html_part(std::string const& outer, std::string const& id, letter_text const& text) {
+  if (!text.logo) {
+    return part(outer, "text/html", with_crlf(text.html));
+  }
+  auto const inner = "=." + id;
+  return fmt::format(
+      "--{0}\r\nContent-Type: multipart/related; type=\"text/html\";\r\n boundary=\"{1}\"\r\n\r\n"
+      "{2}{3}--{1}--\r\n",
+      outer, inner, part(inner, "text/html", with_crlf(text.html)),
+      file_part(inner, "inline", *text.logo, fmt::format("Content-ID: <{}>\r\n", kLogoContentId)));
 }
 
 }  // namespace
@@ -104,10 +118,9 @@ std::string encoded_header(std::string_view text) {
 std::string mail_message(mail_head const& head, letter_text const& text) {
   auto const domain = head.from.address.substr(head.from.address.find('@') + 1);
   auto const boundary = "=_" + head.id;  // no line of base64 begins like that
-  auto const words =
-      fmt::format("Content-Type: multipart/alternative; boundary=\"{0}\"\r\n\r\n{1}{2}--{0}--\r\n",
-                  boundary, part(boundary, "text/plain", with_crlf(text.plain)),
-                  part(boundary, "text/html", with_crlf(text.html)));
+  auto const words = fmt::format(
+      "Content-Type: multipart/alternative; boundary=\"{0}\"\r\n\r\n{1}{2}--{0}--\r\n", boundary,
+      part(boundary, "text/plain", with_crlf(text.plain)), html_part(boundary, head.id, text));
   auto const date = std::chrono::floor<seconds>(head.at);
   return fmt::format(
       "Date: {:%a, %d %b %Y %H:%M:%S} +0000\r\nFrom: {}\r\nTo: {}\r\nSubject: {}\r\n"

@@ -1,6 +1,7 @@
 #include "notify/outbox/outbox.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <exception>
 #include <limits>
@@ -13,11 +14,13 @@
 #include "notify/outbox/letter_text.h"
 #include "notify/outbox/mail_message.h"
 #include "platform/base/bytes.h"
+#include "platform/base/check.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sql.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
+#include "platform/runtime/worker_pool.h"
 #include "platform/text/hex.h"
 
 namespace chepiao::outbound {
@@ -33,6 +36,9 @@ constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
 constexpr auto kPauseAfterFailure = milliseconds{1000};
+// Emails leave in order, so a backlog of tickets to render holds up the news of a disruption. After
+// this time, the emails up to that news go without the PDF, which their link leads to.
+constexpr auto kDisruptionWaitMax = seconds{4};
 
 using on_written = std::move_only_function<void(result<void>)>;
 
@@ -67,6 +73,15 @@ struct outbox_request {
   on_written done;
 };
 
+// One attempt to send an email.
+struct outgoing_email {
+  letter about;
+  mail_head head;
+  bool is_first_attempt = true;
+  instant tickets_deadline = instant::max();  // see kDisruptionWaitMax
+  carrier::on_receipt done = {};
+};
+
 struct outbox::impl {
   impl(std::filesystem::path const& folder, outbox_options o, letter_seal s, carrier& c, clock& t)
       : options{std::move(o)},
@@ -97,7 +112,11 @@ struct outbox::impl {
   void add(letter const&);
   void forget(std::string const& address, instant posted_until);
   bool is_to(letter_row const&, std::string const& address) const;
-  delivery route(letter_row const&, std::string_view content) const;
+  delivery route(letter_row const&, std::string_view content);
+  void dispatch(std::uint64_t id, outgoing_email);
+  // These also run on the renderer.
+  void render_and_send(outgoing_email&);
+  void send(outgoing_email&, std::vector<mail_attachment> files);
 
   outbox_options const options;
   letter_seal const seal;
@@ -107,6 +126,11 @@ struct outbox::impl {
   bell_thread worker{"outbox", {.sleep_max = kSleepLongest}};
   delivery_queue queue;
   instant tidied_at{};
+  std::uint64_t last_disruption = 0;  // the id of the newest such message that waits; 0: none
+  instant disruption_waits_since{};
+  email_assets assets;  // constant once it is sending
+  std::atomic<bool> is_sending{!options.waits_for_assets};
+  std::mutex carrier_mutex;
 
   mutable std::mutex mutex;  // for the next three
   std::vector<outbox_request> requests;
@@ -116,6 +140,8 @@ struct outbox::impl {
   std::mutex reader_mutex;
   letter_rows reader;
   std::mutex stop_mutex;
+  api::worker_pool renderer{
+      {.threads = 1, .queue_max = options.under_way_max, .name = "attachments", .niceness = 10}};
 };
 
 std::optional<refusal_id> outbox::impl::why_full(bool is_urgent_letter) const {
@@ -148,6 +174,7 @@ void outbox::impl::stop() {
   worker.stop();
   commit_requests();
   queue.finish(options.patience_at_the_end);
+  renderer.stop();
   publish_figures();
 }
 
@@ -156,7 +183,9 @@ milliseconds outbox::impl::work() {
     return kPauseAfterFailure;
   }
   try {
-    queue.send_due();
+    if (is_sending) {
+      queue.send_due();
+    }
     publish_figures();
     return queue.time_to_next();
   } catch (sql::error const& e) {
@@ -210,11 +239,14 @@ void outbox::impl::publish_figures() {
 }
 
 void outbox::impl::add(letter const& about) {
-  queue.add({.kind = std::to_underlying(about.kind),
-             .is_urgent = is_urgent(about.kind),
-             .give_up_at = worth_until(about, time.now()),
-             .content = bytes_of(about),
-             .trace = {.to = masked(recipient_of(about)), .said = {}}});
+  auto const id = queue.add({.kind = std::to_underlying(about.kind),
+                             .is_urgent = is_urgent(about.kind),
+                             .give_up_at = worth_until(about, time.now()),
+                             .content = bytes_of(about),
+                             .trace = {.to = masked(recipient_of(about)), .said = {}}});
+  if (is_disruption(about.kind) && std::exchange(last_disruption, id) == 0) {
+    disruption_waits_since = time.now();
+  }
 }
 
 bool outbox::impl::is_to(letter_row const& row, std::string const& address) const {
@@ -241,30 +273,81 @@ void outbox::impl::forget(std::string const& address, instant posted_until) {
   }
 }
 
-delivery outbox::impl::route(letter_row const& row, std::string_view content) const {
+delivery outbox::impl::route(letter_row const& row, std::string_view content) {
   auto about = letter_in(content);
-  auto from = options.from;
-  auto const signature = options.operator_name ? options.operator_name() : from.name;
-  if (from.name.empty()) {
-    from.name = signature;
-  }
-  auto const to = recipient_of(about);
   // A hash of the ciphertext cannot be guessed, and is the same for every attempt.
-  auto const id = to_hex(sha256_of(row.content)).substr(0, 32);
-  auto text = mail_message({.from = from, .to = to, .at = row.posted_at, .id = id, .in = about.in},
-                           text_of(about, signature.empty() ? from.address : signature));
-  auto message = mail{.from = from.address,
-                      .to = to.address,
-                      .message = std::move(text),
-                      .id = id,
-                      .about = std::move(about)};
-  auto send = [this, to, message = std::move(message)](carrier::on_receipt done) mutable {
-    way.carry(std::move(message), [to, done = std::move(done)](receipt got) mutable {
-      got.said = with_masked(std::move(got.said), to);
-      done(std::move(got));
-    });
+  auto const head = mail_head{.from = options.from,
+                              .to = recipient_of(about),
+                              .at = row.posted_at,
+                              .id = to_hex(sha256_of(row.content)).substr(0, 32),
+                              .in = about.in};
+  auto start = [this, id = row.id,
+                email = outgoing_email{std::move(about), head, row.attempts == 0}](
+                   carrier::on_receipt done) mutable {
+    email.done = std::move(done);
+    dispatch(id, std::move(email));
   };
-  return {.destination = to.address, .send = std::move(send)};
+  return {.destination = head.to.address, .send = std::move(start)};
+}
+
+void outbox::impl::dispatch(std::uint64_t id, outgoing_email email) {
+  if (id <= last_disruption) {
+    email.tickets_deadline = disruption_waits_since + kDisruptionWaitMax;
+  }
+  if (id >= last_disruption && !is_urgent(email.about.kind)) {
+    last_disruption = 0;
+  }
+  if (!assets.files || !email.about.facts.contains(kFilesOfFact)) {
+    send(email, {});
+    return;
+  }
+  auto const is_queued = renderer.run(
+      urgency::money, [this, job = std::move(email)]() mutable { render_and_send(job); });
+  CHECK(is_queued);  // it has room for all that may be under way
+}
+
+void outbox::impl::render_and_send(outgoing_email& email) {
+  if (time.now() > email.tickets_deadline && email.about.facts.erase(kWithTicketsFact) > 0) {
+    log_repeating_error("emails are sent without the ticket PDF, to get a disruption's news out");
+  }
+  auto files = std::vector<mail_attachment>{};
+  try {
+    files = assets.files(email.about);
+  } catch (std::exception const& e) {
+    report_failure("rendering the attachments of an email", e);
+    if (email.is_first_attempt) {
+      email.done({.is = receipt::outcome::try_again, .said = "its attachments are not ready"});
+      return;
+    }
+  }
+  send(email, std::move(files));
+}
+
+void outbox::impl::send(outgoing_email& email, std::vector<mail_attachment> files) {
+  // Shared, so that an exception ends the attempt and frees its slot on either thread.
+  auto const done = std::make_shared<carrier::on_receipt>(std::move(email.done));
+  try {
+    auto& from = email.head.from;
+    auto const signature = options.operator_name ? options.operator_name() : from.name;
+    if (from.name.empty()) {
+      from.name = signature;
+    }
+    auto const text = text_of(email.about, signature.empty() ? from.address : signature,
+                              assets.brand ? assets.brand() : email_brand{}, std::move(files));
+    auto message = mail{.from = from.address,
+                        .to = email.head.to.address,
+                        .message = mail_message(email.head, text),
+                        .id = email.head.id,
+                        .about = std::move(email.about)};
+    auto const guard = std::lock_guard{carrier_mutex};
+    way.carry(std::move(message), [to = email.head.to, done](receipt got) {
+      got.said = with_masked(std::move(got.said), to);
+      (*done)(std::move(got));
+    });
+  } catch (std::exception const& e) {
+    report_failure("handing a message to its transport", e);
+    (*done)({.is = receipt::outcome::try_again, .said = "could not be handed over"});
+  }
 }
 
 outbox::outbox(std::filesystem::path const& data_folder,
@@ -276,6 +359,13 @@ outbox::outbox(std::filesystem::path const& data_folder,
 
 outbox::~outbox() {
   stop();
+}
+
+void outbox::use_assets(email_assets assets) {
+  CHECK(!impl_->is_sending);
+  impl_->assets = std::move(assets);
+  impl_->is_sending = true;
+  wake();
 }
 
 void outbox::post(letter about, on_written tell) {

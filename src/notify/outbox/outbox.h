@@ -13,6 +13,7 @@
 #include "notify/outbox/delivery_queue.h"
 #include "notify/outbox/letter.h"
 #include "notify/outbox/letter_rows.h"
+#include "notify/outbox/letter_text.h"
 #include "notify/outbox/mail_address.h"
 #include "platform/base/clock.h"
 #include "platform/base/instant.h"
@@ -49,6 +50,15 @@ struct outbox_options {
   std::size_t waiting_max = 200'000;  // letters about orders get half of the places
   std::size_t under_way_max = 16;  // one for each address; not urgent ones get half of the places
   milliseconds patience_at_the_end{5000};  // for those under way when it stops
+  bool waits_for_assets = false;           // nothing is sent before use_assets()
+};
+
+// What is added to an email when it is sent, so that the queue stays small. Any thread.
+struct email_assets {
+  std::function<email_brand()> brand = {};
+  // The files of an email with kFilesOfFact. Runs on a thread of low priority and may
+  // block. If it throws, the email is tried again once, and then goes without them.
+  std::function<std::vector<mail_attachment>(letter const&)> files = {};
 };
 
 // The server's delivery_queue and its worker thread.
@@ -63,6 +73,9 @@ class outbox final : public letter_box {
   // unusable_database, sql::error.
   outbox(std::filesystem::path const& data_folder, outbox_options, letter_seal, carrier&, clock&);
   ~outbox() override;  // stop()
+
+  // Once, and only with `waits_for_assets`. They are used until stop().
+  void use_assets(email_assets);
 
   // Further refusal: invalid_field, naming "to" when that is no address, or the fact that is
   // missing.

@@ -116,9 +116,10 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "座位：{seats}\n"
             "站台：{platform}\n"
             "到达站台：{arrival_platform}\n"
+            "无法衔接的后续车次：{unreachable}\n"
             "建议改乘：{offer}\n"
             "预订号：{reference}|订单号：{order}\n"
-            "订单 {free_order} 可免费退票或改签。\n"
+            "订单 {free_order} 中受影响的车票可免费退票或改签。\n"
             "详情：{host}"},
      .en = {"Your trip has changed",
             "Schedule change: {retimed}|Delay update: {late}|Platform change: {new_platform}|"
@@ -132,9 +133,10 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "Seats: {seats}\n"
             "Platform: {platform}\n"
             "Arrival platform: {arrival_platform}\n"
+            "You can no longer reach: {unreachable}\n"
             "You could take: {offer}\n"
             "Booking reference: {reference}|Order: {order}\n"
-            "You can change or refund order {free_order} without a fee.\n"
+            "You can change or refund the affected tickets of order {free_order} without a fee.\n"
             "Details: {host}"}},
 }};
 static_assert(kWordings.size() == std::to_underlying(kLastEvent) + std::size_t{1});

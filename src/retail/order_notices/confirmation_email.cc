@@ -1,32 +1,35 @@
 #include "retail/order_notices/confirmation_email.h"
 
-#include <utility>
-
-#include "platform/base/order_reference.h"
-#include "retail/order_notices/change_facts.h"
-#include "retail/order_notices/order_words.h"
+#include "retail/order_notices/booking_email.h"
 
 namespace chepiao {
+namespace {
 
-outbound::letter confirmation_email(stored_order const& order,
-                                    recipient const& to,
-                                    std::string pdf) {
-  auto const reference = to_text(reference_of(order.order));
-  auto out = outbound::letter{.to = to.address,
-                              .in = to.speaks,
-                              .kind = outbound::letter_kind::order_ticketed,
-                              .facts = {{"order", to_text(order.order)},
-                                        {"journey", journey_of(order, ~order.refunded, to.speaks)},
-                                        {"total", words_of(order.total, order.money)},
-                                        {"reference", reference},
-                                        {outbound::kAttachmentTypeFact, "application/pdf"},
-                                        {outbound::kAttachmentNameFact, reference + ".pdf"}}};
-  out.facts.merge(delay_facts(order));
-  out.facts[outbound::kAttachmentFact] = std::move(pdf);
-  if (order.is_test) {
-    out.facts[outbound::kTestFact] = "true";
-  }
-  return out;
+outbound::letter requested_email(outbound::letter_kind kind,
+                                 identity const& accounts,
+                                 catalog_snapshot const& catalog,
+                                 stored_booking const& booking,
+                                 recipient const& to) {
+  auto const news =
+      order_news{.kind = kind, .order = booking.orders.front().order, .is_copy = true};
+  return booking_email(update_of(booking, {news}, catalog), catalog.schedule(),
+                       buyer_lookup_in(accounts), to);
+}
+
+}  // namespace
+
+outbound::letter confirmation_email(identity const& accounts,
+                                    catalog_snapshot const& catalog,
+                                    stored_booking const& booking,
+                                    recipient const& to) {
+  return requested_email(outbound::letter_kind::order_ticketed, accounts, catalog, booking, to);
+}
+
+outbound::letter guest_link_email(identity const& accounts,
+                                  catalog_snapshot const& catalog,
+                                  stored_booking const& booking,
+                                  recipient const& to) {
+  return requested_email(outbound::letter_kind::order_link, accounts, catalog, booking, to);
 }
 
 }  // namespace chepiao

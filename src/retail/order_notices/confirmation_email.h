@@ -1,15 +1,25 @@
 #pragma once
 
-#include <string>
-
+#include "identity/accounts/identity.h"
 #include "notify/outbox/letter.h"
 #include "retail/order_notices/recipient.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/read_model/order_store.h"
+
+// Emails about a booking that are sent on request. They read the database.
 
 namespace chepiao {
 
-// The confirmation of a ticketed order as staff send it again: with the journey of the tickets that
-// are still valid, and their PDF attached.
-outbound::letter confirmation_email(stored_order const&, recipient const&, std::string pdf);
+// The booking as it is now. The outbox attaches its tickets.
+outbound::letter confirmation_email(identity const&,
+                                    catalog_snapshot const&,
+                                    stored_booking const&,
+                                    recipient const&);
+
+// Sends a lost link again.
+outbound::letter guest_link_email(identity const&,
+                                  catalog_snapshot const&,
+                                  stored_booking const&,
+                                  recipient const&);
 
 }  // namespace chepiao

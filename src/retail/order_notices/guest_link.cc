@@ -4,13 +4,15 @@
 #include <chrono>
 
 #include "identity/accounts/guest_checkouts.h"
-#include "platform/base/order_reference.h"
-#include "retail/order_notices/order_words.h"
+#include "platform/base/bytes.h"
+#include "platform/base/failure.h"
 #include "sales/command/expected_times.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao {
+namespace {
 
-instant journey_end(stored_order const& order) {
+instant last_arrival_in(auto const& order) {
   auto end = order.created_at;
   for (auto const& route : order.routes) {
     end = std::max(end, expected_arrival(route));
@@ -18,32 +20,57 @@ instant journey_end(stored_order const& order) {
   return end;
 }
 
-bool was_ticketed(stored_order const& order) {
-  return order.status == order_status::ticketed || order.status == order_status::refunded ||
-         order.status == order_status::changed;
+instant last_arrival_of_all(auto const& orders) {
+  auto end = instant{};
+  for (auto const& order : orders) {
+    end = std::max(end, last_arrival_in(order));
+  }
+  return end;
 }
 
-void add_guest_link(identity const& accounts, stored_order const& order, outbound::letter& email) {
+booking_link link_to_booking(identity const& accounts,
+                             booking_view const& booking,
+                             std::string const& address) {
   auto const& guests = accounts.checkouts();
-  if (guests.started_at(order.account)) {
-    email.facts[outbound::kOrderLinkFact] =
-        guests.link_for({.account = order.account,
-                         .order = order.order,
-                         .expires_at = journey_end(order) + kGuestLinkLifetime});
+  auto const& first = booking.orders.front();
+  if (!guests.is_guest(first.account)) {
+    return {.address = guests.site() + "/orders/" + to_text(first.order)};
+  }
+  auto const end = last_arrival_of_all(booking.orders);
+  return {
+      .address = guests.link_for(
+          {.account = first.account, .order = first.order, .expires_at = end + kGuestLinkLifetime},
+          address),
+      .has_token = true};
+}
+
+std::string readable_name(identity const& accounts, passenger_id id) {
+  try {
+    auto const found = accounts.find(id);
+    return found ? found->name : "";
+  } catch (corrupt_bytes const& e) {
+    report_failure("reading a passenger's name for an email", e);
+    return {};
   }
 }
 
-outbound::letter guest_link_email(identity const& accounts,
-                                  stored_order const& order,
-                                  recipient const& to) {
-  auto out =
-      outbound::letter{.to = to.address,
-                       .in = to.speaks,
-                       .kind = outbound::letter_kind::order_link,
-                       .facts = {{"journey", journey_of(order, ~std::uint64_t{0}, to.speaks)},
-                                 {"reference", to_text(reference_of(order.order))}}};
-  add_guest_link(accounts, order, out);
-  return out;
+}  // namespace
+
+instant journey_end(stored_order const& order) {
+  return last_arrival_in(order);
+}
+
+instant journey_end(stored_booking const& booking) {
+  return last_arrival_of_all(booking.orders);
+}
+
+bool was_ticketed(stored_order const& order) {
+  return was_ticketed(order.status);
+}
+
+buyer_lookup buyer_lookup_in(identity const& accounts) {
+  return {.name = std::bind_front(readable_name, std::cref(accounts)),
+          .link = std::bind_front(link_to_booking, std::cref(accounts))};
 }
 
 }  // namespace chepiao

@@ -1,24 +1,33 @@
 #pragma once
 
+#include <functional>
+#include <string>
+
 #include "identity/accounts/identity.h"
-#include "notify/outbox/letter.h"
-#include "retail/order_notices/recipient.h"
+#include "sales/journeys/booking_view.h"
 #include "sales/read_model/order_store.h"
 
-// The signed link by which a guest of the web shop opens an order.
+// The link by which a buyer opens a booking. That of a guest or a counter buyer is signed.
 
 namespace chepiao {
 
 // When the order's last train arrives; not before the order was made.
 instant journey_end(stored_order const&);
+instant journey_end(stored_booking const&);
 
 // Whether the order ever had tickets.
 bool was_ticketed(stored_order const&);
 
-// Adds the link to an email about the order, if a guest bought it online. Reads the database.
-void add_guest_link(identity const&, stored_order const&, outbound::letter&);
+struct booking_link {
+  std::string address;
+  bool has_token = false;  // it opens the booking without signing in
+};
 
-// The email that sends a lost link again. Reads the database.
-outbound::letter guest_link_email(identity const&, stored_order const&, recipient const&);
+// What an email needs from the accounts. Both may read the database.
+struct buyer_lookup {
+  std::function<std::string(passenger_id)> name;  // empty if it is erased or unreadable
+  std::function<booking_link(booking_view const&, std::string const& recipient)> link;
+};
+buyer_lookup buyer_lookup_in(identity const&);
 
 }  // namespace chepiao

@@ -4,21 +4,21 @@
 #include <condition_variable>
 #include <deque>
 #include <exception>
-#include <iterator>
 #include <mutex>
 #include <optional>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
-#include "platform/base/order_reference.h"
 #include "platform/runtime/bell_thread.h"
-#include "retail/order_notices/change_facts.h"
+#include "retail/order_notices/booking_email.h"
+#include "retail/order_notices/engine_remedies.h"
 #include "retail/order_notices/order_news.h"
-#include "retail/order_notices/order_words.h"
 #include "retail/order_notices/own_channels.h"
+#include "retail/order_notices/push_message.h"
 #include "sales/read_model/begun_payments.h"
 
 namespace chepiao {
@@ -27,7 +27,7 @@ namespace {
 using outbound::letter;
 using outbound::letter_kind;
 
-constexpr auto kNewsMax = std::size_t{262'144};  // some 13 MB
+constexpr auto kNewsMax = std::size_t{262'144};  // some 40 MB
 constexpr auto kNewsAtOnce = std::size_t{256};
 constexpr auto kRowsUntold = std::uint64_t{4096};
 // The order store waits for more to come, too; to ask it to hurry would cost the sale.
@@ -35,37 +35,13 @@ constexpr auto kRetryInterval = milliseconds{100};
 constexpr auto kPauseAfterRefusal = milliseconds{1000};
 constexpr auto kRoomWithin = seconds{10};  // a sale does not wait for a mail server
 
-// Nothing if the tickets whose train changed are gone by now.
-std::optional<letter> letter_about(timetable const& schedule,
-                                   order_news const& news,
-                                   stored_order const& order,
-                                   recipient const& to) {
-  auto const amount = news.kind == letter_kind::waitlist_ended ? order.returned : news.amount;
-  auto out = letter{.to = to.address,
-                    .in = to.speaks,
-                    .kind = news.kind,
-                    .facts = {{"order", to_text(order.order)},
-                              {"journey", journey_of(order, news.tickets, to.speaks)},
-                              {"until", deadline_of(schedule, order)},
-                              {"total", words_of(order.total, order.money)},
-                              {"amount", words_of(amount, order.money)},
-                              {"fee", words_of(news.fee, order.money)}},
-                    .deadline = order.expires_at};
-  if (news.kind == outbound::letter_kind::order_ticketed) {
-    out.facts.merge(delay_facts(order));
-  } else if (outbound::is_train_change(news.kind)) {
-    auto facts = change_facts(news.kind, order, news.tickets, to.speaks);
-    if (facts.empty()) {
-      return std::nullopt;
-    }
-    facts["order"] = to_text(order.order);
-    out.facts = std::move(facts);
+// False if the tickets whose train changed are gone by now, or the waitlist request is.
+bool is_still_affected(order_news const& news, stored_order const& order) {
+  if (news.tickets == 0) {
+    return order.status == order_status::paid;
   }
-  out.facts["reference"] = to_text(reference_of(order.order));
-  if (order.is_test) {
-    out.facts[outbound::kTestFact] = "true";
-  }
-  return out;
+  return (order.status == order_status::reserved || order.status == order_status::ticketed) &&
+         (news.tickets & ~order.refunded) != 0;
 }
 
 }  // namespace
@@ -73,7 +49,13 @@ std::optional<letter> letter_about(timetable const& schedule,
 // News of one row of the journal, which is told as a whole.
 struct row_of_news {
   std::uint64_t seq = 0;
-  std::vector<order_news> news;
+  std::vector<std::vector<order_news>> records;  // only those that have news
+  std::size_t count = 0;                         // of news
+};
+
+struct addressed_update {
+  booking_update update;
+  std::vector<recipient> to;
 };
 
 struct order_letters::impl {
@@ -88,8 +70,12 @@ struct order_letters::impl {
   bool is_full() const { return queued >= kNewsMax; }
   milliseconds work();
   bool take_batch();
-  std::vector<letter> write(std::vector<row_of_news> const&);
-  void write(order_news, std::vector<letter>&);
+  std::optional<std::vector<letter>> write(std::vector<row_of_news> const&);
+  void add_updates(std::vector<order_news> const&,
+                   catalog_snapshot const&,
+                   std::vector<addressed_update>&);
+  std::optional<stored_booking> booking_of(order_news&);
+  bool quote_remedies(std::vector<addressed_update>&);
   bool is_worth_a_letter(order_news const&, stored_order const&) const;
   bool is_to_be_paid(stored_order const&) const;
   bool post(std::vector<letter> const&, std::uint64_t seq);
@@ -119,7 +105,11 @@ milliseconds order_letters::impl::work() {
     return kRetryInterval;
   }
   try {
-    if (post(write(batch), seq)) {
+    auto const letters = write(batch);
+    if (!letters) {
+      return kRetryInterval;
+    }
+    if (post(*letters, seq)) {
       batch.clear();
       return milliseconds{0};
     }
@@ -133,8 +123,8 @@ milliseconds order_letters::impl::work() {
 bool order_letters::impl::take_batch() {
   auto const guard = std::lock_guard{mutex};
   for (auto count = std::size_t{0}; !queue.empty() && count < kNewsAtOnce;) {
-    count += queue.front().news.size();
-    queued -= queue.front().news.size();
+    count += queue.front().count;
+    queued -= queue.front().count;
     batch.push_back(std::move(queue.front()));
     queue.pop_front();
   }
@@ -143,41 +133,96 @@ bool order_letters::impl::take_batch() {
   return !is_idle;
 }
 
-std::vector<letter> order_letters::impl::write(std::vector<row_of_news> const& rows) {
-  auto out = std::vector<letter>{};
+// Nothing if the engine cannot be asked now.
+std::optional<std::vector<letter>> order_letters::impl::write(
+    std::vector<row_of_news> const& rows) {
+  auto const catalog = with.catalog.current();
+  auto updates = std::vector<addressed_update>{};
   for (auto const& row : rows) {
-    for (auto const& news : row.news) {
-      write(news, out);
+    for (auto const& news : row.records) {
+      add_updates(news, *catalog, updates);
+    }
+  }
+  if (!quote_remedies(updates)) {
+    return std::nullopt;
+  }
+  auto out = std::vector<letter>{};
+  for (auto const& [update, recipients] : updates) {
+    for (auto const& to : recipients) {
+      out.push_back(to.is_channel ? push_message(update, catalog->schedule(), to)
+                                  : booking_email(update, catalog->schedule(), with.buyers, to));
     }
   }
   return out;
 }
 
-void order_letters::impl::write(order_news news, std::vector<letter>& out) {
+// One update for each booking in the news of a record.
+void order_letters::impl::add_updates(std::vector<order_news> const& all,
+                                      catalog_snapshot const& catalog,
+                                      std::vector<addressed_update>& out) {
+  auto groups = std::vector<std::pair<stored_booking, std::vector<order_news>>>{};
+  auto group_of = std::unordered_map<order_id, std::size_t>{};
+  for (auto news : all) {
+    if (auto booking = booking_of(news)) {
+      auto const [at, is_new] = group_of.try_emplace(booking->orders.front().order, groups.size());
+      if (is_new) {
+        groups.emplace_back(*std::move(booking), std::vector<order_news>{});
+      }
+      groups[at->second].second.push_back(news);
+    }
+  }
+  for (auto& [booking, news] : groups) {
+    auto update = update_of(booking, std::move(news), catalog);
+    try {
+      if (auto to = with.who(update.first_order().account, update.kind()); !to.empty()) {
+        out.push_back({std::move(update), std::move(to)});
+      }
+    } catch (corrupt_bytes const& e) {  // the messages of all other accounts go on
+      report_failure("reading where to send a message about a booking", e);
+    }
+  }
+}
+
+// Completes the news from the store. Nothing if it is not worth a message.
+std::optional<stored_booking> order_letters::impl::booking_of(order_news& news) {
   if (news.payment) {
     auto const begun = payments.find(*news.payment);
     if (!begun) {
-      return;
+      return std::nullopt;
     }
     news.order = begun->order;
     news.amount = begun->amount;
   }
-  auto const order = with.orders.find(news.order);
-  if (!order || !is_worth_a_letter(news, *order)) {
-    return;
+  auto booking = with.orders.find_booking(news.order);
+  if (!booking) {
+    return std::nullopt;
   }
-  try {
-    for (auto const& to : with.who(order->account, news.kind)) {
-      if (auto one = letter_about(with.catalog.current()->schedule(), news, *order, to)) {
-        if (with.add_link) {
-          with.add_link(*order, *one);
-        }
-        out.push_back(*std::move(one));
-      }
+  auto const order = std::ranges::find(booking->orders, news.order, &stored_order::order);
+  if (order == booking->orders.end() || !is_worth_a_letter(news, *order)) {
+    return std::nullopt;
+  }
+  if (news.kind == letter_kind::waitlist_ended) {
+    news.amount = order->returned;
+  }
+  return booking;
+}
+
+bool order_letters::impl::quote_remedies(std::vector<addressed_update>& updates) {
+  auto disrupted = std::vector<booking_update*>{};
+  for (auto& each : updates) {
+    if (each.update.may_have_remedies()) {
+      disrupted.push_back(&each.update);
     }
-  } catch (corrupt_bytes const&) {
-    // What is kept of one account is damaged: the letters of all others go on.
   }
+  if (disrupted.empty() || with.sales == nullptr) {
+    return true;
+  }
+  if (!with.sales->ready()) {
+    // It starts after its replay, which waits while the queue is full: then go without offers.
+    auto const guard = std::lock_guard{mutex};
+    return !has_started && is_full();
+  }
+  return add_remedies(*with.sales, disrupted).has_value();
 }
 
 bool order_letters::impl::is_worth_a_letter(order_news const& news,
@@ -185,6 +230,9 @@ bool order_letters::impl::is_worth_a_letter(order_news const& news,
   if (news.job) {
     auto const job = with.jobs.find(*news.job);
     return job && job->account == order.account && is_to_be_paid(order);
+  }
+  if (outbound::is_train_change(news.kind)) {
+    return is_still_affected(news, order);
   }
   return news.kind != letter_kind::waitlist_ended ||
          (order.waits_for && order.returned > minor_units{});
@@ -209,12 +257,16 @@ order_letters::~order_letters() {
 }
 
 void order_letters::on_durable(std::uint64_t seq, shared_records const& records) {
-  auto news = std::vector<order_news>{};
+  auto row = row_of_news{.seq = seq, .records = {}};
   for (auto const& each : *records) {
-    std::ranges::move(news_in(each), std::back_inserter(news));
-  }
-  if (impl_->with.only_pushed) {
-    std::erase_if(news, [](order_news const& each) { return !is_pushed(each.kind); });
+    auto news = news_in(each);
+    if (impl_->with.only_pushed) {
+      std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
+    }
+    if (!news.empty()) {
+      row.count += news.size();
+      row.records.push_back(std::move(news));
+    }
   }
   auto lock = std::unique_lock{impl_->mutex};
   impl_->room.wait_for(lock, kRoomWithin, [this] {
@@ -231,10 +283,10 @@ void order_letters::on_durable(std::uint64_t seq, shared_records const& records)
   }
   impl_->seen = seq;
   // A start reads what comes after the newest row that was told: it is to be little.
-  if (!news.empty() || seq - impl_->queued_up_to >= kRowsUntold) {
+  if (row.count > 0 || seq - impl_->queued_up_to >= kRowsUntold) {
     impl_->queued_up_to = seq;
-    impl_->queued += news.size();
-    impl_->queue.push_back({.seq = seq, .news = std::move(news)});
+    impl_->queued += row.count;
+    impl_->queue.push_back(std::move(row));
     if (std::exchange(impl_->is_idle, false)) {
       impl_->worker.ring();
     }

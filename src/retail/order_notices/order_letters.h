@@ -11,6 +11,7 @@
 #include "notify/outbox/outbox.h"
 #include "platform/base/clock.h"
 #include "platform/base/ids.h"
+#include "retail/order_notices/guest_link.h"
 #include "retail/order_notices/recipient.h"
 #include "retail/watch/watch_records.h"
 #include "sales/live_catalog/live_catalog.h"
@@ -24,7 +25,8 @@ namespace chepiao {
 // their train changes, and to whose watch job has ordered, while that is to be paid. Each letter
 // and its place in the journal are stored together: none is lost, and none is written twice,
 // whenever the process dies. The flush thread only notes what there is to tell; names, trains and
-// addresses are looked up on a thread of its own, as they are then.
+// addresses are looked up on a thread of its own, as they are then. A booking gets one message for
+// a record, however many of its orders that touches.
 //
 // Should a quarter of a million be waiting, it gives up until the next start, which goes on from
 // where the letters end: the sale does not wait for them.
@@ -45,8 +47,10 @@ class order_letters final : public durable_listener {
     // Called once when letters are so far behind that the rest is written after a restart. Any
     // thread; must not block.
     std::function<void()> on_given_up = {};
-    // Adds a guest's link to a message about the order. Blocks on the disk at the most.
-    std::function<void(stored_order const&, outbound::letter&)> add_link = {};
+    buyer_lookup buyers;
+    // Quotes the remedies of disrupted journeys; messages wait while it cannot. Null: none are
+    // offered.
+    pipeline* sales = nullptr;
   };
 
   // To be added to the pipeline after `begins_after`. With the journal's end where there were no

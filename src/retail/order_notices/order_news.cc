@@ -11,14 +11,6 @@ namespace {
 
 using outbound::letter_kind;
 
-std::uint64_t mask_of(std::vector<std::uint8_t> const& tickets) {
-  auto mask = std::uint64_t{0};
-  for (auto const index : tickets) {
-    mask |= std::uint64_t{1} << index;
-  }
-  return mask;
-}
-
 letter_kind letter_of(order_change change) {
   switch (change) {
     case order_change::schedule_changed:
@@ -53,18 +45,17 @@ class reader_of_news {
     }
   }
   void operator()(order_ticketed const& e) {
-    // Somebody who was moved hears of that, in the same record.
-    auto const says_so = [&](order_news const& n) {
-      return n.kind == letter_kind::order_moved && n.order == e.order;
-    };
+    // The tickets_changed of a change or move comes before it, in the same record.
+    auto const says_so = [&](order_news const& n) { return n.is_sale() && n.order == e.order; };
     if (std::ranges::none_of(news_, says_so)) {
       news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
     }
   }
   void operator()(tickets_changed const& e) {
-    if (e.cause == refund_cause::disruption) {
-      news_.push_back({.kind = letter_kind::order_moved, .order = e.order, .amount = e.returned});
-    }
+    news_.push_back({.kind = e.cause == refund_cause::disruption ? letter_kind::order_moved
+                                                                 : letter_kind::order_ticketed,
+                     .order = e.order,
+                     .amount = e.returned});
   }
   void operator()(order_granted const& e) {
     news_.push_back({.kind = letter_kind::seats_found, .order = e.order, .amount = e.returned});
@@ -73,13 +64,29 @@ class reader_of_news {
     news_.push_back({.kind = e.cause == refund_cause::disruption ? letter_kind::train_cancelled
                                                                  : letter_kind::order_refunded,
                      .order = e.order,
-                     .tickets = mask_of(e.tickets),
+                     .tickets = ticket_mask(e.tickets),
                      .amount = e.amount,
                      .fee = e.fee});
   }
   void operator()(order_expired const& e) {
     news_.push_back({.kind = letter_kind::waitlist_ended, .order = e.order});
   }
+  void operator()(order_cancelled const& e) {
+    if (e.cause == refund_cause::disruption) {
+      news_.push_back(
+          {.kind = letter_kind::waitlist_ended, .order = e.order, .is_disrupted = true});
+    }
+  }
+  void operator()(departure_restocked const& e) {
+    for (auto const& each : e.places) {
+      if (each.place == ticket_place::seat) {
+        news_.push_back({.kind = letter_kind::schedule_changed,
+                         .order = each.order,
+                         .tickets = std::uint64_t{1} << each.ticket});
+      }
+    }
+  }
+  void operator()(departure_status_set const& e) { departure_ = e.departure; }
   void operator()(payment_received const& e) {
     if (!e.pays_for) {
       news_.push_back({.kind = letter_kind::money_returned, .order = {}, .payment = e.payment});
@@ -87,14 +94,17 @@ class reader_of_news {
   }
   void operator()(order_affected const& e) {
     if (e.notifies) {
-      news_.push_back(
-          {.kind = letter_of(e.change), .order = e.order, .tickets = mask_of(e.tickets)});
+      news_.push_back({.kind = letter_of(e.change),
+                       .order = e.order,
+                       .tickets = ticket_mask(e.tickets),
+                       .departure = departure_});
     }
   }
   void operator()(auto const&) {}
 
  private:
   std::vector<order_news> news_;
+  std::optional<departure_id> departure_;
 };
 
 }  // namespace

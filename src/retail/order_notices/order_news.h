@@ -20,7 +20,21 @@ struct order_news {
   std::uint64_t tickets = ~std::uint64_t{0};  // bit i: it is about ticket i
   minor_units amount{};                       // what goes back
   minor_units fee{};
-  std::optional<watch_id> job = {};  // that ordered it, if there is such a job
+  std::optional<watch_id> job = {};            // that ordered it, if there is such a job
+  std::optional<departure_id> departure = {};  // whose new status it follows from
+  bool is_disrupted = false;                   // of waitlist_ended: its train is cancelled
+  bool is_copy = false;                        // nothing happened: somebody asked for the email
+
+  // Whether its order has just got its tickets.
+  bool is_sale() const {
+    return !is_copy && (kind == outbound::letter_kind::order_ticketed ||
+                        kind == outbound::letter_kind::order_moved ||
+                        kind == outbound::letter_kind::seats_found);
+  }
+  bool is_refund() const {
+    return kind == outbound::letter_kind::order_refunded ||
+           kind == outbound::letter_kind::train_cancelled;
+  }
 };
 
 // What one decision has of it. That an order ended counts as waitlist_ended: whether anybody waited

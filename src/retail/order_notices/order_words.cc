@@ -5,15 +5,17 @@
 
 #include <fmt/format.h>
 
+#include "notify/outbox/local_format.h"
 #include "platform/text/amount_text.h"
-#include "sales/live_catalog/itinerary_of.h"
 #include "sales/live_catalog/offset_at.h"
 
 namespace chepiao {
 namespace {
 
-// The legs of these tickets as they run now; without tickets, the order's first wish.
-std::vector<leg_facts> legs_of(stored_order const& order, std::uint64_t tickets) {
+// The legs of these tickets as they run now; without tickets, waitlisted_leg().
+std::vector<leg_facts> legs_of(order_view const& order,
+                               std::uint64_t tickets,
+                               std::optional<departure_id> departure = {}) {
   auto out = std::vector<leg_facts>{};
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
     if ((tickets >> i & 1U) != 0) {
@@ -21,11 +23,16 @@ std::vector<leg_facts> legs_of(stored_order const& order, std::uint64_t tickets)
     }
   }
   if (order.tickets.empty() && order.waits_for && !order.waits_for->wishes.empty()) {
-    auto const& best = order.waits_for->wishes.front();
-    out.push_back(best.leg.value_or(
-        leg_facts{.departure = best.departure, .numbers = {}, .kind = {}, .from = {}, .to = {}}));
+    out.push_back(waitlisted_leg(order.waits_for->wishes, departure));
   }
   return out;
+}
+
+std::string train_and_stations(leg_facts const& leg, outbound::language language) {
+  auto const name_of = [&](leg_end const& end) -> std::string const& {
+    return language == outbound::language::en ? end.station.name_en : end.station.name;
+  };
+  return fmt::format("{} {} – {}", leg.numbers.front(), name_of(leg.from), name_of(leg.to));
 }
 
 }  // namespace
@@ -41,34 +48,36 @@ std::string journey_of(leg_facts const& leg, outbound::language language) {
   if (leg.numbers.empty()) {
     return to_text(leg.departure.day);
   }
-  auto const name_of = [&](leg_end const& end) -> std::string const& {
-    return language == outbound::language::en ? end.station.name_en : end.station.name;
-  };
-  return fmt::format("{} {} – {}, {}", leg.numbers.front(), name_of(leg.from), name_of(leg.to),
-                     clock_of(leg.from.at, leg.from.utc_offset));
+  return train_and_stations(leg, language) + ", " + clock_of(leg.from.at, leg.from.utc_offset);
 }
 
-std::string journey_of(timetable const& schedule,
-                       departure_id departure,
-                       stop_index from,
-                       stop_index to,
-                       outbound::language language) {
-  auto const* const run = schedule.find(departure.service);
-  if (run == nullptr || std::to_underlying(to) >= run->calls.size()) {
-    return to_text(departure.day);
+std::string local_journey(leg_facts const& leg, outbound::language language) {
+  if (leg.numbers.empty()) {
+    return outbound::local_date(leg.departure.day, language);
   }
-  return journey_of(leg_of(schedule, *run, departure.day, from, to), language);
+  return train_and_stations(leg, language) + (language == outbound::language::zh ? "，" : ", ") +
+         outbound::local_time(leg.from.at, leg.from.utc_offset, language);
+}
+
+leg_facts waitlisted_leg(std::span<waiting_wish const> choices,
+                         std::optional<departure_id> departure) {
+  auto const named = std::ranges::find_if(
+      choices, [&](waiting_wish const& each) { return each.departure == departure; });
+  auto const& choice = named == choices.end() ? choices.front() : *named;
+  return choice.leg.value_or(
+      leg_facts{.departure = choice.departure, .numbers = {}, .kind = {}, .from = {}, .to = {}});
 }
 
 std::string words_of(minor_units amount, currency const& money) {
   return fmt::format("{} {}", money.text(), amount_text(amount, money));
 }
 
-std::string journey_of(stored_order const& order,
+std::string journey_of(order_view const& order,
                        std::uint64_t tickets,
-                       outbound::language language) {
+                       outbound::language language,
+                       std::optional<departure_id> departure) {
   auto legs = std::vector<std::string>{};
-  for (auto const& each : legs_of(order, tickets)) {
+  for (auto const& each : legs_of(order, tickets, departure)) {
     auto leg = journey_of(each, language);
     if (std::ranges::find(legs, leg) == legs.end()) {  // one for all passengers
       legs.push_back(std::move(leg));
@@ -77,7 +86,7 @@ std::string journey_of(stored_order const& order,
   return fmt::format("{}", fmt::join(legs, "; "));
 }
 
-std::string deadline_of(timetable const& schedule, stored_order const& order) {
+std::string deadline_of(timetable const& schedule, order_view const& order) {
   auto const legs = legs_of(order, ~std::uint64_t{0});
   auto const until = order.expires_at;
   return clock_of(until, legs.empty() || legs.front().numbers.empty()

@@ -133,7 +133,8 @@ channels::notice notice_of(outbound::letter const& about, std::string const& sit
   auto out = channels::notice{.what = event_of(about.kind).value_or(channels::event::test)};
   for (auto const* const name :
        {"order", "journey", "until", "why", "was", "delay", "departs", "arrives", "seats",
-        "platform", "arrival_platform", "offer", "late_train", "free_order", "reference"}) {
+        "platform", "arrival_platform", "offer", "late_train", "free_order", "reference",
+        "unreachable"}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }
@@ -242,7 +243,9 @@ std::vector<recipient> own_channels::recipients(account_id account, letter_kind 
   for (auto const& each : of(account)) {
     auto const& wanted = each.what.events;
     if (wanted.empty() || std::ranges::find(wanted, *news) != wanted.end()) {
-      out.push_back({.address = fmt::format("{}{}", each.id, kPlace), .speaks = each.what.speaks});
+      out.push_back({.address = fmt::format("{}{}", each.id, kPlace),
+                     .speaks = each.what.speaks,
+                     .is_channel = true});
     }
   }
   return out;

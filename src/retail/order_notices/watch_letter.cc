@@ -6,40 +6,57 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/place_index.h"
+#include "notify/outbox/local_format.h"
+#include "platform/text/form.h"
 #include "retail/order_notices/order_words.h"
+#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 
 outbound::letter letter_about(timetable const& schedule,
                               watch_find const& found,
-                              recipient const& to) {
-  auto const& way = found.way;
-  auto journey = journey_of(schedule, way.departure, way.from, way.to, to.speaks);
-  if (found.then) {
-    journey += "; " + journey_of(schedule, found.then->departure, found.then->from, found.then->to,
-                                 to.speaks);
-  }
+                              recipient const& to,
+                              std::string const& site) {
+  auto const leg = [&](direct_journey const& way) {
+    auto const* const run = schedule.find(way.departure.service);
+    return run == nullptr || std::to_underlying(way.to) >= run->calls.size()
+               ? leg_facts{way.departure, {}, {}, {}, {}}
+               : leg_of(schedule, *run, way.departure.day, way.from, way.to);
+  };
+  auto const text = [&](leg_facts const& each) {
+    return to.is_channel ? journey_of(each, to.speaks) : local_journey(each, to.speaks);
+  };
+  auto const first = leg(found.way);
+  auto const last = leg(found.then.value_or(found.way));
+  auto journey = text(first) + (found.then ? "; " + text(last) : "");
+  auto const leaves = clock_of(first.from.at, first.from.utc_offset);
+  auto const search = to_form({{"from", first.from.station.code},
+                               {"to", last.to.station.code},
+                               {"date", leaves.substr(0, leaves.find(' '))}});
   return {.to = to.address,
           .in = to.speaks,
           .kind = outbound::letter_kind::seats_seen,
-          .facts = {{"journey", std::move(journey)}}};
+          .facts = {{"journey", std::move(journey)}, {"link", site + "/journeys?" + search}}};
 }
 
 outbound::letter letter_about(timetable const& schedule,
                               watch_failure const& failure,
-                              recipient const& to) {
+                              recipient const& to,
+                              std::string const& site) {
   auto const is_chinese = to.speaks == outbound::language::zh;
   auto const name = [&](std::string const& typed) {
     auto const place = place_index_of(schedule).resolve(typed);
     return !place ? typed : is_chinese ? place->name : place->name_en;
   };
   auto const& route = failure.wish.ways.front();
+  auto const day = std::ranges::min(failure.wish.days);
+  auto const date = to.is_channel ? to_text(day) : outbound::local_date(day, to.speaks);
   auto const& why = row_of(failure.why);
   return {.to = to.address,
           .in = to.speaks,
           .kind = outbound::letter_kind::watch_stopped,
-          .facts = {{"journey", fmt::format("{} – {}, {}", name(route.from), name(route.to),
-                                            to_text(std::ranges::min(failure.wish.days)))},
+          .facts = {{"journey", fmt::format("{} – {}, {}", name(route.from), name(route.to), date)},
+                    {"link", site + "/watch"},
                     {"why", std::string{is_chinese ? why.text_zh : why.text_en}}}};
 }
 

@@ -8,8 +8,14 @@
 namespace chepiao {
 
 // There are seats, and nothing was ordered: for the owner of a watch job that only tells.
-outbound::letter letter_about(timetable const&, watch_find const&, recipient const&);
+outbound::letter letter_about(timetable const&,
+                              watch_find const&,
+                              recipient const&,
+                              std::string const& site);
 // The message to the owner of a job that cannot succeed.
-outbound::letter letter_about(timetable const&, watch_failure const&, recipient const&);
+outbound::letter letter_about(timetable const&,
+                              watch_failure const&,
+                              recipient const&,
+                              std::string const& site);
 
 }  // namespace chepiao

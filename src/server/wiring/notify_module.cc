@@ -4,7 +4,6 @@
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/key_keeper.h"
 #include "notify/outbox/letter_rows.h"
-#include "retail/order_notices/guest_link.h"
 
 namespace chepiao::app {
 
@@ -27,7 +26,8 @@ notify_module::notify_module(module_environment const& env,
             .chance = env.random,
             .current_operator_name =
                 [&catalog = env.catalog] { return catalog.current()->schedule().name; },
-            .failures = &failures}},
+            .failures = &failures,
+            .waits_for_assets = true}},
       accounts_{accounts},
       mail_{post.has_mail() ? &post.box() : env.overrides.mail} {
   auto* const account_mail =
@@ -36,10 +36,6 @@ notify_module::notify_module(module_environment const& env,
     accounts.accounts().send_letters_by(*account_mail, env.config.site);
   }
   accounts.checkouts().set_site(env.config.site);
-}
-
-void notify_module::add_guest_link(stored_order const& order, outbound::letter& email) const {
-  chepiao::add_guest_link(accounts_, order, email);
 }
 
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {

@@ -6,13 +6,10 @@
 #include "server/wiring/post_office.h"
 #include "server/wiring/server_module.h"
 
-namespace chepiao {
-struct stored_order;
-}  // namespace chepiao
-
 namespace chepiao::app {
 
-// Outgoing email and push messages. Thread: the outbox's.
+// Outgoing email and push messages. Nothing is sent before order_notices_module starts. Threads:
+// the outbox's.
 class notify_module final : public server_module {
  public:
   notify_module(module_environment const&,
@@ -26,7 +23,6 @@ class notify_module final : public server_module {
   own_channels& channels() { return post.channels(); }
   // The account's push channels, and its email address if that is confirmed. Reads the database.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);
-  void add_guest_link(stored_order const&, outbound::letter&) const;
 
   post_office post;
 

@@ -40,7 +40,8 @@ post_office::post_office(mail_settings const& settings, parts with)
                  .chance = with.chance}} {
   static constexpr auto kColumn = std::string_view{"outbox"};
   auto options = outbound::outbox_options{.from = sender_of(settings),
-                                          .operator_name = std::move(with.current_operator_name)};
+                                          .operator_name = std::move(with.current_operator_name),
+                                          .waits_for_assets = with.waits_for_assets};
   if (!options.operator_name) {
     options.operator_name = [name = with.operator_name] { return name; };
   }

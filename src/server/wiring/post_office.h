@@ -39,6 +39,7 @@ class post_office {
     // Replaces `operator_name` if set, so that emails follow a change of name. Any thread.
     std::function<std::string()> current_operator_name = {};
     service_failures* failures = nullptr;  // gets those of the mail server
+    bool waits_for_assets = false;         // as in outbox_options
   };
   // Throws std::invalid_argument for settings that cannot be, and what its parts throw.
   post_office(mail_settings const&, parts);

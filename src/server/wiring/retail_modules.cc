@@ -86,7 +86,8 @@ bool watch_module::notify(timetable const& schedule, News const& news, outbound:
     auto all_stored = true;
     for (auto const& to : notify_.recipients(news.account, kind)) {
       auto const stored = await_result<void>([&](auto done) {
-        notify_.post.box().post(letter_about(schedule, news, to), std::move(done));
+        notify_.post.box().post(letter_about(schedule, news, to, env_.config.site),
+                                std::move(done));
       });
       all_stored = (stored || stored.error().code == refusal_code::invalid_field) && all_stored;
     }
@@ -99,7 +100,10 @@ bool watch_module::notify(timetable const& schedule, News const& news, outbound:
 
 order_notices_module::order_notices_module(module_environment const& env,
                                            std::uint64_t journal_end,
+                                           pipeline& sales,
                                            read_model_module& read_model,
+                                           identity const& accounts,
+                                           shop_store const& shop,
                                            watch_records& watch_jobs,
                                            notify_module& notify)
     : resumes_after{notify.post.letters_end(journal_end)},
@@ -113,8 +117,17 @@ order_notices_module::order_notices_module(module_environment const& env,
               .who = std::bind_front(&notify_module::recipients, &notify),
               .only_pushed = !notify.post.has_mail(),
               .on_given_up = log_notices_given_up,
-              .add_link = std::bind_front(&notify_module::add_guest_link, &notify)},
-             resumes_after} {}
+              .buyers = buyer_lookup_in(accounts),
+              .sales = &sales},
+             resumes_after},
+      outbox_{notify.post.box()},
+      assets_{env, journal_end, read_model, accounts, shop} {}
+
+void order_notices_module::start() {
+  writer.has_started();
+  outbox_.use_assets({.brand = std::bind_front(&email_asset_source::brand, &assets_),
+                      .files = std::bind_front(&email_asset_source::files, &assets_)});
+}
 
 void payments_module::start() {
   using sandbox = api::payment_counter::sandbox;

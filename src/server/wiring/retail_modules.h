@@ -16,6 +16,7 @@
 #include "retail/waiting_room/waiting_hall.h"
 #include "retail/watch/watch_records.h"
 #include "retail/watch/watchman.h"
+#include "server/wiring/email_asset_source.h"
 #include "server/wiring/notify_module.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
@@ -52,14 +53,21 @@ class order_notices_module final : public server_module {
  public:
   order_notices_module(module_environment const&,
                        std::uint64_t journal_end,
+                       pipeline&,
                        read_model_module&,
+                       identity const&,
+                       shop_store const&,
                        watch_records&,
                        notify_module&);
-  void start() override { writer.has_started(); }
+  void start() override;
   void stop() override { writer.stop(); }
 
   std::uint64_t const resumes_after;  // a journal position
   order_letters writer;
+
+ private:
+  outbound::outbox& outbox_;
+  email_asset_source const assets_;
 };
 
 // Payment providers. Threads, if there are any providers: the reconciler and its HTTP client.

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "retail/order_notices/guest_link.h"
 #include "sales/event/event.h"
 #include "sales/live_catalog/itinerary_of.h"
 #include "test/support/small_world.h"
@@ -39,6 +40,12 @@ inline held_ticket ticket_from_to(std::uint32_t service, std::uint16_t from, std
           .price = minor_units{1'000},
           .coach = "01",
           .label = "01A"};
+}
+
+// Everybody is a guest called Ines.
+inline buyer_lookup guest_buyers() {
+  return {.name = [](passenger_id) { return "Ines"; },
+          .link = [](auto const&...) { return booking_link{"https://rail.example/#token", true}; }};
 }
 
 }  // namespace chepiao::test

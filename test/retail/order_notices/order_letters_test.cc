@@ -12,10 +12,13 @@
 #include "notify/outbox/letter_text.h"
 
 #include "notify/outbox/letter_bytes.h"
+#include "platform/base/order_reference.h"
 #include "platform/db/sql.h"
 #include "retail/watch/watch_order.h"
 #include "test/notify/outbox/letters.h"
 #include "test/retail/order_notices/a_journey.h"
+#include "test/sales/pipeline/rig.h"
+#include "test/sales/read_model/changed_booking.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
@@ -29,6 +32,11 @@ using outbound::letter_kind;
 using test::kAlice;
 using test::kBob;
 using test::order_number;
+
+testing::AssertionResult email_says(letter const& email, std::string const& phrase) {
+  auto const text = outbound::text_of(email, "Rail").plain;
+  return testing::AssertionResult{text.contains(phrase)} << text;
+}
 
 // What is written about orders, read off the seal that the outbox puts on it.
 class written_letters {
@@ -81,12 +89,14 @@ class letters_about_orders : public testing::Test {
                              .jobs = jobs_,
                              .time = time_,
                              .box = *box_,
-                             .who = [](account_id who, letter_kind) -> std::vector<recipient> {
+                             .who = [this](account_id who, letter_kind) -> std::vector<recipient> {
                                if (who == kBob) {  // has confirmed no address
                                  return {};
                                }
-                               return {{"alice@example.org", outbound::language::en}};
-                             }},
+                               return {{"alice@example.org", outbound::language::en, is_channel_}};
+                             },
+                             .buyers = test::guest_buyers(),
+                             .sales = sales_},
         box_->position().value_or(0));
   }
   void close() {
@@ -139,6 +149,8 @@ class letters_about_orders : public testing::Test {
   std::unique_ptr<projector> projected_;
   std::unique_ptr<outbound::outbox> box_;
   std::unique_ptr<order_letters> letters_;
+  bool is_channel_ = false;
+  pipeline* sales_ = nullptr;
   std::uint64_t seq_ = 0;
   std::uint64_t newest_news_ = 0;
 };
@@ -157,26 +169,95 @@ TEST_F(letters_about_orders, give_the_old_and_the_new_time_of_a_retimed_train_on
   auto const all = told_of({revised, affected, again});
   ASSERT_EQ(all.size(), 1U);
   auto const text = outbound::text_of(all[0], "Rail");
-  EXPECT_EQ(text.subject, "Schedule change: G1 Aton – Bton, 2026-11-22 06:00");
-  EXPECT_TRUE(text.plain.contains("You booked: G1 Aton – Bton, 2026-11-22 08:00")) << text.plain;
-  EXPECT_TRUE(text.plain.contains("without a fee"));
+  EXPECT_TRUE(text.subject.starts_with("Schedule change: G1 Aton – Bton, Sun 22 Nov 2026, 06:00"));
+  EXPECT_TRUE(email_says(all[0], "You booked: G1 Aton – Bton, Sun 22 Nov 2026, 08:00"));
+  EXPECT_FALSE(email_says(all[0], "without a fee")) << "only the engine makes offers";
 }
 
-TEST_F(letters_about_orders, give_a_delay_and_the_offered_train_and_promise_nothing_else) {
+TEST_F(letters_about_orders, give_a_delay_and_promise_nothing_else) {
   buy(1, kAlice);
   told_of({order_ticketed{order_number(1)}});
+  auto const all = told_of(
+      {departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{1200, 1200}, {}}},
+       order_affected{order_number(1), order_change::delayed, {0}, {}, true, seconds{1200}}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(email_says(all[0], "Departs: Sun 22 Nov 2026, 08:20 (expected, 20 min late)"));
+  EXPECT_FALSE(email_says(all[0], "without a fee"));
+}
+
+TEST_F(letters_about_orders, give_a_channel_the_offered_train_but_no_name_token_or_file) {
+  is_channel_ = true;
+  buy(1, kAlice);
   auto const other = leg_of(world_.schedule, world_.schedule.services[1], test::kToday,
                             stop_index{0}, stop_index{1});
   auto const all = told_of(
-      {departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{1200, 1200}, {}}},
-       order_affected{order_number(1), order_change::delayed, {0}, {}, true, seconds{1200}},
-       order_affected{order_number(1), order_change::connection_missed, {0}, {}, true, {}, other}});
-  ASSERT_EQ(all.size(), 2U);
-  auto const late = outbound::text_of(all[0], "Rail").plain;
-  EXPECT_TRUE(late.contains("about 20 minutes late")) << late;
-  EXPECT_TRUE(late.contains("Expected departure: 2026-11-22 08:20"));
-  EXPECT_FALSE(late.contains("without a fee"));
-  EXPECT_TRUE(outbound::text_of(all[1], "Rail").plain.contains("instead: G2 Bton – Cton"));
+      {order_affected{order_number(1), order_change::connection_missed, {0}, {}, true, {}, other}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_FALSE(all[0].content);
+  EXPECT_EQ(all[0].facts,
+            (decltype(letter::facts){{"journey", "G1 Aton – Bton, 2026-11-22 08:00"},
+                                     {"offer", "G2 Bton – Cton, 2026-11-22 10:00"},
+                                     {"order", to_text(order_number(1))},
+                                     {"reference", to_text(reference_of(order_number(1)))}}));
+}
+
+TEST_F(letters_about_orders, are_one_for_a_refund_of_two_orders_under_the_first_reference) {
+  auto history = test::changed_booking::history();
+  auto const refund = history.back().events;
+  history.pop_back();
+  for (auto const& each : history) {
+    happens(each.events);
+  }
+  newest_news_ = seq_;
+  told();
+  auto const all = told_of(refund);
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(email_says(all[0], "refund for booking " + to_text(reference_of(order_number(1)))));
+  EXPECT_TRUE(email_says(all[0], "Refund: ¥2.00"));
+}
+
+TEST_F(letters_about_orders, are_left_for_the_next_start_if_the_engine_cannot_quote) {
+  auto things =
+      test::durable_things{.world = std::make_shared<test::small_world>(test::two_trains()),
+                           .disk = std::make_shared<journal::memory_disk>(),
+                           .files = {}};
+  auto engine = test::life{things};
+  close();
+  sales_ = &engine.sales;
+  open();
+  buy(1, kAlice);
+  EXPECT_EQ(told_of({order_ticketed{order_number(1)}}).size(), 1U) << "a sale needs no quote";
+  auto const late = order_affected{order_number(1), order_change::delayed, {0}, {0}};
+  happens({late});
+  close();
+  open();
+  EXPECT_EQ(box_->position(), --seq_);
+  engine.sales.start();
+  EXPECT_EQ(told_of({late}).size(), 1U) << "also if the booking has left the engine";
+  close();
+}
+
+TEST_F(letters_about_orders, give_the_new_seat_in_other_coaches) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto restocked = departure_restocked{};
+  restocked.places.push_back({order_number(1), 0, ticket_place::seat, {}, "03", "07F"});
+  auto const all = told_of({restocked});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(email_says(all[0], "Ines: Coach 03, seat 07F"));
+  EXPECT_TRUE(all[0].facts.contains(outbound::kWithTicketsFact));
+}
+
+TEST_F(letters_about_orders, say_where_a_refund_goes) {
+  auto n = std::uint64_t{0};
+  for (auto const& [method, place] : {std::pair{payment_method::counter, "ticket office"},
+                                      std::pair{payment_method::balance, "account balance"},
+                                      std::pair{payment_method::stripe, "payment method"}}) {
+    buy(++n, kAlice);
+    happens({payment_captured{order_number(n), method, minor_units{1'000}}});
+    EXPECT_TRUE(email_says(
+        told_of({tickets_refunded{order_number(n), {0}, minor_units{1'000}}}).at(0), place));
+  }
 }
 
 TEST_F(letters_about_orders, mark_tickets_from_the_sandbox) {
@@ -195,8 +276,8 @@ TEST_F(letters_about_orders, say_what_was_bought) {
   EXPECT_EQ(all[0].kind, letter_kind::order_ticketed);
   EXPECT_EQ(all[0].to, "alice@example.org");
   EXPECT_EQ(all[0].in, outbound::language::en);
-  EXPECT_EQ(all[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
-  EXPECT_EQ(all[0].facts.at("total"), "CNY 10.00");
+  EXPECT_TRUE(email_says(all[0], "G1 Aton – Bton, Sun 22 Nov 2026, 08:00"));
+  EXPECT_TRUE(email_says(all[0], "Total paid: ¥10.00"));
   EXPECT_FALSE(outbound::text_of(all[0], "Rail").html.contains("Test ticket"));
   EXPECT_EQ(all[0].facts.at("order"), to_text(order_number(1)));
 }
@@ -212,8 +293,8 @@ TEST_F(letters_about_orders, say_until_when_to_pay_for_what_a_watch_job_has_orde
   auto const all = told_of({ordered});
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0].kind, letter_kind::seats_held);
-  EXPECT_EQ(all[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
-  EXPECT_EQ(all[0].facts.at("until"), "2026-11-22 06:36");
+  EXPECT_TRUE(email_says(all[0], "G1 Aton – Bton, Sun 22 Nov 2026, 08:00"));
+  EXPECT_TRUE(email_says(all[0], "by Sun 22 Nov 2026, 06:36"));
   EXPECT_EQ(all[0].facts.at("order"), to_text(ordered.order));
 
   ordered.order.high += 1U << 16U;
@@ -256,8 +337,8 @@ TEST_F(letters_about_orders, say_that_a_watch_job_waits_once_the_deposit_is_paid
                                     .prices = {minor_units{1'500}}}}}});
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0].kind, letter_kind::waitlist_joined);
-  EXPECT_EQ(all[0].facts.at("journey"), "G2 Bton – Cton, 2026-11-22 10:00");
-  EXPECT_EQ(all[0].facts.at("until"), "2026-11-22 06:56");
+  EXPECT_TRUE(email_says(all[0], "G2 Bton – Cton, Sun 22 Nov 2026, 10:00"));
+  EXPECT_TRUE(email_says(all[0], "by Sun 22 Nov 2026, 06:56"));
   EXPECT_EQ(all[0].facts.at("order"), to_text(order));
 }
 
@@ -270,8 +351,8 @@ TEST_F(letters_about_orders, say_what_goes_back_and_why) {
   auto const asked = told_of({refund});
   ASSERT_EQ(asked.size(), 1U);
   EXPECT_EQ(asked[0].kind, letter_kind::order_refunded);
-  EXPECT_EQ(asked[0].facts.at("amount"), "CNY 9.00");
-  EXPECT_EQ(asked[0].facts.at("fee"), "CNY 1.00");
+  EXPECT_TRUE(email_says(asked[0], "Your refund is ¥9.00"));
+  EXPECT_TRUE(email_says(asked[0], "Refund fee: -¥1.00"));
   buy(2, kAlice);
   refund.order = order_number(2);
   refund.cause = refund_cause::disruption;
@@ -294,7 +375,7 @@ TEST_F(letters_about_orders, tell_once_who_was_moved) {
                             order_ticketed{order_number(2)}});
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0].kind, letter_kind::order_moved);
-  EXPECT_EQ(all[0].facts.at("journey"), "G2 Bton – Cton, 2026-11-22 10:00");
+  EXPECT_TRUE(email_says(all[0], "G2 Bton – Cton, Sun 22 Nov 2026, 10:00"));
 }
 
 TEST_F(letters_about_orders, tell_who_waited_what_came_of_it) {
@@ -315,12 +396,12 @@ TEST_F(letters_about_orders, tell_who_waited_what_came_of_it) {
                                             .returned = minor_units{500}}});
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].kind, letter_kind::seats_found);
-  EXPECT_EQ(found[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
+  EXPECT_TRUE(email_says(found[0], "G1 Aton – Bton, Sun 22 Nov 2026, 08:00"));
   wait(2);
   auto const ended = told_of({order_expired{.order = order_number(2)}});
   ASSERT_EQ(ended.size(), 1U);
   EXPECT_EQ(ended[0].kind, letter_kind::waitlist_ended);
-  EXPECT_EQ(ended[0].facts.at("amount"), "CNY 15.00");
+  EXPECT_TRUE(email_says(ended[0], "Your refund is ¥15.00"));
 }
 
 // Paid when the order was over: there is no silence about money.
@@ -338,7 +419,7 @@ TEST_F(letters_about_orders, say_that_late_money_goes_back) {
       told_of({payment_received{.payment = begun.payment, .pays_for = {}, .reference = "2026"}});
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0].kind, letter_kind::money_returned);
-  EXPECT_EQ(all[0].facts.at("amount"), "CNY 10.00");
+  EXPECT_TRUE(email_says(all[0], "Your refund is ¥10.00"));
   EXPECT_EQ(all[0].facts.at("order"), to_text(order_number(1)));
 }
 

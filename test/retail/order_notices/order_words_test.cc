@@ -23,7 +23,7 @@ TEST(words, of_money_have_its_smaller_unit) {
 
 TEST(words, of_a_journey_name_each_train_once) {
   auto const world = test::two_trains();
-  auto order = stored_order{};
+  auto order = order_view{};
   order.routes = {route_on(world, 0), route_on(world, 0), route_on(world, 1)};
   EXPECT_EQ(journey_of(order, ~std::uint64_t{0}, language::zh),
             "G1 Aton – Bton, 2026-11-22 08:00; G2 Bton – Cton, 2026-11-22 10:00");
@@ -33,14 +33,14 @@ TEST(words, of_a_journey_name_each_train_once) {
 TEST(words, of_a_journey_name_stations_in_the_language_of_the_message) {
   auto world = test::two_trains();
   world.schedule.stations[0].name_en = "Aton Central";
-  auto order = stored_order{};
+  auto order = order_view{};
   order.routes = {route_on(world, 0)};
   EXPECT_EQ(journey_of(order, 1, language::en), "G1 Aton Central – Bton, 2026-11-22 08:00");
   EXPECT_EQ(journey_of(order, 1, language::zh), "G1 Aton – Bton, 2026-11-22 08:00");
 }
 
 TEST(words, of_a_train_whose_route_is_unknown_are_its_day) {
-  auto order = stored_order{};
+  auto order = order_view{};
   order.routes.emplace_back().sold.departure = {service_id{7}, kToday};
   EXPECT_EQ(journey_of(order, 1, language::zh), to_text(kToday));
 }

@@ -16,6 +16,7 @@ struct watch_letter : testing::Test {
   }
 
   small_world world;
+  std::string site = "https://rail.example";
   recipient to{.address = "lina@example.org", .speaks = outbound::language::en};
   direct_journey way{.departure = {service_id{0}, kToday + 1},
                      .from = stop_index{0},
@@ -25,10 +26,11 @@ struct watch_letter : testing::Test {
 };
 
 TEST_F(watch_letter, names_both_trains_where_there_is_a_change) {
+  to.is_channel = true;
   auto later = way;
   later.departure.day = kToday + 2;
   auto const about =
-      letter_about(world.schedule, {.account = account_id{1}, .way = way, .then = later}, to);
+      letter_about(world.schedule, {.account = account_id{1}, .way = way, .then = later}, to, site);
   EXPECT_EQ(about.facts.at("journey"),
             "G1 Aton – Bton, 2026-11-23 08:00; G1 Aton – Bton, 2026-11-24 08:00");
 }
@@ -38,17 +40,18 @@ TEST_F(watch_letter, says_why_a_job_was_stopped) {
   wish.days = {kToday + 1};
   wish.ways = {{.from = "Aton", .to = "Gone"}};
   auto const about = letter_about(
-      world.schedule, watch_failure{account_id{1}, wish, refusal_code::child_alone}, to);
+      world.schedule, watch_failure{account_id{1}, wish, refusal_code::child_alone}, to, site);
   EXPECT_EQ(about.kind, outbound::letter_kind::watch_stopped);
-  EXPECT_EQ(about.facts.at("journey"), "Aton – Gone, 2026-11-23");
+  EXPECT_EQ(about.facts.at("journey"), "Aton – Gone, Mon 23 Nov 2026");
+  EXPECT_EQ(about.facts.at("link"), site + "/watch");
   EXPECT_EQ(about.facts.at("why"), row_of(refusal_code::child_alone).text_en);
 }
 
 TEST_F(watch_letter, says_that_there_are_seats) {
-  auto const about = letter_about(world.schedule, {.account = account_id{1}, .way = way}, to);
+  auto const about = letter_about(world.schedule, {.account = account_id{1}, .way = way}, to, site);
   EXPECT_EQ(about.kind, outbound::letter_kind::seats_seen);
   EXPECT_EQ(about.to, "lina@example.org");
-  EXPECT_EQ(about.facts.at("journey"), "G1 Aton – Bton, 2026-11-23 08:00");
+  EXPECT_EQ(about.facts.at("journey"), "G1 Aton – Bton, Mon 23 Nov 2026, 08:00");
 }
 
 }  // namespace

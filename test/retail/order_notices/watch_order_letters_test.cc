@@ -14,6 +14,7 @@
 #include "retail/order_notices/order_letters.h"
 #include "retail/watch/watchman.h"
 #include "test/notify/outbox/letters.h"
+#include "test/retail/order_notices/a_journey.h"
 #include "test/sales/pipeline/rig.h"
 #include "test/support/temporary_folder.h"
 #include "test/support/world_catalog.h"
@@ -79,7 +80,8 @@ class program {
              .time = things_.time,
              .box = box_,
              .who = [](account_id,
-                       letter_kind) { return std::vector{recipient{"lina@example.org", {}}}; }},
+                       letter_kind) { return std::vector{recipient{"lina@example.org", {}}}; },
+             .buyers = guest_buyers()},
             box_.position().value_or(0)},
         watch_{{.catalog = catalog_,
                 .sales = life_.sales,

@@ -1,13 +1,16 @@
-#include "retail/order_notices/change_facts.h"
+#include "retail/order_notices/push_message.h"
 
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "platform/base/order_reference.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/command/expected_times.h"
 
@@ -66,40 +69,17 @@ void add_delay(fact_lists& facts, ticket_route const& route) {
   }
 }
 
-}  // namespace
-
-std::map<std::string, std::string> delay_facts(stored_order const& order) {
-  auto facts = fact_lists{};
-  for (auto const& route : order.routes) {
-    if (route.status.departure_delay > seconds{0}) {
-      add_delay(facts, route);
-    }
-  }
-  return facts.joined();
-}
-
-std::map<std::string, std::string> change_facts(letter_kind kind,
-                                                stored_order const& order,
-                                                std::uint64_t tickets,
-                                                outbound::language language) {
-  if (order.status != order_status::reserved && order.status != order_status::ticketed) {
-    return {};
-  }
-  auto facts = fact_lists{};
+void add_train_change(fact_lists& facts,
+                      letter_kind kind,
+                      order_view const& order,
+                      std::uint64_t tickets,
+                      outbound::language language) {
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const& route = order.routes.at(i);
     // An order gets one message for a catalog version, however many of its trains changed.
     auto const is_meant =
         (tickets >> i & 1U) != 0 || (kind == letter_kind::schedule_changed && route.changed);
-    if ((order.refunded >> i & 1U) != 0) {
-      continue;
-    }
-    if (!is_meant) {
-      // The delay that causes a missed connection has no message of its own.
-      if (kind == letter_kind::connection_missed && route.status.arrival_delay > seconds{0}) {
-        facts.add("late_train", journey_of(route.current(), language));
-        add_delay(facts, route);
-      }
+    if (!is_meant || (order.refunded >> i & 1U) != 0) {
       continue;
     }
     facts.add("journey", journey_of(route.current(), language));
@@ -121,10 +101,52 @@ std::map<std::string, std::string> change_facts(letter_kind kind,
       facts.add("free_order", to_text(order.order));
     }
   }
-  auto out = facts.joined();
-  if (!out.contains("journey")) {
-    out.clear();
+}
+
+void add_broken_journey(fact_lists& facts,
+                        letter_kind kind,
+                        party_journey const& journey,
+                        outbound::language language) {
+  for (auto i = std::size_t{1}; i < journey.legs.size(); ++i) {
+    auto const& leg = journey.legs[i];
+    auto const& feeder = journey.legs[i - 1].route;
+    if (leg.state == leg_state::missed && kind == letter_kind::connection_missed) {
+      // The delay that causes a missed connection has no message of its own.
+      if (feeder.status.arrival_delay > seconds{0}) {
+        facts.add("late_train", journey_of(feeder.current(), language));
+        add_delay(facts, feeder);
+      }
+    } else if (leg.state == leg_state::missed || leg.state == leg_state::unreachable) {
+      facts.add("unreachable", journey_of(leg.route.current(), language));
+    }
   }
+}
+
+}  // namespace
+
+outbound::letter push_message(booking_update const& update,
+                              timetable const& schedule,
+                              recipient const& to) {
+  auto const& news = update.news.front();
+  auto const& order = update.order(news.order);
+  auto facts = fact_lists{};
+  facts.add("order", to_text(order.order));
+  facts.add("reference", to_text(reference_of(update.first_order().order)));
+  if (outbound::is_train_change(news.kind)) {
+    for (auto const& each : update.news) {
+      if (each.kind == news.kind) {
+        add_train_change(facts, each.kind, update.order(each.order), each.tickets, to.speaks);
+      }
+    }
+  } else {
+    facts.add("until", deadline_of(schedule, order));
+    facts.add("amount", words_of(news.amount, order.money));
+  }
+  for (auto const& journey : update.booking.journeys) {
+    add_broken_journey(facts, news.kind, journey, to.speaks);
+  }
+  auto out = outbound::letter{to.address, to.speaks, news.kind, facts.joined(), order.expires_at};
+  out.facts.try_emplace("journey", journey_of(order, news.tickets, to.speaks, news.departure));
   return out;
 }
 

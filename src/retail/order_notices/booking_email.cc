@@ -1,0 +1,90 @@
+#include "retail/order_notices/booking_email.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "retail/order_notices/email_draft.h"
+#include "sales/live_catalog/offset_at.h"
+
+namespace chepiao::booking_mail {
+
+std::string draft::time(leg_end const& end, instant at) const {
+  return outbound::local_time(at, at == end.at ? end.utc_offset : offset_at(schedule, end, at), in);
+}
+
+std::string draft::train(leg_facts const& leg) const {
+  return leg.numbers.empty()
+             ? outbound::local_date(leg.departure.day, in)
+             : fmt::format("{} {} – {}", leg.numbers.front(), station(leg.from), station(leg.to));
+}
+
+std::string draft::passenger(passenger_id id) const {
+  auto const name = buyers.name(id);
+  return name.empty() ? say("乘车人", "Passenger") : name;
+}
+
+namespace {
+
+// Whether tickets that were printed before are missing or out of date.
+bool brings_tickets(order_news const& news) {
+  return news.kind == letter_kind::order_ticketed || news.kind == letter_kind::order_moved ||
+         news.kind == letter_kind::seats_found || news.kind == letter_kind::schedule_changed;
+}
+
+outbound::email_content compose(draft email, std::string const& link) {
+  add_news(email);
+  auto const has_options = add_options(email);
+  email.content.blocks.push_back(
+      {.style = block_style::button,
+       .text = email.update.news.front().job ? email.say("立即支付", "Pay now")
+               : has_options                 ? email.say("选择处理方式", "Choose what to do")
+                                             : email.say("查看订单", "View your booking"),
+       .detail = link});
+  add_void_tickets(email);
+  add_itinerary(email);
+  add_amounts(email);
+  if (std::ranges::any_of(email.update.news, brings_tickets)) {
+    email.add(
+        email.say("购票时填写了身份证件的，请携带该证件原件乘车。",
+                  "If you entered an ID document when you booked, please bring it with you."));
+  }
+  return std::move(email.content);
+}
+
+}  // namespace
+}  // namespace chepiao::booking_mail
+
+namespace chepiao {
+
+outbound::letter booking_email(booking_update const& update,
+                               timetable const& schedule,
+                               buyer_lookup const& buyers,
+                               recipient const& to) {
+  auto const& order = update.order(update.news.front().order);
+  auto const booking = update.first_order().order;
+  auto const link = buyers.link(update.booking, to.address);
+  auto out = outbound::letter{
+      .to = to.address,
+      .in = to.speaks,
+      .kind = update.kind(),
+      .facts = {{"order", to_text(order.order)}, {"reference", to_text(reference_of(booking))}},
+      .deadline = order.expires_at,
+      .content = booking_mail::compose({update, schedule, buyers, to.speaks}, link.address)};
+  if (link.has_token) {
+    out.facts[outbound::kOrderLinkFact] = link.address;
+  }
+  if (order.is_test) {
+    out.facts[outbound::kTestFact] = "true";
+  }
+  auto const has_tickets = std::ranges::any_of(update.news, booking_mail::brings_tickets);
+  if (has_tickets) {
+    out.facts[outbound::kWithTicketsFact] = "true";
+  }
+  // After a refund, the calendar file cancels the events of the confirmation.
+  if (has_tickets || std::ranges::any_of(update.news, &order_news::is_refund)) {
+    out.facts[outbound::kFilesOfFact] = to_text(booking);
+  }
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,63 @@
+#include "retail/order_notices/booking_update.h"
+
+#include <algorithm>
+#include <array>
+#include <stdexcept>
+#include <utility>
+
+#include "sales/journeys/journeys.h"
+#include "sales/read_model/order_view.h"
+
+namespace chepiao {
+namespace {
+
+auto news_rank(order_news const& news) {
+  using kind = outbound::letter_kind;
+  constexpr auto kOrder = std::array{
+      kind::train_cancelled, kind::order_moved,  kind::order_ticketed,    kind::seats_found,
+      kind::order_refunded,  kind::not_running,  kind::connection_missed, kind::schedule_changed,
+      kind::running_again,   kind::train_delayed};
+  return std::ranges::find(kOrder, news.kind) - kOrder.begin();
+}
+
+}  // namespace
+
+order_view const& booking_update::order(order_id id) const {
+  auto const found = std::ranges::find(booking.orders, id, &order_view::order);
+  if (found == booking.orders.end()) {
+    throw std::out_of_range{"the booking lacks order " + to_text(id)};
+  }
+  return *found;
+}
+
+bool booking_update::may_have_remedies() const {
+  return std::ranges::any_of(booking.journeys, [](party_journey const& journey) {
+    return std::ranges::any_of(journey.legs, [](journey_leg const& leg) {
+      return leg.state != leg_state::valid || leg.route.fee_free;
+    });
+  });
+}
+
+// The engine may have newer orders than the store, and may have forgotten older ones.
+void booking_update::use_engine_view(booking_view live) {
+  for (auto& each : live.orders) {
+    auto const known = std::ranges::find(booking.orders, each.order, &order_view::order);
+    (known == booking.orders.end() ? booking.orders.emplace_back() : *known) = std::move(each);
+  }
+  booking.journeys = std::move(live.journeys);
+}
+
+booking_update update_of(stored_booking const& stored,
+                         std::vector<order_news> news,
+                         catalog_snapshot const& catalog) {
+  std::ranges::stable_sort(news, {}, news_rank);
+  auto out = booking_update{.booking = {}, .money = stored.money, .news = std::move(news)};
+  out.booking.orders.reserve(stored.orders.size());
+  for (auto const& each : stored.orders) {
+    out.booking.orders.push_back(view_of(each));
+  }
+  out.booking.journeys = booking_journeys(out.booking.orders, catalog.schedule(), catalog.limits);
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <vector>
+
+#include "retail/order_notices/order_news.h"
+#include "sales/journeys/booking_view.h"
+#include "sales/live_catalog/live_catalog.h"
+#include "sales/read_model/order_store.h"
+
+namespace chepiao {
+
+// The subject of one message: a booking as it is now, and what one record did to it.
+struct booking_update {
+  booking_view booking;
+  std::vector<money_line> money;
+  std::vector<order_news> news;  // the most important first; never empty
+
+  outbound::letter_kind kind() const { return news.front().kind; }
+  order_view const& first_order() const { return booking.orders.front(); }
+  order_view const& order(order_id) const;  // throws std::out_of_range
+
+  // Whether the engine may have remedies for it, which the order store does not know.
+  bool may_have_remedies() const;
+  void use_engine_view(booking_view);
+};
+
+// `news` is not empty.
+booking_update update_of(stored_booking const&,
+                         std::vector<order_news> news,
+                         catalog_snapshot const&);
+
+}  // namespace chepiao

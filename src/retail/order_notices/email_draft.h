@@ -1,0 +1,66 @@
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "notify/outbox/local_format.h"
+#include "platform/base/order_reference.h"
+#include "retail/order_notices/booking_update.h"
+#include "retail/order_notices/guest_link.h"
+
+// The parts of booking_email().
+
+namespace chepiao::booking_mail {
+
+using outbound::block_style;
+using outbound::email_block;
+using outbound::letter_kind;
+
+// An email that is being written, with its sources.
+struct draft {
+  booking_update const& update;
+  timetable const& schedule;
+  buyer_lookup const& buyers;
+  outbound::language in;
+  outbound::email_content content = {};
+
+  bool is_chinese() const { return in == outbound::language::zh; }
+  template <typename... Args>
+  std::string say(fmt::format_string<Args const&...> zh,
+                  fmt::format_string<Args const&...> en,
+                  Args const&... args) const {
+    return fmt::format(is_chinese() ? zh : en, args...);
+  }
+  void add(std::string text, block_style style = block_style::paragraph) {
+    content.blocks.push_back({.style = style, .text = std::move(text)});
+  }
+
+  std::string reference() const { return to_text(reference_of(update.first_order().order)); }
+  std::string money(minor_units amount) const {
+    return outbound::local_money(amount, update.first_order().money, in);
+  }
+  std::string const& station(leg_end const& end) const {
+    return is_chinese() ? end.station.name : end.station.name_en;
+  }
+  std::string time(leg_end const&, instant) const;  // by the clock of that station
+  std::string train(leg_facts const&) const;        // "G1 Aton – Bton"
+  std::string passenger(passenger_id) const;
+};
+
+// The greeting, the subject and what happened.
+void add_news(draft&);
+// What is wrong with each journey, and its remedies. True if there are any.
+bool add_options(draft&);
+// The current journeys, or what a waitlist request is for.
+void add_itinerary(draft&);
+// The tickets that the news has ended.
+void add_void_tickets(draft&);
+void add_amounts(draft&);
+
+minor_units returned_by(booking_update const&);
+// How money reaches the buyer; a sentence or two.
+std::string refund_route(draft const&);
+
+}  // namespace chepiao::booking_mail

@@ -1,0 +1,193 @@
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "retail/order_notices/email_draft.h"
+#include "retail/order_notices/order_words.h"
+#include "sales/command/expected_times.h"
+
+namespace chepiao::booking_mail {
+namespace {
+
+std::string fare_name(draft const& d, passenger_type type) {
+  switch (type) {
+    case passenger_type::adult:
+      return d.say("成人", "Adult");
+    case passenger_type::child:
+      return d.say("儿童", "Child");
+    case passenger_type::student:
+      return d.say("学生", "Student");
+    case passenger_type::disabled:
+      return d.say("残疾军人", "Disabled veteran");
+  }
+  std::unreachable();
+}
+
+std::string seat_name(draft const& d, held_ticket const& ticket) {
+  switch (ticket.place) {
+    case ticket_place::seat:
+      return d.say("{}车{}号", "Coach {}, seat {}", ticket.coach, ticket.label);
+    case ticket_place::standing:
+      return d.say("无座", "Standing");
+    case ticket_place::lap:
+      return d.say("不占座", "On a lap");
+    case ticket_place::none:
+      return d.say("暂无座位", "No seat");
+  }
+  std::unreachable();
+}
+
+std::string class_name(draft const& d, place_class_id id) {
+  auto const& all = d.schedule.place_classes;
+  auto const index = std::size_t{std::to_underlying(id)};
+  // A later timetable may have fewer classes.
+  return index >= all.size() ? "" : d.is_chinese() ? all[index].name_zh : all[index].name_en;
+}
+
+outbound::email_row ticket_row(draft const& d, ticket_id id, leg_facts const& leg) {
+  auto const& order = d.update.order(id.order);
+  auto const& ticket = order.tickets.at(id.index);
+  auto parts = std::vector<std::string>{
+      seat_name(d, ticket), class_name(d, ticket.place_class),
+      ticket.place == ticket_place::lap ? d.say("婴幼儿", "Infant") : fare_name(d, ticket.type),
+      d.money(ticket.price)};
+  if (auto const& own = order.routes.at(id.index).current(); !is_same_journey(own, leg)) {
+    parts.push_back(d.station(own.from) + " – " + d.station(own.to));  // a change of seats
+  }
+  std::erase(parts, "");
+  return {d.passenger(ticket.passenger), fmt::format("{}", fmt::join(parts, " · "))};
+}
+
+std::string stop_text(draft const& d,
+                      leg_end const& end,
+                      instant expected,
+                      std::string const& platform) {
+  auto out = d.time(end, expected);
+  if (expected > end.at) {
+    out += d.say("（预计，晚点{}）", " (expected, {} late)",
+                 outbound::local_duration(expected - end.at, d.in));
+  }
+  return platform.empty() ? out : out + d.say(" · {} 站台", " · Platform {}", platform);
+}
+
+std::string leg_warning(draft const& d, leg_state state) {
+  switch (state) {
+    case leg_state::valid:
+      return {};
+    case leg_state::not_running:
+      return d.say("停运或不停靠", "Cancelled or not stopping");
+    case leg_state::lost:
+      return d.say("已停运，已退票", "Cancelled and refunded");
+    case leg_state::missed:
+      return d.say("换乘时间不足", "Not enough time to change");
+    case leg_state::unreachable:
+      return d.say("前一程受阻，无法赶上", "Cannot be reached");
+  }
+  std::unreachable();
+}
+
+instant leaves_at(ticket_route const& route) {
+  return route.current().from.at + route.status.departure_delay;
+}
+
+email_block leg_card(draft const& d, journey_leg const& leg) {
+  auto const& route = leg.route;
+  auto const& now = route.current();
+  auto out = email_block{block_style::card, d.train(now), leg_warning(d, leg.state)};
+  if (!now.numbers.empty()) {
+    auto const arrives = expected_arrival(route);
+    out.rows = {
+        {d.say("出发", "Departs"),
+         stop_text(d, now.from, leaves_at(route), route.status.departure_platform)},
+        {d.say("到达", "Arrives"), stop_text(d, now.to, arrives, route.status.arrival_platform)},
+        {d.say("历时", "Duration"), outbound::local_duration(arrives - leaves_at(route), d.in)}};
+  }
+  if (route.changed) {
+    out.rows.push_back({d.say("购票时为", "You booked"),
+                        d.say("{}，{} 到达", "{}, arriving {}", local_journey(route.sold, d.in),
+                              d.time(route.sold.to, route.sold.to.at))});
+  }
+  for (auto const id : leg.tickets) {
+    out.rows.push_back(ticket_row(d, id, now));
+  }
+  return out;
+}
+
+void add_journey(draft& d, party_journey const& journey) {
+  d.add(d.say("您的行程：{} – {}", "Your journey: {} – {}",
+              d.station(journey.legs.front().route.current().from),
+              d.station(journey.legs.back().route.current().to)),
+        block_style::heading);
+  journey_leg const* before = nullptr;
+  for (auto const& leg : journey.legs) {
+    if (before != nullptr && leg.state == leg_state::valid) {
+      auto const gap =
+          std::max<milliseconds>(leaves_at(leg.route) - expected_arrival(before->route), {});
+      d.add(d.say("换乘时间：{}", "Time to change: {}", outbound::local_duration(gap, d.in)),
+            block_style::note);
+    }
+    d.content.blocks.push_back(leg_card(d, leg));
+    before = &leg;
+  }
+}
+
+void add_waitlist(draft& d, waiting_view const& request) {
+  auto card = email_block{block_style::card, d.say("候补需求", "Waitlist request")};
+  for (auto const& choice : request.wishes) {
+    if (choice.leg) {
+      card.rows.push_back({class_name(d, choice.place_class), local_journey(*choice.leg, d.in)});
+    }
+  }
+  for (auto const& each : request.passengers) {
+    card.rows.push_back({d.passenger(each.passenger), fare_name(d, each.type)});
+  }
+  d.content.blocks.push_back(std::move(card));
+}
+
+// Lost tickets are not among them: their legs stay in the itinerary.
+ticket_set void_tickets(booking_update const& update) {
+  auto out = ticket_set{};
+  for (auto const& news : update.news) {
+    auto const& change = update.order(news.order).replaces;
+    if (news.kind == letter_kind::order_refunded) {
+      add_to(out, order_tickets{news.order, news.tickets});
+    } else if (news.is_sale() && change) {
+      for (auto const& part : change->parts()) {
+        add_to(out, part);
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_itinerary(draft& d) {
+  for (auto const& journey : d.update.booking.journeys) {
+    add_journey(d, journey);
+  }
+  if (auto const& order = d.update.first_order(); order.tickets.empty() && order.waits_for) {
+    add_waitlist(d, *order.waits_for);
+  }
+}
+
+void add_void_tickets(draft& d) {
+  auto const warning = d.update.kind() == letter_kind::order_refunded
+                           ? d.say("已退票，车票失效", "Refunded: no longer valid")
+                           : d.say("已改签，原车票失效", "Replaced: no longer valid");
+  auto cards = std::vector<email_block>{};
+  for (auto const id : ticket_ids_in(void_tickets(d.update))) {
+    auto const& leg = d.update.order(id.order).routes.at(id.index).current();
+    auto const title = local_journey(leg, d.in);
+    auto card = std::ranges::find(cards, title, &email_block::text);
+    if (card == cards.end()) {
+      card = cards.insert(card, email_block{block_style::card, title, warning});
+    }
+    card->rows.push_back(ticket_row(d, id, leg));
+  }
+  d.content.blocks.insert(d.content.blocks.end(), cards.begin(), cards.end());
+}
+
+}  // namespace chepiao::booking_mail

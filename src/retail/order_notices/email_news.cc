@@ -1,0 +1,237 @@
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "retail/order_notices/email_draft.h"
+#include "retail/order_notices/order_words.h"
+
+namespace chepiao::booking_mail {
+namespace {
+
+struct headline {
+  std::string subject;
+  std::string sentence;
+};
+
+headline ticket_headline(draft const& d, order_news const& news) {
+  if (news.is_copy) {
+    return {
+        d.say("您的车票", "Your tickets"),
+        d.say("以下是订单 {} 的当前行程。", "Here is booking {} as it stands now.", d.reference())};
+  }
+  if (d.update.order(news.order).replaces) {
+    return {d.say("改签成功", "Your new tickets"),
+            d.say("订单 {} 已改签，预订号不变。新车票为：",
+                  "Booking {} has been changed, and keeps its reference. Your new tickets are for:",
+                  d.reference())};
+  }
+  return {d.say("出票成功", "Your tickets"),
+          d.say("感谢您使用{}，订单 {} 已出票：",
+                "Thank you for booking with {}. Booking {} is confirmed.", d.schedule.name,
+                d.reference())};
+}
+
+headline waitlist_headline(draft const& d, order_news const& news) {
+  if (news.kind == letter_kind::not_running) {
+    return {d.say("候补车次停运或不停靠", "Waitlisted train cancelled or not stopping"),
+            d.say("很抱歉，订单 {} "
+                  "候补的这趟车已停运，或不再停靠您的车站。您可以继续候补，也可以取消候补并取回全部"
+                  "预付款。",
+                  "We are sorry, but this train in waitlist request {} is cancelled, or no longer "
+                  "stops at your stations. You can keep waiting, or cancel the request and get "
+                  "your whole deposit back.",
+                  d.reference())};
+  }
+  return {d.say("候补车次恢复运行", "Waitlisted train running again"),
+          d.say("订单 {} 候补的这趟车已恢复运行，候补继续有效：",
+                "This train is running after all, and waitlist request {} still stands:",
+                d.reference())};
+}
+
+headline train_headline(draft const& d, order_news const& news) {
+  auto const reference = d.reference();
+  switch (news.kind) {
+    case letter_kind::train_cancelled:
+      return {d.say("车次停运", "Your train has been cancelled"),
+              d.say("很抱歉，订单 {} 中的这趟车已停运或无法承运，车票已全额退票：",
+                    "We are sorry, but this train in booking {} is cancelled or can no longer "
+                    "carry you. We have refunded its tickets in full:",
+                    reference)};
+    case letter_kind::order_moved:
+      return {d.say("您的车次有变动", "Your train has changed"),
+              d.say("很抱歉，订单 {} 的车次不能按原计划开行。您无需补付票款，我们已为您改签到：",
+                    "We are sorry, but a train in booking {} cannot run as planned. At no extra "
+                    "cost, we have rebooked you on:",
+                    reference)};
+    case letter_kind::train_delayed:
+      return {d.say("列车正晚点提醒", "Delay update"),
+              d.say("订单 {} 的列车预计时刻有更新。晚点时间可能缩短，请提前到站。",
+                    "The expected times of a train in booking {} have changed. A late train may "
+                    "make up time, so please get to the station early.",
+                    reference)};
+    case letter_kind::platform_changed:
+      return {d.say("站台变更", "Platform change"),
+              d.say("订单 {} 的列车站台有变更，请以车站显示屏为准。",
+                    "The platform has changed for a train in booking {}. Please check the "
+                    "departure boards at the station.",
+                    reference)};
+    case letter_kind::connection_missed:
+      return {
+          d.say("您可能赶不上换乘", "You are likely to miss your connection"),
+          d.say("很抱歉，按目前的时刻，您将赶不上订单 {} 中的这趟列车：",
+                "We are sorry, but based on current times you will miss this train in booking {}:",
+                reference)};
+    case letter_kind::not_running:
+      return {
+          d.say("车次停运或不停靠", "Cancelled or not stopping"),
+          d.say(
+              "很抱歉，订单 {} "
+              "中的这趟车已停运，或不再停靠您的车站。车票尚未退票；如果恢复运行，我们会再通知您。",
+              "We are sorry, but this train in booking {} is cancelled, or no longer stops "
+              "at your stations. Your tickets have not been refunded. If it runs after all, "
+              "we will let you know.",
+              reference)};
+    case letter_kind::running_again:
+      return {d.say("车次恢复运行", "Running again"),
+              d.say("订单 {} 中的这趟车已恢复运行，并停靠您的车站：",
+                    "This train in booking {} is running after all, and stops at your stations:",
+                    reference)};
+    default:
+      return {d.say("车次信息有调整", "Schedule change"),
+              d.say("订单 {} 的车次时刻或座位有调整：",
+                    "The times, train number or seats have changed in booking {}:", reference)};
+  }
+}
+
+headline headline_for(draft const& d, order_news const& news) {
+  auto const reference = d.reference();
+  switch (news.kind) {
+    case letter_kind::order_ticketed:
+      return ticket_headline(d, news);
+    case letter_kind::order_refunded:
+      return {d.say("退票成功，退款 {}", "Your refund of {}", d.money(returned_by(d.update))),
+              d.say("订单 {} 的退票已办理：",
+                    "We have processed your refund for booking {}:", reference)};
+    case letter_kind::seats_found:
+      return {
+          d.say("候补成功", "Your waitlist booking is confirmed"),
+          d.say("您的候补订单 {} 已兑现成功：",
+                "Good news: seats have become available, and booking {} is confirmed.", reference)};
+    case letter_kind::waitlist_ended:
+      return {d.say("候补未能兑现", "Your waitlist request has ended"),
+              news.is_disrupted
+                  ? d.say("很抱歉，订单 {} 候补的车次已停运，候补已结束：",
+                          "We are sorry, but waitlist request {} has ended because its train is "
+                          "cancelled:",
+                          reference)
+                  : d.say("很抱歉，订单 {} 候补的车票未能兑现：",
+                          "We are sorry, but no seats became available for waitlist request {}:",
+                          reference)};
+    case letter_kind::money_returned:
+      return {
+          d.say("款项 {} 将退回", "We are refunding your payment of {}", d.money(news.amount)),
+          d.say("我们收到了您为订单 {} 支付的款项，但订单当时已关闭或已付清，这笔款项未用于出票。",
+                "We received a payment for booking {} when it had already closed or been paid, "
+                "so this payment bought no tickets.",
+                reference)};
+    case letter_kind::seats_held:
+      return {d.say("已为您抢到座位，请尽快支付", "Pay now to keep your seats"),
+              d.say("您的抢票任务已下单成功，预订号 {}：",
+                    "Your watch job has found seats and reserved them as booking {}:", reference)};
+    case letter_kind::waitlist_joined:
+      return {d.say("请支付候补预付款", "Pay your deposit to join the waitlist"),
+              d.say("您关注的行程暂无余票，抢票任务已提交候补订单 "
+                    "{}，候补期间不再另行下单。如未兑现，预付款将全额退回。",
+                    "The trains you are watching are sold out, so your watch job has made waitlist "
+                    "request {}. It will book nothing else while you wait. If no seats become "
+                    "available, we will refund the deposit in full.",
+                    reference)};
+    case letter_kind::order_link:
+      return {d.say("您的订单链接", "Your booking link"),
+              d.say("您申请重新发送订单 {} 的链接。如果不是您本人操作，请忽略此邮件。",
+                    "You asked us to resend the link to booking {}. If you did not, you can safely "
+                    "ignore this email.",
+                    reference)};
+    default:
+      return news.tickets == 0 ? waitlist_headline(d, news) : train_headline(d, news);
+  }
+}
+
+// The trains that the news of this kind is about, each once, by departure.
+std::vector<ticket_route> trains_in(booking_update const& update, letter_kind kind) {
+  auto out = std::vector<ticket_route>{};
+  auto const add = [&](ticket_route const& route) {
+    if (std::ranges::find(out, route.current(), &ticket_route::current) == out.end()) {
+      out.push_back(route);
+    }
+  };
+  for (auto const& news : update.news) {
+    if (news.kind != kind || news.is_copy) {
+      continue;
+    }
+    auto const& order = update.order(news.order);
+    for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
+      if ((news.tickets >> i & 1U) != 0) {
+        add(order.routes[i]);
+      }
+    }
+    if (order.tickets.empty() && order.waits_for && !order.waits_for->wishes.empty()) {
+      add({.sold = waitlisted_leg(order.waits_for->wishes, news.departure)});
+    }
+  }
+  std::ranges::stable_sort(out, {},
+                           [](ticket_route const& each) { return each.current().from.at; });
+  return out;
+}
+
+// The figure that the reader looks for first.
+std::string key_fact(draft const& d, letter_kind kind, leg_status const& status) {
+  if (kind == letter_kind::platform_changed && !status.departure_platform.empty()) {
+    return d.say("：{} 站台", ": platform {}", status.departure_platform);
+  }
+  if (kind != letter_kind::train_delayed) {
+    return {};
+  }
+  auto const delay = std::max(status.departure_delay, status.arrival_delay);
+  return delay > seconds{0}
+             ? d.say("：晚点约{}", ": about {} late", outbound::local_duration(delay, d.in))
+             : d.say("：已恢复正点", ": on time again");
+}
+
+}  // namespace
+
+void add_news(draft& d) {
+  auto const& first = d.update.news.front();
+  auto const named = trains_in(d.update, first.kind);
+  auto const subject = headline_for(d, first).subject;
+  d.content.subject = named.empty()
+                          ? d.say("{}（{}）", "{} ({})", subject, d.reference())
+                          : d.say("{}：{}{}（{}）", "{}: {}{} ({})", subject,
+                                  local_journey(named.front().current(), d.in),
+                                  named.size() > 1 ? d.say(" 等", " and more") : "", d.reference());
+  d.add(d.say("您好！", "Hello,"));
+  auto written = std::set<letter_kind>{};
+  for (auto const& news : d.update.news) {
+    if (written.insert(news.kind).second) {
+      d.add(headline_for(d, news).sentence);
+      for (auto const& route : trains_in(d.update, news.kind)) {
+        d.add(local_journey(route.current(), d.in) + key_fact(d, news.kind, route.status),
+              block_style::highlight);
+      }
+    }
+  }
+  if (first.job && !named.empty()) {
+    auto const& order = d.update.order(first.order);
+    d.add(d.say("请在 {1} 前支付 {0}，否则订单将自动取消。",
+                "Please pay {} by {}, or the booking will be cancelled.", d.money(order.due),
+                d.time(named.front().current().from, order.expires_at)));
+  }
+  if (auto const amount = returned_by(d.update); amount > minor_units{}) {
+    d.add(d.say("退款金额为 {}。{}", "Your refund is {}. {}", d.money(amount), refund_route(d)));
+  }
+}
+
+}  // namespace chepiao::booking_mail

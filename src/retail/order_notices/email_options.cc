@@ -1,0 +1,102 @@
+#include <algorithm>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "retail/order_notices/email_draft.h"
+
+namespace chepiao::booking_mail {
+namespace {
+
+// Empty if every train can be reached.
+std::string unreachable_trains(draft const& d, party_journey const& journey) {
+  auto trains = std::string{};
+  for (auto const& leg : journey.legs) {
+    if (leg.state == leg_state::missed || leg.state == leg_state::unreachable) {
+      trains += (trains.empty() ? "" : d.say("、", ", ")) + d.train(leg.route.current());
+    }
+  }
+  return trains;
+}
+
+std::string new_route_offer(draft const& d, std::span<journey_leg const> open) {
+  auto refunded = minor_units{};
+  for (auto const& leg : open) {
+    for (auto const id : leg.tickets) {
+      if (leg.state == leg_state::lost) {
+        refunded += d.update.order(id.order).tickets.at(id.index).price;
+      }
+    }
+  }
+  return d.say("改乘{}至{}有余票的其他车次，席别不变，不收手续费。",
+               "Take other trains with free seats from {} to {}, in the same class and without a "
+               "fee. ",
+               d.station(open.front().route.current().from),
+               d.station(open.back().route.current().to)) +
+         (refunded == minor_units{} ? d.say("无需补差价。", "There is nothing more to pay.")
+                                    : d.say("停运车次的 {0} 已退款，因此新行程最多需支付 {0}。",
+                                            "We have refunded {0} for the cancelled train, so the "
+                                            "new route costs at most {0}.",
+                                            d.money(refunded)));
+}
+
+std::string party_names(draft const& d, party_journey const& journey) {
+  auto names = std::string{};
+  for (auto const& each : journey.passengers) {
+    names += (names.empty() ? "" : d.say("、", ", ")) + d.passenger(each.passenger);
+  }
+  return names;
+}
+
+email_block options_card(draft const& d,
+                         party_journey const& journey,
+                         journey_remedies const& offers) {
+  auto const open = std::span{journey.legs}.subspan(offers.first_open_leg);
+  auto const& start = open.front().route.current().from;
+  auto out = email_block{.style = block_style::card,
+                         .text = d.say("{}可以选择", "Options for {}", party_names(d, journey)),
+                         .rows = {{d.say("改乘", "New route"), new_route_offer(d, open)}}};
+  if (auto const& offer = offers.refund) {
+    out.rows.push_back(
+        {d.say("退票", "Refund"),
+         d.say(
+             "退掉本段行程未使用的车票，可退 {}，不收手续费。请在 {} 前办理。",
+             "Give up the unused tickets of this journey and get {} back, without a fee, until {}.",
+             d.money(offer->amount), d.time(start, offer->until))});
+  }
+  if (auto const& offer = offers.refund_with_return) {
+    out.rows.push_back({d.say("不再出行", "Cancel the trip"),
+                        d.say("连同返程及后续行程一并退票，共退 {}，不收手续费。请在 {} 前办理。",
+                              "Give up your return and later journeys as well and get {} in all, "
+                              "without a fee, until {}.",
+                              d.money(offer->amount), d.time(start, offer->until))});
+  }
+  return out;
+}
+
+}  // namespace
+
+bool add_options(draft& d) {
+  auto has_options = false;
+  auto has_refund = false;
+  for (auto const& journey : d.update.booking.journeys) {
+    if (auto const trains = unreachable_trains(d, journey); !trains.empty()) {
+      d.add(d.say("换乘已无法衔接，您将赶不上 {}。这些车票尚未退票。",
+                  "Your connection is broken: you can no longer reach {}. Those tickets have not "
+                  "been refunded.",
+                  trains));
+    }
+    if (auto const& offers = journey.remedies;
+        offers && offers->first_open_leg < journey.legs.size()) {
+      d.content.blocks.push_back(options_card(d, journey, *offers));
+      has_options = true;
+      has_refund = has_refund || offers->refund || offers->refund_with_return;
+    }
+  }
+  if (has_refund && returned_by(d.update) == minor_units{}) {
+    d.add(refund_route(d), block_style::note);
+  }
+  return has_options;
+}
+
+}  // namespace chepiao::booking_mail
