@@ -180,6 +180,20 @@ void book::add_tickets(std::uint32_t order, std::vector<held_ticket> const& tick
   }
 }
 
+// Of a pending change: it gives back live tickets of its owner, and rebooks only gone ones.
+bool book::fits(std::uint32_t slot, exchange_row const& change) const {
+  auto const are_all = [&](ticket_set const& set, bool gone) {
+    return std::ranges::all_of(set, [&](order_tickets const& part) {
+      auto const old = slot_of(part.order);
+      return old != kNone && orders_[old].account == orders_[slot].account && part.tickets != 0 &&
+             std::bit_width(part.tickets) <= orders_[old].tickets &&
+             (gone || orders_[old].status == order_status::ticketed) &&
+             (part.tickets & refunded(old)) == (gone ? part.tickets : 0);
+    });
+  };
+  return are_all(change.parts(), false) && are_all(change.rebooks, true);
+}
+
 void book::apply(order_reserved const& e, instant at) {
   auto const slot = add_order(e.order, e.account, e.money, at, e.expires_at);
   orders_[slot].status = order_status::reserved;
@@ -188,17 +202,19 @@ void book::apply(order_reserved const& e, instant at) {
   }
   if (e.replaces) {
     auto const old = existing(e.replaces->order);
-    auto const& o = orders_[old];
-    CHECK(o.status == order_status::ticketed && o.account == orders_[slot].account);
-    auto const mask = mask_of(o, e.replaces->tickets);
-    CHECK(mask != 0 && (mask & refunded(old)) == 0);
-    exchanges_.add(slot, {.old_order = o.id,
-                          .old_slot = old,
-                          .tickets = mask,
-                          .credit = worth(o, mask),
-                          .fee = e.replaces->fee + e.replaces->difference_fee});
+    auto change = exchange_row{.old_order = e.replaces->order,
+                               .old_slot = old,
+                               .tickets = mask_of(orders_[old], e.replaces->tickets),
+                               .fee = e.replaces->fee + e.replaces->difference_fee,
+                               .others = e.replaces->others,
+                               .rebooks = e.replaces->rebooks};
+    CHECK(fits(slot, change));
+    change.credit = worth(change.parts());
+    exchanges_.add(slot, std::move(change));
   }
-  if (e.promo) {
+  if (e.promo && e.replaces) {
+    promos_.keep(slot, *e.promo);
+  } else if (e.promo) {
     promos_.take(slot, e.account, *e.promo);
   }
   add_tickets(slot, e.tickets);
@@ -243,7 +259,9 @@ void book::give_up(std::uint32_t slot, order_status next, instant at) {
       unsell(o.first_ticket + i);
     }
     abandon_change(slot, at);
-    promos_.give_back(slot, owner(o));
+    if (exchanges_.find(slot) == nullptr) {
+      promos_.give_back(slot, owner(o));
+    }
   }
   --accounts_[o.account].open;
   note_if_over(slot, at);
@@ -273,7 +291,9 @@ void book::apply(payment_captured const& e, instant) {
   auto& o = orders_[slot];
   o.method = e.method;
   o.is_provider_test = e.is_test;
-  promos_.mark_paid(slot);
+  if (exchanges_.find(slot) == nullptr) {
+    promos_.mark_paid(slot);
+  }
   ledger_.transfer(money(o), source_of(e.method), ledger_account::customer_funds, e.amount);
   if (waits) {
     waiting_.enqueue(slot);
@@ -291,22 +311,25 @@ void book::apply(tickets_changed const& e, instant at) {
     end_hold(slot, order_status::paid);
   }
   CHECK(orders_[slot].status == order_status::paid);
-  CHECK(e.old_order == change.old_order);
+  CHECK(e.old_order == change.old_order && e.others == change.others);
   CHECK(e.credit == change.credit && e.returned == change.left_over(price));
-  auto const old = change.old_slot;
-  for (auto left = change.tickets; left != 0; left &= left - 1) {
-    unsell(orders_[old].first_ticket + static_cast<std::uint32_t>(std::countr_zero(left)));
-  }
   exchanges_.complete(slot);
-  if (e.credit > minor_units{} && orders_[old].is_provider_test) {
-    orders_[slot].is_provider_test = true;
+  for (auto const& part : change.parts()) {
+    auto const old = existing(part.order);
+    for (auto const index : ticket_indices(part.tickets)) {
+      unsell(orders_[old].first_ticket + index);
+    }
+    auto const credit = worth(orders_[old], part.tickets);
+    if (credit > minor_units{} && orders_[old].is_provider_test) {
+      orders_[slot].is_provider_test = true;
+    }
+    till_.move(part.order, e.order, credit);
+    note_gone(old, {.tickets = part.tickets, .amount = {}, .changed = true}, at);
   }
   auto const currency = money(orders_[slot]);
   ledger_.transfer(currency, ledger_account::revenue, ledger_account::customer_funds, e.credit);
   ledger_.transfer(currency, ledger_account::customer_funds, ledger_account::fees, change.fee);
-  till_.move(e.old_order, e.order, e.credit);
   pay_back(slot, ledger_account::customer_funds, e.returned, at);
-  note_gone(old, {.tickets = change.tickets, .amount = {}, .changed = true}, at);
 }
 
 void book::apply(order_ticketed const& e, instant) {
@@ -354,6 +377,14 @@ minor_units book::worth(order_row const& o, std::uint64_t tickets) const {
   auto sum = minor_units{};
   for (auto left = tickets; left != 0; left &= left - 1) {
     sum += ticket(o, static_cast<std::size_t>(std::countr_zero(left))).price();
+  }
+  return sum;
+}
+
+minor_units book::worth(ticket_set const& tickets) const {
+  auto sum = minor_units{};
+  for (auto const& part : tickets) {
+    sum += worth(order(part.order), part.tickets);
   }
   return sum;
 }

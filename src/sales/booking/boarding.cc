@@ -20,10 +20,7 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
     if (!o.used || o.status != order_status::ticketed) {
       continue;
     }
-    auto without = refunded(slot);
-    if (exchanges_.is_changing(slot)) {
-      without |= exchanges_.find(exchanges_.changing_to(slot))->tickets;
-    }
+    auto const without = refunded(slot) | exchanges_.changing_tickets(o.id);
     for (auto i = std::uint8_t{0}; i < o.tickets; ++i) {
       auto const& t = ticket(o, i);
       auto const boards = (without >> i & 1U) == 0 && t.departure == departure &&

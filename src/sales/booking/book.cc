@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "platform/base/check.h"
+#include "sales/booking/booking_orders.h"
 #include "sales/booking/hashes.h"
 #include "sales/booking/sandbox_orders.h"
 
@@ -162,7 +163,7 @@ std::vector<order_id> book::leaving(std::size_t max) const {
 // Nothing can happen to the order any more, and nobody is told of it by a key.
 bool book::may_leave(std::uint32_t slot) const {
   auto const& o = orders_[slot];
-  if (o.keys() > 0 || exchanges_.is_changing(slot)) {
+  if (o.keys() > 0 || exchanges_.is_changing(o.id)) {
     return false;
   }
   switch (o.status) {
@@ -254,7 +255,10 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
     out.replaces = exchange_view{.order = change->old_order,
                                  .tickets = change->tickets,
                                  .credit = change->credit,
-                                 .fee = change->fee};
+                                 .fee = change->fee,
+                                 .others = change->others,
+                                 .rebooks = change->rebooks,
+                                 .booking = booking_id(*this, slot)};
     if (status != order_status::reserved && !ended_unused(status)) {
       out.returned = change->left_over(out.total);
     }

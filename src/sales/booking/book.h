@@ -104,6 +104,10 @@ class book {
   ticket_row ticket(order_row const& o, std::size_t index) const {
     return tickets_[o.first_ticket + index];
   }
+  // These three CHECK that the orders exist.
+  order_row const& order(order_id id) const { return orders_[existing(id)]; }
+  ticket_row ticket(ticket_id id) const { return ticket(order(id.order), id.index); }
+  minor_units worth(ticket_set const&) const;
   departure_row const& departure(ticket_row const& t) const { return departures_[t.departure]; }
   printed_seats::names const& printed(ticket_row const& t) const { return printed_[t.printed()]; }
   account_id owner(order_row const& o) const { return accounts_[o.account].id; }
@@ -169,7 +173,8 @@ class book {
   std::optional<instant> next_closing() const;
   std::vector<departure_id> closing_by(instant, std::size_t max) const;  // by time
   // Orders of which nothing can be asked any more: they are over, or their departures are closed,
-  // and no key answers with them. They leave in handfuls, a little later than they could.
+  // and no key answers with them. The orders of a booking wait for each other. They leave in
+  // handfuls, a little later than they could.
   std::optional<instant> next_leaving() const;
   std::vector<order_id> leaving(std::size_t max) const;
 
@@ -251,6 +256,8 @@ class book {
   void load_promos(byte_reader& in) {
     promos_.load(in, [this](std::uint32_t slot) { return is_order(slot); });
   }
+  // Since snapshot version 11.
+  void load_journey_changes(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -292,6 +299,9 @@ class book {
   minor_units worth(order_row const&, std::uint64_t tickets) const;
   bool holds(hold_queue::entry const&) const;
   bool may_leave(std::uint32_t slot) const;
+  bool may_be_rebooked(std::uint32_t slot) const;
+  bool leaves_alone(std::uint32_t slot) const;
+  bool fits(std::uint32_t slot, exchange_row const&) const;
   void note_if_over(std::uint32_t slot, instant at);
   void remove_departure(std::uint32_t slot);
   void remove(std::uint32_t slot);

@@ -3,117 +3,71 @@
 #include <algorithm>
 #include <utility>
 
-#include "catalog/fare/refusals.h"
+#include "sales/booking/booking_orders.h"
 #include "sales/booking/check_children.h"
+#include "sales/booking/check_connections.h"
 #include "sales/booking/check_party.h"
 #include "sales/booking/check_passengers.h"
+#include "sales/booking/kept_promo.h"
+#include "sales/booking/leg_fares.h"
 #include "sales/booking/leg_tickets.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/promo_discount.h"
 #include "sales/booking/recorded_route.h"
+#include "sales/booking/replaced_legs.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
 
 namespace chepiao {
 namespace {
 
-// What one passenger gives back: one ticket, or several for parts of one journey.
-struct replaced {
-  std::uint64_t tickets = 0;
-  passenger_ref who;
-  ticket_terms terms;
-  after_sale_rules const* rules = nullptr;
-  place_class_id place_class{};
-  instant fee_free_until{};
-};
+constexpr auto kOrdersPerBookingMax = std::size_t{64};
 
-// A change that the operator caused costs nothing, and leaves no mark on the new ticket.
-result<change_cost> cost_of_replacing(replaced const& old, ticket_terms const& fresh, instant now) {
-  if (now < old.fee_free_until) {
-    return change_cost{.marks = old.terms.marks};
+// A change that the operator caused costs nothing, and leaves no mark on the new ticket. Otherwise
+// the rules of every leg must allow it, and the dearest apply.
+result<change_cost> cost_of_replacing(replaced_legs const& old,
+                                      ticket_terms const& fresh,
+                                      instant now) {
+  auto out = change_cost{.marks = old.terms.marks};
+  if (now < old.free_until) return out;
+  for (auto const* const rules : old.rules) {
+    auto const cost = TRY(cost_of_change(*rules, old.terms, fresh, now));
+    if (cost.fee + cost.difference_fee >= out.fee + out.difference_fee) out = cost;
   }
-  return cost_of_change(*old.rules, old.terms, fresh, now);
-}
-
-// Nor is a higher fare asked for the same journey.
-void keep_fare(replaced const& old, ticket_terms const& fresh, held_ticket& ticket, instant now) {
-  if (now < old.fee_free_until && fresh.from == old.terms.from && fresh.to == old.terms.to &&
-      ticket.place_class == old.place_class &&
-      old.who.on_lap == (ticket.place == ticket_place::lap)) {
-    ticket.price = std::min(ticket.price, old.terms.price);
-  }
-}
-
-void join(ticket_terms& whole, ticket_terms const& part) {
-  whole.price += part.price;
-  if (part.departs < whole.departs) {
-    whole.departs = part.departs;
-    whole.travel_day_ends = part.travel_day_ends;
-    whole.travel_day = part.travel_day;
-    whole.from = part.from;
-  } else {
-    whole.to = part.to;
-  }
-  whole.marks.changed = whole.marks.changed || part.marks.changed;
-  whole.marks.eight_day_stain = whole.marks.eight_day_stain || part.marks.eight_day_stain;
-  whole.marks.festival_stain = whole.marks.festival_stain || part.marks.festival_stain;
-}
-
-// Of one leg.
-result<void> check_belong_together(book const& b, std::uint32_t slot, std::uint64_t wanted) {
-  auto const& o = b.order(slot);
-  auto const& first = b.ticket(o, static_cast<std::size_t>(std::countr_zero(wanted)));
-  auto together = true;
-  visit_tickets(wanted, [&](std::uint8_t index) {
-    together = together && b.ticket(o, index).leg == first.leg;
-  });
-  if (!together) return refuse(refusal_code::invalid_field, "ticket_ids");
-  return {};
-}
-
-result<std::vector<replaced>> replaced_by(
-    book const& b, sale const& s, std::uint32_t slot, std::uint64_t wanted, instant now) {
-  TRY(check_belong_together(b, slot, wanted));
-  auto const& o = b.order(slot);
-  auto out = std::vector<replaced>{};
-  visit_tickets(wanted, [&](std::uint8_t index) {
-    auto const& t = b.ticket(o, index);
-    auto const terms = terms_of(s.rules.schedule, b, o, index);
-    auto const free_until = fee_free_until(b, o, index);
-    auto const same =
-        std::ranges::find(out, t.document, [](replaced const& r) { return r.who.document; });
-    if (same == out.end()) {
-      out.push_back({.tickets = std::uint64_t{1} << index,
-                     .who = {t.passenger, t.document, t.type, t.place == ticket_place::lap},
-                     .terms = terms,
-                     .rules = rules_of(s.rules, t),
-                     .place_class = t.place_class,
-                     .fee_free_until = free_until});
-    } else {
-      same->tickets |= std::uint64_t{1} << index;
-      // The right ends when the first part that has it leaves.
-      if (same->fee_free_until == instant{} ||
-          (free_until != instant{} && free_until < same->fee_free_until)) {
-        same->fee_free_until = free_until;
-      }
-      join(same->terms, terms);
-    }
-  });
-  auto closed = false;  // nothing more is known of the journey, and the order may leave
-  visit_tickets(wanted, [&](std::uint8_t index) {
-    closed = closed || !b.departure(b.ticket(o, index)).stock;
-  });
-  if (closed) return refuse(refusal_code::change_too_late);
-  auto const lawless = [&](replaced const& r) {
-    return r.rules == nullptr && now >= r.fee_free_until;
-  };
-  if (std::ranges::any_of(out, lawless)) return refuse(refusal_code::not_changeable);
   return out;
 }
 
+// The class of the longest old leg, or of one between the same stations. On a train without the
+// former, also the cheapest.
+bool is_comparable_class(sale const& s,
+                         replaced_legs const& old,
+                         leg_place const& place,
+                         instant now) {
+  auto const longest = std::ranges::max_element(old.legs, {}, [](journey_leg const& leg) {
+    return leg.route.sold.to.at - leg.route.sold.from.at;
+  });
+  auto const is_old = [&](class_seats const& of) { return of.place_class == longest->place_class; };
+  auto const is_like = [&](journey_leg const& leg) {
+    return leg.place_class == place.seats->place_class &&
+           leg.origin() == place.train->calls[std::to_underlying(place.stops.from)].at &&
+           leg.destination() == place.train->calls[std::to_underlying(place.stops.to)].at;
+  };
+  if (is_old(*place.seats) || std::ranges::any_of(old.legs, is_like)) return true;
+  auto const fare_in = [&](class_seats const& of) {
+    auto there = place;
+    there.seats = &of;
+    auto const fare = leg_fare({s.rules, there, now, {}}, place.stops, old.who.type, 0, {});
+    return fare ? fare->to_pay : ticket_row::kPriceMax;
+  };
+  return std::ranges::none_of(
+      s.rules.schedule.formations[place.coaches].classes,
+      [&](class_seats const& of) { return is_old(of) || fare_in(of) < fare_in(*place.seats); });
+}
+
 // Who sat on the lap of somebody who stays gets a place, and pays for it.
-std::vector<passenger_ref> party_of(std::vector<replaced> const& old) {
-  auto const is_adult = [](replaced const& one) { return one.who.type != passenger_type::child; };
-  auto laps = std::ranges::count_if(old, is_adult);
+std::vector<passenger_ref> party_of(std::vector<replaced_legs> const& old) {
+  auto laps = std::ranges::count_if(
+      old, [](replaced_legs const& one) { return one.who.type != passenger_type::child; });
   auto party = std::vector<passenger_ref>{};
   for (auto const& one : old) {
     party.push_back(one.who);
@@ -122,103 +76,194 @@ std::vector<passenger_ref> party_of(std::vector<replaced> const& old) {
   return party;
 }
 
-ticket_terms fresh_terms(sale const& s, leg_place const& place, minor_units price, instant now) {
+// Of the whole new route, without a price.
+ticket_terms fresh_terms(sale const& s, std::span<leg_place const> places, instant now) {
+  auto const& place = places.front();
   auto out = terms_of(s.rules.schedule, place.id, place.stops,
-                      terms_of(s.rules, place, now).boards_after, price, 0);
+                      terms_of(s.rules, place, now).boards_after, {}, 0);
   out.departs += announced_delay(place.opened, place.stops.from);
+  out.to = places.back().train->calls[std::to_underlying(places.back().stops.to)].at;
   return out;
 }
 
-// The new order is paid while both journeys are still ahead, or the day of the old one is not over.
-instant pay_by(sale const& s,
-               std::vector<replaced> const& old,
-               ticket_terms const& fresh,
-               instant now) {
-  auto until = std::min(now + s.rules.limits.hold_time, fresh.departs);
-  for (auto const& one : old) {
-    auto const by_rules = now < one.terms.departs ? one.terms.departs : one.terms.travel_day_ends;
-    until = std::min(until, now < one.fee_free_until ? one.fee_free_until : by_rules);
+class change_planner {
+ public:
+  change_planner(book const& b,
+                 sale const& s,
+                 change_tickets const& request,
+                 std::vector<replaced_legs> const& old,
+                 instant now)
+      : book_{b}, sale_{s}, request_{request}, old_{old}, now_{now}, party_{party_of(old)} {
+    for (auto const& one : old) {
+      add_to(given_back_, ticket_ids_in(one.live));
+      add_to(plan_.replaces.rebooks, ticket_ids_in(one.lost));
+    }
+    replaced_ = given_back_;
+    add_to(replaced_, ticket_ids_in(plan_.replaces.rebooks));
+    auto const main = replaced_.front().order;
+    plan_.replaces.order = main;
+    plan_.replaces.tickets = ticket_indices(mask_in(given_back_, main));
+    plan_.replaces.others = of_other_orders(given_back_);
+    plan_.credit = b.worth(given_back_);
+    plan_.cost.order = main;
+    plan_.cost.money = b.money(b.order(main));
+    plan_.cost.asked_at = now;
+    legs_.push_back(request.leg);
+    legs_.insert(legs_.end(), request.onward.begin(), request.onward.end());
   }
-  return until;
-}
 
-void add_cost(change_plan& plan,
-              replaced const& old,
-              held_ticket& ticket,
-              change_cost const& cost) {
-  ticket.marks = to_byte(cost.marks);
-  plan.credit += old.terms.price;
-  plan.change_fee += cost.fee;
-  plan.difference_fee += cost.difference_fee;
-  plan.cost.lines.push_back({.tickets = old.tickets,
-                             .price = old.terms.price,
-                             .new_price = ticket.price,
-                             .fee = cost.fee,
-                             .difference_fee = cost.difference_fee});
-}
-
-void add_up(change_plan& plan) {
-  auto price = minor_units{};
-  for (auto const& ticket : plan.tickets) {
-    price += ticket.price;
+  result<change_plan> plan() {
+    TRY(check_new_legs());
+    TRY(check_travellers());
+    auto& tickets = plan_.cost.tickets;
+    for (auto i = std::size_t{0}; i < legs_.size(); ++i) {
+      legs_[i].relay_parts_max = 1;  // one ticket for each passenger and leg
+      TRY(add_tickets(sale_, plan_.places[i], party_, legs_[i], static_cast<std::uint8_t>(i),
+                      field_of(i), now_, tickets));
+    }
+    TRY(check_children_left(book_, sale_.rules.limits, {given_back_, tickets}));
+    plan_.cost.promo = keep_promo(book_, replaced_, tickets);
+    plan_.pay_by = std::min(now_ + sale_.rules.limits.hold_time, fresh_.departs);
+    for (auto i = std::size_t{0}; i < old_.size(); ++i) {
+      TRY(add_cost(i));
+    }
+    plan_.cost.fee = plan_.replaces.fee + plan_.replaces.difference_fee;
+    auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = plan_.cost.fee};
+    plan_.cost.to_pay = row.due(total_price(tickets));
+    plan_.cost.to_return = row.left_over(total_price(tickets));
+    return std::move(plan_);
   }
-  plan.cost.fee = plan.change_fee + plan.difference_fee;
-  auto const row = exchange_row{.old_order = {}, .credit = plan.credit, .fee = plan.cost.fee};
-  plan.cost.to_pay = row.due(price);
-  plan.cost.to_return = row.left_over(price);
-  plan.cost.tickets = plan.tickets;
-}
+
+ private:
+  leg_field field_of(std::size_t leg) const {
+    return request_.booking_tickets.empty() ? leg_field{} : leg_field{leg};
+  }
+
+  ticket_set of_other_orders(ticket_set tickets) const {
+    std::erase_if(tickets, [&](auto const& part) { return part.order == plan_.replaces.order; });
+    return tickets;
+  }
+
+  result<void> check_new_legs() {
+    if (std::cmp_greater(legs_.size(), sale_.rules.limits.legs_per_order_max) ||
+        legs_.size() * party_.size() > book::kTicketsPerOrderMax) {
+      return refuse(refusal_code::invalid_field, "legs");
+    }
+    for (auto const& leg : legs_) {
+      auto const place = TRY(check_leg(book_, sale_, leg.departure, {leg.from, leg.to},
+                                       leg.place_class, now_, field_of(plan_.places.size())));
+      plan_.places.push_back(place);
+    }
+    fresh_ = fresh_terms(sale_, plan_.places, now_);
+    for (auto const& one : old_) {  // whether it may be changed does not depend on the new price
+      TRY(cost_of_replacing(one, fresh_, now_));
+    }
+    if (book_.slot_of(request_.new_order) != book::kNone) {
+      return refuse(refusal_code::invalid_field, "order");
+    }
+    // The currency can change while a booking has only lost tickets.
+    if (given_back_.empty() && plan_.cost.money != sale_.rules.schedule.money) {
+      return refuse(refusal_code::already_refunded);
+    }
+    return {};
+  }
+
+  result<void> check_travellers() const {
+    TRY(check_company(book_, sale_, request_.account, party_, plan_.places, plan_.replaces.order));
+    auto slots = std::vector<std::uint32_t>{};
+    std::ranges::transform(
+        ticket_ids_in(given_back_), std::back_inserter(slots),
+        [&](ticket_id id) { return book_.order(id.order).first_ticket + id.index; });
+    TRY(check_passengers(book_, sale_, party_, plan_.places, {slots}));
+    auto const route = expected_legs(sale_.rules.schedule, plan_.places);
+    TRY(check_route_connects(sale_.rules, route));
+    for (auto const& one : old_) {
+      TRY(check_route_fits(sale_.rules, *one.plan, replaced_, route));
+    }
+    return {};
+  }
+
+  // Whether the operator owes this passenger the new route at the old fare.
+  bool keeps_fare(std::size_t passenger) const {
+    auto const& old = old_[passenger];
+    return now_ < old.free_until && fresh_.from == old.terms.from && fresh_.to == old.terms.to &&
+           old.who.on_lap == party_[passenger].on_lap &&
+           std::ranges::all_of(
+               plan_.places,
+               [&](leg_place const& place) {
+                 return is_comparable_class(sale_, old, place, now_);
+               });
+  }
+
+  result<void> add_cost(std::size_t passenger) {
+    auto const& old = old_[passenger];
+    auto const ticket_on = [&](std::size_t leg) -> held_ticket& {
+      return plan_.cost.tickets[leg * party_.size() + passenger];
+    };
+    auto own = std::vector<held_ticket>(legs_.size());
+    for (auto i = std::size_t{0}; i < own.size(); ++i) {
+      own[i] = ticket_on(i);
+    }
+    auto const excess = total_price(own) - old.terms.price - book_.worth(old.lost);
+    if (excess > minor_units{} && keeps_fare(passenger)) {
+      spread_discount(excess, own);
+      plan_.cost.promo = promo_share(book_, replaced_);  // the old fare has the old discount
+    }
+    auto fresh = fresh_;
+    fresh.price = total_price(own);
+    auto const cost = TRY(cost_of_replacing(old, fresh, now_));
+    for (auto i = std::size_t{0}; i < own.size(); ++i) {
+      ticket_on(i).price = own[i].price;
+      ticket_on(i).marks = to_byte(cost.marks);
+    }
+    plan_.replaces.fee += cost.fee;
+    plan_.replaces.difference_fee += cost.difference_fee;
+    plan_.cost.lines.push_back({.tickets = mask_in(old.live, plan_.replaces.order),
+                                .price = old.terms.price,
+                                .new_price = fresh.price,
+                                .fee = cost.fee,
+                                .difference_fee = cost.difference_fee,
+                                .others = of_other_orders(old.live)});
+    // It is paid while both journeys are still ahead, or the day of the old one is not over.
+    auto const by_rules = now_ < old.terms.departs ? old.terms.departs : old.terms.travel_day_ends;
+    plan_.pay_by = std::min(plan_.pay_by, now_ < old.free_until ? old.free_until : by_rules);
+    return {};
+  }
+
+  book const& book_;
+  sale const& sale_;
+  change_tickets const& request_;
+  std::vector<replaced_legs> const& old_;
+  instant now_;
+  std::vector<passenger_ref> party_;
+  std::vector<leg_request> legs_;
+  ticket_set given_back_;
+  ticket_set replaced_;  // those, and the lost tickets
+  ticket_terms fresh_{};
+  change_plan plan_{};
+};
 
 }  // namespace
 
 result<change_plan> plan_change(book const& b,
                                 sale const& s,
-                                change_tickets const& asked,
+                                change_tickets const& request,
                                 instant now) {
-  auto const slot = TRY(own_order(b, asked.order, asked.account));
-  auto const& o = b.order(slot);
-  if (o.status == order_status::refunded || o.status == order_status::changed) {
-    return refuse(refusal_code::already_refunded);
+  auto const slot = TRY(own_order(b, request.order, request.account));
+  auto const plans = booking_plans(b, s, slot);
+  auto const old = TRY(legs_to_replace(b, s, plans, request, now));
+  if (booking_slots(b, slot).size() >= kOrdersPerBookingMax) {
+    return refuse(refusal_code::too_many_changes);
   }
-  if (o.status != order_status::ticketed) return refuse(refusal_code::not_changeable);
-  auto out = change_plan{};
-  out.old_tickets = TRY(wanted_tickets(b, slot, asked.tickets, asked.quoted, now));
-  if (b.changes().is_changing(slot)) return refuse(refusal_code::change_pending);
-  if ((out.old_tickets & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
-  auto const old = TRY(replaced_by(b, s, slot, out.old_tickets, now));
-
-  out.place = TRY(check_leg(b, s, asked.leg.departure, {asked.leg.from, asked.leg.to},
-                            asked.leg.place_class, now, {}));
-  for (auto const& one : old) {  // whether it may be changed does not depend on the new price
-    TRY(cost_of_replacing(one, fresh_terms(s, out.place, {}, now), now));
-  }
-  if (b.slot_of(asked.new_order) != book::kNone)
-    return refuse(refusal_code::invalid_field, "order");
-
-  auto const party = party_of(old);
-  TRY(check_company(b, s, asked.account, party, {&out.place, 1}, asked.order));
-  TRY(check_passengers(b, s, party, {&out.place, 1}, {o.first_ticket, out.old_tickets}));
-  auto leg = asked.leg;
-  leg.relay_parts_max = 1;  // a ticket for a ticket
-  TRY(add_tickets(s, out.place, party, leg, 0, {}, now, out.tickets));
-  TRY(check_children_left(
-      b, s.rules.limits, {.order = slot, .tickets = out.old_tickets, .replacements = out.tickets}));
-  for (auto i = std::size_t{0}; i < old.size(); ++i) {
-    auto const fresh = fresh_terms(s, out.place, out.tickets[i].price, now);
-    keep_fare(old[i], fresh, out.tickets[i], now);
-    add_cost(out, old[i], out.tickets[i], TRY(cost_of_replacing(old[i], fresh, now)));
-  }
-  out.cost.order = o.id;
-  out.cost.money = b.money(o);
-  out.cost.asked_at = now;
-  add_up(out);
-  out.pay_by = pay_by(s, old, fresh_terms(s, out.place, {}, now), now);
-  auto const unpaid = b.account(asked.account).unpaid;
-  if (out.cost.to_pay > minor_units{} &&
+  auto planner = change_planner{b, s, request, old, now};
+  auto out = TRY(planner.plan());
+  auto const unpaid = b.account(request.account).unpaid;
+  // Another hold must not strand somebody whose train was cancelled.
+  if (out.cost.to_pay > minor_units{} && out.replaces.rebooks.empty() &&
       std::cmp_greater_equal(unpaid, s.rules.limits.unpaid_orders_per_account_max)) {
     return refuse(refusal_code::unpaid_order_exists);
   }
-  TRY(check_quoted(asked.quoted, out.cost));
+  TRY(check_quoted(request.quoted, out.cost));
   return out;
 }
 

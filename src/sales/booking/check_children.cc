@@ -7,12 +7,11 @@
 #include <vector>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/booking_orders.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
 namespace {
-
-constexpr auto kChangeChainMax = 64;
 
 // A ticket of the account that is valid after the removal, or may become so.
 struct remaining_ticket {
@@ -76,20 +75,6 @@ class segment_party {
   std::map<std::uint32_t, payment_outcomes> pending_;
 };
 
-// The first order of a chain of changes, as far back as the orders are still in memory.
-order_id booking_of(book const& b, std::uint32_t slot) {
-  auto first = b.order(slot).id;
-  for (auto steps = 0; steps < kChangeChainMax && slot != book::kNone; ++steps) {
-    auto const* const change = b.changes().find(slot);
-    if (change == nullptr) {
-      break;
-    }
-    first = change->old_order;
-    slot = b.slot_of(first);
-  }
-  return first;
-}
-
 // The account's live orders that may have tickets for the departure.
 std::vector<std::uint32_t> live_orders_of_owner(book const& b,
                                                 std::uint32_t slot,
@@ -129,11 +114,9 @@ void set_dependency(book const& b, std::uint32_t slot, std::size_t index, remain
   if (b.order(slot).status == order_status::reserved) {
     t.depends_on = slot;
     t.valid_if_paid = true;
-  } else if (b.changes().is_changing(slot)) {
-    auto const change = b.changes().changing_to(slot);
-    if ((b.changes().find(change)->tickets >> index & 1U) != 0) {
-      t.depends_on = change;
-    }
+  } else if (auto const id = b.order(slot).id;
+             (b.changes().changing_tickets(id) >> index & 1U) != 0) {
+    t.depends_on = b.changes().changing_to(id);
   }
 }
 
@@ -144,11 +127,12 @@ std::vector<remaining_ticket> remaining_tickets(book const& b,
   for (auto const& t : removal.replacements) {
     out.push_back(remaining_from(t, t.departure, true));
   }
-  auto const booking = booking_of(b, removal.order);
-  for (auto const slot : live_orders_of_owner(b, removal.order, departure)) {
+  auto const first = b.slot_of(removal.tickets.front().order);
+  auto const booking = booking_id(b, first);
+  for (auto const slot : live_orders_of_owner(b, first, departure)) {
     auto const& o = b.order(slot);
-    auto const gone = b.refunded(slot) | (slot == removal.order ? removal.tickets : 0);
-    auto const in_booking = booking_of(b, slot) == booking;
+    auto const gone = b.refunded(slot) | mask_in(removal.tickets, o.id);
+    auto const in_booking = booking_id(b, slot) == booking;
     for (auto i = std::size_t{0}; i < o.tickets; ++i) {
       if ((gone >> i & 1U) == 0) {
         auto const& t = b.ticket(o, i);
@@ -193,12 +177,11 @@ result<void> check_segments_of(ticket_row const& adult,
 result<void> check_children_left(book const& b,
                                  sale_limits const& limits,
                                  ticket_removal const& removal) {
-  auto const& o = b.order(removal.order);
   auto remaining = std::vector<remaining_ticket>{};
   auto collected_for = book::kNone;  // the slot of a departure
-  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
-    auto const& t = b.ticket(o, i);
-    if ((removal.tickets >> i & 1U) == 0 || t.type == passenger_type::child) {
+  for (auto const id : ticket_ids_in(removal.tickets)) {
+    auto const& t = b.ticket(id);
+    if (t.type == passenger_type::child) {
       continue;
     }
     if (std::exchange(collected_for, t.departure) != t.departure) {

@@ -10,10 +10,9 @@
 
 namespace chepiao {
 
-// Tickets that a refund or a change takes out of an order, and those that a change issues instead.
+// Tickets that a refund or a change takes out of a booking, and those that a change issues instead.
 struct ticket_removal {
-  std::uint32_t order = 0;    // slot
-  std::uint64_t tickets = 0;  // bit i: ticket i
+  ticket_set const& tickets;
   std::span<held_ticket const> replacements = {};
 };
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <span>
 
@@ -11,14 +12,11 @@
 
 namespace chepiao {
 
-// Neighbouring tickets, by slot, that count as not there: what is asked for replaces them.
+// Tickets, by slot, that count as not there: what is asked for replaces them.
 struct overlooked_tickets {
-  std::uint32_t first = 0;
-  std::uint64_t mask = 0;  // bit i: ticket first + i
+  std::span<std::uint32_t const> slots{};
 
-  bool contains(std::uint32_t slot) const {
-    return slot >= first && slot - first < 64 && (mask >> (slot - first) & 1U) != 0;
-  }
+  bool contains(std::uint32_t slot) const { return std::ranges::count(slots, slot) > 0; }
 };
 
 // Would these journeys be more than a student may make in a year?

@@ -46,8 +46,7 @@ result<outcome> decide(book const& b, sale const&, check_in const& asked, instan
   // Who changes seats on the way has a ticket for each part, and is one passenger.
   auto const parts = with_linked(b, o, std::uint64_t{1} << asked.ticket) & ~gone;
   if ((b.checked_in(slot) & parts) != 0) return refuse(refusal_code::already_checked_in);
-  if (b.changes().is_changing(slot) &&
-      (b.changes().find(b.changes().changing_to(slot))->tickets & parts) != 0) {
+  if ((b.changes().changing_tickets(o.id) & parts) != 0) {
     return refuse(refusal_code::change_pending);
   }
   auto const& t = b.ticket(o, asked.ticket);

@@ -6,15 +6,19 @@
 
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "sales/booking/booking_orders.h"
+#include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_operation.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/find_seats.h"
 #include "sales/booking/find_stops.h"
+#include "sales/booking/kept_promo.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/protect_journeys.h"
 #include "sales/booking/recorded_route.h"
-#include "sales/booking/schedule_notices.h"
+#include "sales/booking/waitlist_change.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
@@ -82,27 +86,17 @@ std::optional<station_pair> stations_of(timetable const& schedule,
                       train->calls[std::to_underlying(t.to)].at};
 }
 
-// Does the new leg still come after the order's earlier legs, and before its later ones?
-bool fits_between_legs(book const& b,
-                       timetable const& schedule,
-                       std::uint32_t slot,
-                       std::uint64_t mask,
-                       leg_facts const& leg) {
-  auto const& o = b.order(slot);
-  auto const number = b.ticket(o, static_cast<std::size_t>(std::countr_zero(mask))).leg;
-  auto const ignored = b.refunded(slot) | mask;
-  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
-    auto const& t = b.ticket(o, i);
-    if ((ignored & ticket_bit(i)) != 0 || t.leg == number ||
-        !b.departure(t).carries(t.from, t.to)) {
-      continue;
-    }
-    auto const other = times_of(schedule, b, t);
-    if (other && (t.leg < number ? other->arrives > leg.from.at : other->departs < leg.to.at)) {
-      return false;
-    }
+// Does the new leg still connect with the booking's earlier and later legs?
+bool fits_between_legs(
+    book const& b, sale const& s, std::uint32_t slot, std::uint64_t mask, leg_place const& place) {
+  if (!may_have_connections(b, slot)) {
+    return true;
   }
-  return true;
+  auto const route = expected_legs(s.rules.schedule, {&place, 1});
+  auto const replaced = ticket_set{{b.order(slot).id, mask}};
+  return std::ranges::all_of(booking_plans(b, s, slot), [&](travel_plan const& plan) {
+    return check_route_fits(s.rules, plan, replaced, route, leg_order::of_all_journeys).has_value();
+  });
 }
 
 bool travels_there(book const& b, document_hash who, departure_id there) {
@@ -119,7 +113,6 @@ bool travels_there(book const& b, document_hash who, departure_id there) {
 struct moved {
   std::vector<held_ticket> tickets;
   std::vector<event> openings;
-  bool is_fee_free = false;  // the passengers did not choose a train at such another time
 };
 
 std::optional<moved> move_to(book const& b,
@@ -142,8 +135,7 @@ std::optional<moved> move_to(book const& b,
   if (!place) {
     return std::nullopt;
   }
-  auto const leg = leg_of(s.rules.schedule, *train, other.day, way->from, way->to);
-  if (!fits_between_legs(b, s.rules.schedule, slot, mask, leg)) {
+  if (!fits_between_legs(b, s, slot, mask, *place)) {
     return std::nullopt;
   }
   auto people = std::vector<held_ticket>{};
@@ -170,9 +162,6 @@ std::optional<moved> move_to(book const& b,
   }
   auto const& seats = found->front().seats;
   auto out = moved{};
-  auto const& route = before.routes[first];
-  out.is_fee_free = route.fee_free || (!route.sold.numbers.empty() &&
-                                       is_far_from_sold(s.rules.limits, route.sold, leg));
   if (place->opened == nullptr) {
     out.openings.emplace_back(opening_of(s.rules, *place));
   }
@@ -227,16 +216,15 @@ void add_move(book const& b,
                                      .money = b.money(o),
                                      .expires_at = now + s.rules.limits.hold_time,
                                      .tickets = std::move(to.tickets),
-                                     .replaces = std::move(change)});
+                                     .replaces = std::move(change),
+                                     .promo = promo_share(b, {{o.id, mask}})});
   events.emplace_back(tickets_changed{.order = id,
                                       .credit = credit,
                                       .returned = {},
                                       .cause = refund_cause::disruption,
                                       .old_order = o.id});
   events.emplace_back(order_ticketed{id});
-  if (to.is_fee_free) {
-    events.emplace_back(std::move(granted));
-  }
+  events.emplace_back(std::move(granted));  // the passengers did not choose this train
 }
 
 void add_refund(book const& b, std::uint32_t slot, std::uint64_t mask, std::vector<event>& events) {
@@ -265,8 +253,9 @@ class settlement {
       cancel(slot);
       return replacements.empty();
     }
-    if (book_.changes().is_changing(slot)) {  // nothing can be changed for them any more
-      cancel(book_.changes().changing_to(slot));
+    auto const id = book_.order(slot).id;
+    if (book_.changes().is_changing(id)) {  // nothing can be changed for them any more
+      cancel(book_.changes().changing_to(id));
       if (!replacements.empty()) {
         return false;
       }
@@ -282,12 +271,22 @@ class settlement {
       }
     }
     add_refund(book_, slot, mask, events_);
+    protect_rest(slot, mask);
     return true;
   }
   bool full(std::size_t orders) const { return moved_ || orders >= kRefundedPerRecordMax; }
   std::vector<event> take() { return std::move(events_); }
 
  private:
+  void protect_rest(std::uint32_t slot, std::uint64_t refunded) {
+    if (may_have_connections(book_, slot)) {
+      auto orders = booking_orders(book_, slot);
+      std::ranges::find(orders, book_.order(slot).id, &order_view::order)->refunded |= refunded;
+      std::ranges::move(protect_journeys(book_, sale_, orders, now_, next_trains::not_offered),
+                        std::back_inserter(events_));
+    }
+  }
+
   void cancel(std::uint32_t slot) {
     if (std::ranges::find(cancelled_, slot) == cancelled_.end()) {
       cancelled_.push_back(slot);
@@ -311,6 +310,7 @@ class settlement {
 result<outcome> decide(book const& b, sale const& s, cancel_departure const& asked, instant now) {
   auto there = TRY(check_operation(b, s, asked.departure, asked.replacements, now));
   there.events.emplace_back(departure_cancelled{asked.departure, asked.replacements});
+  std::ranges::move(cut_waitlist(b, asked.departure, {}, now), std::back_inserter(there.events));
   return outcome{.events = std::move(there.events), .answer = {}};
 }
 
@@ -323,6 +323,8 @@ result<outcome> decide(book const& b, sale const& s, shorten_departure const& as
   if (!part || whole) return refuse(refusal_code::not_served, "from");
   there.events.emplace_back(
       departure_shortened{asked.departure, asked.from, asked.to, asked.replacements});
+  std::ranges::move(cut_waitlist(b, asked.departure, {asked.from, asked.to}, now),
+                    std::back_inserter(there.events));
   return outcome{.events = std::move(there.events), .answer = {}};
 }
 

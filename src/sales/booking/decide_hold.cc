@@ -6,6 +6,7 @@
 #include <boost/container/small_vector.hpp>
 
 #include "sales/booking/check_account.h"
+#include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_party.h"
 #include "sales/booking/check_passengers.h"
@@ -49,19 +50,6 @@ result<leg_places> check_legs(book const& b, sale const& s, hold_seats const& as
     }
   }
   return places;
-}
-
-// Departures without stock, or with empty stock of another layout, get theirs first.
-void add_openings(selling_rules const& rules,
-                  leg_places const& places,
-                  std::vector<event>& events) {
-  for (auto i = std::size_t{0}; i < places.size(); ++i) {
-    auto const before = std::span{places}.first(i);
-    if (places[i].opened == nullptr &&
-        std::ranges::find(before, places[i].id, &leg_place::id) == before.end()) {
-      events.emplace_back(opening_of(rules, places[i]));
-    }
-  }
 }
 
 // One line a ticket.
@@ -109,6 +97,7 @@ result<outcome> hold(
   if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
   auto const party = TRY(check_party(asked, s.rules.limits));
   auto const places = TRY(check_legs(b, s, asked, now));
+  TRY(check_order_connects(s.rules, places, asked.channel));
   if (what_for == purpose::order) {
     TRY(check_admission(b, s, asked, now));
   }

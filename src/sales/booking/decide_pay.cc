@@ -1,6 +1,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/paid_order.h"
+#include "sales/booking/protect_journeys.h"
 
 namespace chepiao {
 namespace {
@@ -24,7 +25,7 @@ void add_payment(book const& b,
 
 }  // namespace
 
-result<outcome> decide(book const& b, sale const&, pay_order const& asked, instant now) {
+result<outcome> decide(book const& b, sale const& s, pay_order const& asked, instant now) {
   auto const at_counter = asked.staff != account_id{};
   auto const slot =
       TRY(at_counter ? any_order(b, asked.order) : own_order(b, asked.order, asked.account));
@@ -55,6 +56,7 @@ result<outcome> decide(book const& b, sale const&, pay_order const& asked, insta
     add_payment(b, slot, asked, out.events);
   }
   add_paid(b, slot, asked.method, out.events);
+  protect_paid_change(b, s, slot, now, out.events);
   return out;
 }
 

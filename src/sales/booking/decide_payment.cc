@@ -2,6 +2,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/paid_order.h"
+#include "sales/booking/protect_journeys.h"
 
 // Payments by a provider: the buyer pays there, and the provider tells.
 
@@ -81,6 +82,7 @@ result<outcome> decide(book const& b, sale const& s, take_payment const& asked, 
     if (now >= o.expires_at()) return refuse(refusal_code::hold_expired);
     received.pays_for = o.id;
     add_paid(b, slot, row->method, out.events, asked.is_test);
+    protect_paid_change(b, s, slot, now, out.events);
     return out;
   }
   if (auto again = bought_again(b, s, slot, asked.payment, row->amount, now)) {

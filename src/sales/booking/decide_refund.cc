@@ -2,8 +2,11 @@
 #include <utility>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/booking_orders.h"
 #include "sales/booking/check_children.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/journey_rights.h"
+#include "sales/booking/lost_tickets.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
@@ -12,8 +15,7 @@ namespace chepiao {
 namespace {
 
 struct refund_plan {
-  std::uint32_t order = 0;    // slot
-  std::uint64_t tickets = 0;  // bit by bit
+  std::vector<tickets_refunded> refunds;  // one for each order
   quote_view cost;
 };
 
@@ -37,40 +39,71 @@ result<minor_units> fee_if_waived(book const& b, ticket_row const& t) {
   return minor_units{};
 }
 
+result<ticket_set> tickets_to_refund(book const& b,
+                                     std::uint32_t slot,
+                                     refund_tickets const& asked,
+                                     instant now) {
+  auto const is_of_order = asked.booking_tickets.empty();
+  auto out = ticket_set{{asked.order}};
+  if (!is_of_order) {
+    out = TRY(tickets_of_booking(b, slot, asked.booking_tickets));
+  }
+  for (auto& part : out) {
+    auto const own = b.slot_of(part.order);
+    TRY(check_ticketed(b.order(own), refusal_code::not_refundable));
+    auto const indices = is_of_order ? asked.tickets : ticket_indices(part.tickets);
+    part.tickets = TRY(wanted_tickets(b, own, indices, asked.quoted, now));
+    if (!asked.waived && (part.tickets & b.checked_in(own)) != 0) {
+      return refuse(refusal_code::already_checked_in);
+    }
+  }
+  return out;
+}
+
+void add_refunded_ticket(refund_plan& to, ticket_id id, minor_units price, minor_units fee) {
+  if (to.refunds.empty() || to.refunds.back().order != id.order) {
+    to.refunds.push_back({.order = id.order, .tickets = {}});
+  }
+  to.refunds.back().tickets.push_back(id.index);
+  to.refunds.back().amount += price - fee;
+  to.refunds.back().fee += fee;
+  auto& line = to.cost.lines.emplace_back(quote_view::line{.price = price, .fee = fee});
+  if (id.order == to.cost.order) {
+    line.tickets = ticket_bit(id.index);
+  } else {
+    line.others.push_back({id.order, ticket_bit(id.index)});
+  }
+  to.cost.fee += fee;
+  to.cost.to_return += price - fee;
+}
+
 result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& asked, instant now) {
   auto const slot =
       TRY(asked.waived ? any_order(b, asked.order) : own_order(b, asked.order, asked.account));
-  auto const& o = b.order(slot);
-  if (o.status == order_status::refunded || o.status == order_status::changed) {
-    return refuse(refusal_code::already_refunded);
-  }
-  if (o.status != order_status::ticketed) return refuse(refusal_code::not_refundable);
-  auto const mask = TRY(wanted_tickets(b, slot, asked.tickets, asked.quoted, now));
-  if (!asked.waived && (mask & b.checked_in(slot)) != 0) {
-    return refuse(refusal_code::already_checked_in);
-  }
-
-  auto cost = quote_view{.order = o.id, .money = b.money(o), .lines = {}, .tickets = {}};
-  cost.asked_at = now;
-  auto refused = std::optional<refusal>{};
-  visit_tickets(mask, [&](std::uint8_t index) {
-    auto const& t = b.ticket(o, index);
-    auto fee = asked.waived ? fee_if_waived(b, t) : fee_of(b, s, o, index, now);
-    if (!fee) {
-      refused = refused ? std::move(refused) : std::move(fee).error();
-      return;
-    }
-    cost.lines.push_back({.tickets = std::uint64_t{1} << index, .price = t.price(), .fee = *fee});
-    cost.fee += *fee;
-    cost.to_return += t.price() - *fee;
+  auto const tickets = TRY(tickets_to_refund(b, slot, asked, now));
+  auto const ids = ticket_ids_in(tickets);
+  auto const may_share_a_right = std::ranges::any_of(ids, [&](ticket_id id) {
+    return may_have_connections(b, b.slot_of(id.order)) ||
+           b.is_fee_free(b.order(id.order), id.index);
   });
-  if (refused) return std::unexpected{*std::move(refused)};
+  auto const without_fee =
+      may_share_a_right ? free_together(b, booking_plans(b, s, slot), tickets, now) : ticket_set{};
+  auto out = refund_plan{};
+  out.cost.order = tickets.front().order;
+  out.cost.money = b.money(b.order(slot));
+  out.cost.asked_at = now;
+  for (auto const id : ids) {
+    auto const fee = TRY(asked.waived || has_ticket(without_fee, id)
+                             ? fee_if_waived(b, b.ticket(id))
+                             : fee_of(b, s, b.order(id.order), id.index, now));
+    add_refunded_ticket(out, id, b.ticket(id).price(), fee);
+  }
   // Staff decide for themselves: a waiver may be compensation for a journey that was made.
   if (!asked.waived) {
-    TRY(check_children_left(b, s.rules.limits, {.order = slot, .tickets = mask}));
+    TRY(check_children_left(b, s.rules.limits, {tickets}));
   }
-  TRY(check_quoted(asked.quoted, cost));
-  return refund_plan{.order = slot, .tickets = mask, .cost = std::move(cost)};
+  TRY(check_quoted(asked.quoted, out.cost));
+  return out;
 }
 
 }  // namespace
@@ -80,22 +113,22 @@ result<quote_view> quote(book const& b, sale const& s, refund_tickets const& ask
 }
 
 result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked, instant now) {
-  auto const planned = TRY(plan(b, s, asked, now));
-  auto happened = tickets_refunded{.order = asked.order,
-                                   .tickets = {},
-                                   .amount = planned.cost.to_return,
-                                   .fee = planned.cost.fee};
-  if (asked.waived) {
-    happened.cause = refund_cause::waived;
-    happened.staff = asked.waived->staff;
-    happened.reason = asked.waived->reason;
+  auto planned = TRY(plan(b, s, asked, now));
+  auto const first = b.slot_of(planned.cost.order);
+  auto const after = b.refunded(first) | ticket_mask(planned.refunds.front().tickets);
+  auto out = outcome{.events = {},
+                     .answer = recorded_result{.order = planned.cost.order,
+                                               .status = b.status_without(first, after),
+                                               .refunded = after}};
+  for (auto& refund : planned.refunds) {
+    if (asked.waived) {
+      refund.cause = refund_cause::waived;
+      refund.staff = asked.waived->staff;
+      refund.reason = asked.waived->reason;
+    }
+    out.events.emplace_back(std::move(refund));
   }
-  visit_tickets(planned.tickets, [&](std::uint8_t index) { happened.tickets.push_back(index); });
-  auto const after = b.refunded(planned.order) | planned.tickets;
-  return outcome{.events = {std::move(happened)},
-                 .answer = recorded_result{.order = asked.order,
-                                           .status = b.status_without(planned.order, after),
-                                           .refunded = after}};
+  return out;
 }
 
 }  // namespace chepiao

@@ -7,6 +7,7 @@
 #include "sales/booking/announcement.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/status_notices.h"
+#include "sales/booking/waitlist_change.h"
 
 namespace chepiao {
 namespace {
@@ -23,6 +24,9 @@ outcome status_outcome(book const& b,
   }
   auto notices = there.row != nullptr ? status_notices(b, s, *there.row, next, now)
                                       : std::vector<order_affected>{};
+  if (there.row != nullptr) {
+    std::ranges::move(waitlist_notices(b, *there.row, next, now), std::back_inserter(notices));
+  }
   auto out = outcome{.events = std::move(there.opening), .answer = {}};
   out.events.emplace_back(departure_status_set{.departure = id, .status = std::move(next)});
   std::ranges::move(notices, std::back_inserter(out.events));

@@ -164,13 +164,22 @@ void departure_planner::assess_order(departure_row const& row,
   if (changed.empty()) {
     return;
   }
-  auto notice = schedule_notice(book_, sale_.rules.limits, slot, changed,
-                                [this](ticket_row const& t) { return future_times_of(t); });
+  auto notice = schedule_notice(book_, sale_.rules.limits, slot, changed);
+  auto protection = protect_retimed(
+      book_, sale_, slot, [this](ticket_row const& t) { return future_times_of(t); }, now_);
+  // The notice of the new times speaks for the whole booking.
+  for (auto& each : protection) {
+    each.notifies = false;
+    if (each.order == o.id) {
+      notice.fee_free = ticket_indices(ticket_mask(notice.fee_free) | ticket_mask(each.fee_free));
+    }
+  }
   out.counts.fee_free +=
       static_cast<std::uint32_t>(std::ranges::count_if(notice.fee_free, [&](std::uint8_t index) {
         return &book_.departure(book_.ticket(o, index)) == &row;
       }));
   out.notices.push_back(std::move(notice));
+  std::ranges::move(protection, std::back_inserter(out.notices));
 }
 
 std::optional<departure_plan> departure_planner::plan(changed_departure const& changed) {

@@ -2,10 +2,13 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <vector>
 
 #include "platform/base/bytes.h"
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
+#include "sales/event/order_tickets.h"
 
 namespace chepiao {
 
@@ -17,6 +20,10 @@ struct exchange_row {
   minor_units credit{};                        // what they are worth
   minor_units fee{};                           // for the change, and on the difference
   bool pending = true;                         // the old tickets are still there
+  ticket_set others{};                         // as in exchange, like the next
+  ticket_set rebooks{};
+
+  ticket_set parts() const { return ticket_set_of({old_order, tickets}, others); }
 
   // What has to be paid for, and what comes back from, new tickets of this price.
   minor_units due(minor_units price) const {
@@ -39,21 +46,32 @@ class exchanges {
   void complete(std::uint32_t order);
   // Nothing came of a pending one. Gives the slot of the old order.
   std::uint32_t abandon(std::uint32_t order);
-  void forget(std::uint32_t order) { rows_.erase(order); }
+  void forget(std::uint32_t order);
 
   exchange_row const* find(std::uint32_t order) const;  // null: the order replaces nothing
   // Are tickets of this order about to be changed?
-  bool is_changing(std::uint32_t old_order) const { return changing_.contains(old_order); }
+  bool is_changing(order_id old_order) const { return changing_.contains(old_order); }
   // By which new order.
-  std::uint32_t changing_to(std::uint32_t old_order) const { return changing_.at(old_order); }
+  std::uint32_t changing_to(order_id old_order) const { return changing_.at(old_order); }
+  // Which of them, bit by bit.
+  std::uint64_t changing_tickets(order_id old_order) const;
+  // The orders whose `old_order` this is, whatever became of them.
+  std::vector<std::uint32_t> changes_of(order_id old_order) const;
 
   // load() into a new one; throws corrupt_bytes.
   void save(byte_writer&) const;
   void load(byte_reader&);
+  // `others` and `rebooks`, which snapshots have from version 11 on. Loaded after load(); gives the
+  // orders that have some.
+  bool has_journey_changes() const;
+  void save_journey_changes(byte_writer&) const;
+  std::vector<std::uint32_t> load_journey_changes(byte_reader&);
 
  private:
   std::map<std::uint32_t, exchange_row> rows_;
-  std::map<std::uint32_t, std::uint32_t> changing_;  // follows from the rows: old to new
+  // These follow from the rows: old order to new.
+  std::map<order_id, std::uint32_t> changing_;
+  std::set<std::pair<order_id, std::uint32_t>> changes_;
 };
 
 }  // namespace chepiao

@@ -81,11 +81,11 @@ std::optional<join_waitlist> with_current_stops(timetable const& schedule,
 
 std::optional<change_tickets> with_current_stops(timetable const& schedule,
                                                  change_tickets const& asked) {
-  if (!has_stale_stops(schedule, asked.leg)) {
-    return std::nullopt;
+  auto out = with_refreshed_parts(schedule, asked, &change_tickets::onward);
+  if (has_stale_stops(schedule, asked.leg)) {
+    out = out.value_or(asked);
+    refresh_stops(schedule, out->leg);
   }
-  auto out = asked;
-  refresh_stops(schedule, out.leg);
   return out;
 }
 

@@ -2,30 +2,67 @@
 
 #include "platform/base/check.h"
 #include "sales/booking/book.h"
+#include "sales/booking/booking_orders.h"
 #include "sales/booking/hashes.h"
 
 // What is over leaves the book.
 
 namespace chepiao {
 
-void book::note_if_over(std::uint32_t slot, instant at) {
-  auto& o = orders_[slot];
-  if (o.used && !o.over && may_leave(slot)) {
-    if (over_.empty()) {
-      over_since_ = at;
+// Whether it has a lost ticket whose departure is not closed.
+bool book::may_be_rebooked(std::uint32_t slot) const {
+  auto const& o = orders_[slot];
+  if (!o.has_refunds) {
+    return false;
+  }
+  for (auto const& gone : refunds_.at(slot)) {
+    for (auto const index : ticket_indices(gone.changed ? 0 : gone.tickets)) {
+      auto const t = ticket(o, index);
+      auto const* const history = find_history(o.first_ticket + index);
+      if (departure(t).stock &&
+          (t.place == ticket_place::none || (history != nullptr && history->cancelled))) {
+        return true;
+      }
     }
-    o.over = true;
-    over_.push_back(slot);
+  }
+  return false;
+}
+
+bool book::leaves_alone(std::uint32_t slot) const {
+  auto const& o = orders_[slot];
+  return o.is_abandoned() || (!o.has_refunds && exchanges_.find(slot) == nullptr);
+}
+
+void book::note_if_over(std::uint32_t slot, instant at) {
+  auto const is_over = [&](std::uint32_t each) {
+    return may_leave(each) && !may_be_rebooked(each);
+  };
+  auto const list = [&](std::uint32_t each) {
+    if (!orders_[each].over) {
+      over_since_ = over_.empty() ? at : over_since_;
+      orders_[each].over = true;
+      over_.push_back(each);
+    }
+  };
+  if (!orders_[slot].used || orders_[slot].over || !is_over(slot)) {
+    return;
+  }
+  if (leaves_alone(slot)) {
+    list(slot);
+  } else if (auto const all = booking_slots(*this, slot); std::ranges::all_of(all, is_over)) {
+    std::ranges::for_each(all, list);
   }
 }
 
 void book::add_key(std::uint32_t slot) {
-  auto& o = orders_[slot];
-  o.add_key();
-  if (o.over) {  // it ended with this very command
-    CHECK(over_.back() == slot);
-    over_.pop_back();
-    o.over = false;
+  orders_[slot].add_key();
+  if (orders_[slot].over) {  // it ended with this very command, so its booking was listed last
+    auto const all = leaves_alone(slot) ? std::vector{slot} : booking_slots(*this, slot);
+    while (!over_.empty() && std::ranges::count(all, over_.back()) > 0) {
+      orders_[over_.back()].over = false;
+      over_.pop_back();
+    }
+    CHECK(!orders_[slot].over);
   }
 }
 
@@ -74,19 +111,27 @@ void book::remove(std::uint32_t slot) {
   }
 }
 
-void book::apply(orders_settled const& e, instant) {
+void book::apply(orders_settled const& e, instant at) {
   CHECK(!e.orders.empty());
+  auto listed = e.orders.size();
+  auto left_behind = std::vector<std::uint32_t>{};
   for (auto const id : e.orders) {
     auto const slot = existing(id);
-    CHECK(orders_[slot].over);
+    if (!orders_[slot].over) {  // earlier releases did not keep a booking together
+      CHECK(may_leave(slot));
+      std::ranges::copy(booking_slots(*this, slot), std::back_inserter(left_behind));
+      --listed;
+    }
     remove(slot);
   }
-  auto listed = e.orders.size();
   for (; !over_.empty() && !orders_[over_.front()].over; --listed) {
     over_.pop_front();
   }
   if (listed > 0) {  // a book that was loaded may list them in another order
     std::erase_if(over_, [this](std::uint32_t slot) { return !orders_[slot].over; });
+  }
+  for (auto const slot : left_behind) {
+    note_if_over(slot, at);
   }
 }
 

@@ -331,6 +331,14 @@ void book::seek_over() {
   }
 }
 
+void book::load_journey_changes(byte_reader& in) {
+  for (auto const slot : exchanges_.load_journey_changes(in)) {
+    auto const& change = *exchanges_.find(slot);
+    require(is_order(slot) && (!change.pending || fits(slot, change)),
+            "a change of tickets that cannot be");
+  }
+}
+
 // What belongs to some orders only.
 void book::load_side_tables(byte_reader& in) {
   waiting_.load(in);
@@ -355,9 +363,7 @@ void book::load_side_tables(byte_reader& in) {
     if (auto const* const change = exchanges_.find(slot); change != nullptr && change->pending) {
       auto const old = change->old_slot;
       require(is_order(old) && orders_[old].id == change->old_order &&
-                  orders_[old].status == order_status::ticketed &&
-                  o.status == order_status::reserved && (change->tickets & refunded(old)) == 0 &&
-                  std::bit_width(change->tickets) <= orders_[old].tickets,
+                  o.status == order_status::reserved && fits(slot, *change),
               "a change of tickets that cannot be");
     }
   }

@@ -1,35 +1,33 @@
 #include "sales/booking/next_train.h"
 
-#include <algorithm>
-
 #include "catalog/timetable/search.h"
 #include "sales/booking/check_leg.h"
-#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 namespace {
 
-bool has_free_seats(
+std::optional<leg_place> place_with_seats(
     book const& b, sale const& s, direct_journey const& way, std::size_t seats, instant now) {
   auto const& schedule = s.rules.schedule;
   auto const coaches =
       formation_run(schedule, *schedule.find(way.departure.service), b.find(way.departure));
-  return coaches &&
-         std::ranges::any_of(schedule.formations[*coaches].classes, [&](class_seats const& of) {
-           auto const place =
-               check_leg(b, s, way.departure, {way.from, way.to}, of.place_class, now, {});
-           if (!place || place->opened == nullptr) {
-             return place && of.seats.size() >= seats;
-           }
-           auto const& stock = *place->opened->stock;
-           return stock.count_free(stock.class_position(of.place_class).value(), place->stops) >=
-                  seats;
-         });
+  if (!coaches) return std::nullopt;
+  for (auto const& of : schedule.formations[*coaches].classes) {
+    auto const place = check_leg(b, s, way.departure, {way.from, way.to}, of.place_class, now, {});
+    if (!place) continue;
+    auto vacant = of.seats.size();
+    if (place->opened != nullptr) {
+      auto const& stock = *place->opened->stock;
+      vacant = stock.count_free(stock.class_position(of.place_class).value(), place->stops);
+    }
+    if (vacant >= seats) return *place;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
 
-std::optional<leg_facts> next_train(book const& b,
+std::optional<leg_place> next_train(book const& b,
                                     sale const& s,
                                     onward_trip const& trip,
                                     instant now) {
@@ -37,10 +35,8 @@ std::optional<leg_facts> next_train(book const& b,
   auto const first_day = schedule.local_date(trip.from, trip.not_before);
   for (auto const day : {first_day, first_day + 1}) {
     for (auto const& way : direct_journeys(schedule, {trip.from}, {trip.to}, day)) {
-      if (way.departs >= trip.not_before && has_free_seats(b, s, way, trip.seats, now)) {
-        return leg_of(schedule, *schedule.find(way.departure.service), way.departure.day, way.from,
-                      way.to);
-      }
+      if (way.departs < trip.not_before) continue;
+      if (auto const place = place_with_seats(b, s, way, trip.seats, now)) return place;
     }
   }
   return std::nullopt;

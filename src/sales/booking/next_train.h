@@ -6,6 +6,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "sales/booking/book.h"
+#include "sales/booking/check_leg.h"
 #include "sales/booking/sale.h"
 #include "sales/event/itinerary.h"
 
@@ -20,6 +21,6 @@ struct onward_trip {
 
 // The first direct train, on the day of `not_before` or the next, that is on sale and has the seats
 // free in one class. Scheduled times count, because a delay may shrink.
-std::optional<leg_facts> next_train(book const&, sale const&, onward_trip const&, instant now);
+std::optional<leg_place> next_train(book const&, sale const&, onward_trip const&, instant now);
 
 }  // namespace chepiao

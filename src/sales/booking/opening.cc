@@ -1,5 +1,6 @@
 #include "sales/booking/opening.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sales/live_catalog/itinerary_of.h"
@@ -34,6 +35,18 @@ departure_opened opening_of(selling_rules const& rules, leg_place const& place) 
           .closes_at =
               schedule.arrives_at(*place.train, place.id.day, last_stop) + rules.limits.close_after,
           .route = itinerary_of(schedule, *place.train, place.id.day)};
+}
+
+void add_openings(selling_rules const& rules,
+                  std::span<leg_place const> places,
+                  std::vector<event>& events) {
+  for (auto i = std::size_t{0}; i < places.size(); ++i) {
+    auto const before = places.first(i);
+    if (places[i].opened == nullptr &&
+        std::ranges::find(before, places[i].id, &leg_place::id) == before.end()) {
+      events.emplace_back(opening_of(rules, places[i]));
+    }
+  }
 }
 
 }  // namespace chepiao

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sales/booking/check_leg.h"
@@ -17,5 +18,8 @@ std::vector<departure_opened::class_stock> stock_of(selling_rules const&, format
 
 // How the departure gets its stock, by the timetable of this moment.
 departure_opened opening_of(selling_rules const&, leg_place const&);
+
+// Departures without stock, or with empty stock of another layout, get theirs first.
+void add_openings(selling_rules const&, std::span<leg_place const>, std::vector<event>&);
 
 }  // namespace chepiao

@@ -33,6 +33,10 @@ class order_row {
   bool is_provider_test : 1 = false;
   static constexpr auto kSavedTestBit = std::uint8_t{0x80};  // in the snapshot's byte of `method`
 
+  // It ended without tickets being issued.
+  bool is_abandoned() const {
+    return status == order_status::cancelled || status == order_status::expired;
+  }
   instant created_at() const {
     return instant{milliseconds{static_cast<std::int64_t>(created_ms_and_keys_ >> 8U)}};
   }

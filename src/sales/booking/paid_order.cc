@@ -17,7 +17,8 @@ void add_paid(book const& b,
     events.emplace_back(tickets_changed{.order = o.id,
                                         .credit = change->credit,
                                         .returned = change->left_over(b.total(o)),
-                                        .old_order = change->old_order});
+                                        .old_order = change->old_order,
+                                        .others = change->others});
   }
   events.emplace_back(order_ticketed{o.id});
 }

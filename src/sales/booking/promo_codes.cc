@@ -56,6 +56,11 @@ void promo_codes::take(std::uint32_t order, account_id account, promo_use const&
   ++code.uses_by_account[account];
 }
 
+void promo_codes::keep(std::uint32_t order, promo_use const& use) {
+  auto const is_first = orders_.emplace(order, use).second;
+  CHECK(is_first && codes_.contains(use.code));
+}
+
 void promo_codes::mark_paid(std::uint32_t order) {
   if (auto const use = orders_.find(order); use != orders_.end()) {
     auto& code = existing(use->second.code);

@@ -31,6 +31,8 @@ class promo_codes {
   // --- the fold. Orders are slots; the last three ignore an order without a code.
   void define(promo_code_defined const&, instant at);
   void take(std::uint32_t order, account_id, promo_use const&);
+  // For a change, which takes no use: mark_paid() and give_back() are not for its order.
+  void keep(std::uint32_t order, promo_use const&);
   void mark_paid(std::uint32_t order);
   void give_back(std::uint32_t order, account_id);
   void forget(std::uint32_t order) { orders_.erase(order); }

@@ -37,15 +37,25 @@ bool is_in_travel_period(promo_terms const& terms, held_ticket const& ticket) {
   return terms.first_travel_day.value_or(day) <= day && day <= terms.last_travel_day.value_or(day);
 }
 
+}  // namespace
+
+minor_units total_price(std::span<held_ticket const> tickets) {
+  auto total = minor_units{};
+  for (auto const& ticket : tickets) {
+    total += ticket.price;
+  }
+  return total;
+}
+
 // A percentage is rounded half up.
 result<minor_units> discount_on(promo_terms const& terms,
-                                order_reserved const& order,
-                                minor_units total) {
+                                std::span<held_ticket const> tickets,
+                                currency money) {
+  auto const total = total_price(tickets);
   auto const names_amounts =
       terms.amount_off > minor_units{} || terms.minimum_total > minor_units{};
   auto const is_covered = [&](held_ticket const& t) { return is_in_travel_period(terms, t); };
-  if ((names_amounts && terms.money != order.money) ||
-      !std::ranges::all_of(order.tickets, is_covered)) {
+  if ((names_amounts && terms.money != money) || !std::ranges::all_of(tickets, is_covered)) {
     return refuse(refusal_code::promo_code_not_applicable, kPromoField);
   }
   if (total < terms.minimum_total) {
@@ -61,7 +71,8 @@ result<minor_units> discount_on(promo_terms const& terms,
 }
 
 // Rounding the running sum makes the shares add up to the discount, with none above its price.
-void spread_discount(minor_units discount, minor_units total, std::vector<held_ticket>& tickets) {
+void spread_discount(minor_units discount, std::span<held_ticket> tickets) {
+  auto const total = total_price(tickets);
   __extension__ using wide = __int128;
   auto prices = minor_units{};
   auto taken = minor_units{};
@@ -74,8 +85,6 @@ void spread_discount(minor_units discount, minor_units total, std::vector<held_t
   }
 }
 
-}  // namespace
-
 result<void> apply_promo_code(promo_codes const& codes,
                               promo_claim const& claim,
                               instant now,
@@ -83,12 +92,8 @@ result<void> apply_promo_code(promo_codes const& codes,
   auto const* const code = codes.find(claim.code);
   if (code == nullptr) return refuse(refusal_code::unknown_promo_code, kPromoField);
   TRY(check_promo_available(codes, *code, claim, order.account, now));
-  auto total = minor_units{};
-  for (auto const& ticket : order.tickets) {
-    total += ticket.price;
-  }
-  auto const discount = TRY(discount_on(code->definition.terms, order, total));
-  spread_discount(discount, total, order.tickets);
+  auto const discount = TRY(discount_on(code->definition.terms, order.tickets, order.money));
+  spread_discount(discount, order.tickets);
   order.promo = promo_use{.code = claim.code, .discount = discount};
   return {};
 }

@@ -1,6 +1,8 @@
 #include "sales/booking/sandbox_orders.h"
 
+#include <algorithm>
 #include <cstddef>
+#include <vector>
 
 namespace chepiao {
 namespace {
@@ -24,22 +26,25 @@ bool is_test_order(book const& b, std::uint32_t slot, order_status status) {
       status == order_status::cancelled || status == order_status::expired) {
     return false;
   }
-  for (;;) {
+  auto sources = std::vector<std::uint32_t>{};  // the orders whose money has reached this one
+  for (auto next = std::size_t{0};; slot = sources[next++]) {
     // An order for which nothing was due keeps the default method, which is the sandbox.
     if (b.order(slot).is_provider_test ||
         (b.order(slot).method == payment_method::sandbox && b.due(slot) > minor_units{})) {
       return true;
     }
     auto const* const change = b.changes().find(slot);
-    if (change == nullptr || change->credit == minor_units{}) {
-      return false;
+    auto const has_credit = change != nullptr && change->credit > minor_units{};
+    for (auto const& part : has_credit ? change->parts() : ticket_set{}) {
+      auto const old = b.slot_of(part.order);
+      if (old == book::kNone) {  // it has left memory, but real money would have moved on
+        auto const real = b.payments().funding_left(b.order(slot).id);
+        if (!real || *real < worth_of_valid_tickets(b, slot)) return true;
+      } else if (std::ranges::count(sources, old) == 0) {
+        sources.push_back(old);
+      }
     }
-    auto const old = b.slot_of(change->old_order);
-    if (old == book::kNone) {  // it has left memory, but real money would have moved to this order
-      auto const real = b.payments().funding_left(b.order(slot).id);
-      return !real || *real < worth_of_valid_tickets(b, slot);
-    }
-    slot = old;
+    if (next == sources.size()) return false;
   }
 }
 

@@ -7,15 +7,13 @@
 
 #include "sales/booking/book.h"
 #include "sales/booking/recorded_route.h"
+#include "sales/booking/sale.h"
 #include "sales/command/sale_limits.h"
 #include "sales/event/event.h"
 
 // What a buyer is told, and granted, when a catalog version changes tickets.
 
 namespace chepiao {
-
-// Whether the leg leaves or arrives so far from what was sold that fees are waived.
-bool is_far_from_sold(sale_limits const&, leg_facts const& sold, leg_facts const& now);
 
 // A ticket that gets another time, train number or seat.
 struct changed_ticket {
@@ -27,11 +25,14 @@ struct changed_ticket {
 // will not be travelled with.
 using future_times = std::function<std::optional<journey_times>(ticket_row const&)>;
 
-// `changed` is in order of index. A broken connection makes all tickets of the order fee-free.
+// `changed` is in order of index.
 order_affected schedule_notice(book const&,
                                sale_limits const&,
                                std::uint32_t slot,
-                               std::vector<changed_ticket> const& changed,
-                               future_times const&);
+                               std::vector<changed_ticket> const& changed);
+
+// protect_journeys() for the booking of this order, by its future times.
+std::vector<order_affected> protect_retimed(
+    book const&, sale const&, std::uint32_t slot, future_times const&, instant now);
 
 }  // namespace chepiao

@@ -9,8 +9,8 @@
 #include <set>
 #include <utility>
 
-#include "catalog/timetable/transfer_table.h"
-#include "sales/booking/next_train.h"
+#include "sales/booking/booking_orders.h"
+#include "sales/booking/protect_journeys.h"
 
 namespace chepiao {
 namespace {
@@ -60,39 +60,61 @@ class status_change {
     return has_new_delays_ || before_.platforms != next_.platforms;
   }
 
-  // The most important first.
-  std::vector<order_affected> effects_on(std::uint32_t slot) const {
-    auto const& order = book_.order(slot);
-    auto const legs = legs_of(slot);
+  // `slots` are the orders of one booking that have tickets on the departure. The most important
+  // effect comes first.
+  std::vector<order_affected> effects_on(std::vector<std::uint32_t> const& slots) const {
     auto out = std::vector<order_affected>{};
-    auto const add = [&](std::optional<order_affected> effect) {
-      if (effect) {
-        effect->order = order.id;
-        effect->notifies = out.empty();
-        out.push_back(*std::move(effect));
-      }
-    };
-    for (auto const& leg : legs) {
-      if (leg.row == &row_) {
-        add(skipping(order, leg));
-      }
-    }
-    for (auto i = std::size_t{1}; has_new_delays_ && i < legs.size(); ++i) {
-      if (legs[i - 1].row == &row_ || legs[i].row == &row_) {
-        add(missed_connection(order, legs[i - 1], legs[i]));
+    auto lesser = std::vector<order_affected>{};
+    for (auto const slot : slots) {
+      auto const& order = book_.order(slot);
+      auto const add = [&](std::vector<order_affected>& to, std::optional<order_affected> effect) {
+        if (effect) to.emplace_back(*std::move(effect)).order = order.id;
+      };
+      for (auto const& leg : legs_of(slot)) {
+        add(out, skipping(order, leg));
+        if (!leg.is_skipped && now_ < leg.expected_arrival()) {
+          add(lesser, has_new_delays_ ? delay(order, leg) : std::nullopt);
+          add(lesser, platform_change(leg));
+        }
       }
     }
-    for (auto const& leg : legs) {
-      if (leg.row == &row_ && !leg.is_skipped && now_ < leg.expected_arrival()) {
-        add(has_new_delays_ ? delay(order, leg) : std::nullopt);
-        add(platform_change(leg));
-      }
+    if (has_new_delays_ && (slots.size() > 1 || may_have_connections(book_, slots.front()))) {
+      std::ranges::move(protect_journeys(book_, sale_, booking_after(slots.front(), out), now_),
+                        std::back_inserter(out));
+    }
+    std::ranges::move(lesser, std::back_inserter(out));
+    auto notified = std::set<order_id>{};
+    for (auto& each : out) {
+      each.notifies = each.notifies && notified.insert(each.order).second;
     }
     return out;
   }
 
  private:
-  // In order of travel. The parts of a leg on which passengers change seats count as one.
+  // The booking's orders under the new status, with the rights that `granted` gives.
+  std::vector<order_view> booking_after(std::uint32_t slot,
+                                        std::vector<order_affected> const& granted) const {
+    auto freed = ticket_set{};
+    for (auto const& each : granted) {
+      add_to(freed, order_tickets{each.order, ticket_mask(each.fee_free)});
+    }
+    auto orders = booking_orders(book_, slot);
+    for (auto& order : orders) {
+      for (auto const& leg : legs_of(book_.slot_of(order.order))) {
+        for (auto const i : leg.tickets) {
+          auto const& t = order.tickets[i];
+          auto& route = order.routes[i];
+          route.status.departure_delay = next_.delay_at(t.from);
+          route.status.arrival_delay = next_.arrival_delay_at(t.to);
+          route.status.cancelled = next_.skips_either(t.from, t.to);
+          route.fee_free = route.fee_free || has_ticket(freed, {order.order, i});
+        }
+      }
+    }
+    return orders;
+  }
+
+  // Those on this departure. The parts of a leg on which passengers change seats count as one.
   std::vector<booked_leg> legs_of(std::uint32_t slot) const {
     auto const& order = book_.order(slot);
     auto const gone = book_.refunded(slot);
@@ -100,8 +122,9 @@ class status_change {
     for (auto i = std::uint8_t{0}; i < order.tickets; ++i) {
       auto const& t = book_.ticket(order, i);
       auto const& row = book_.departure(t);
-      if ((gone >> i & 1U) != 0 || t.place == ticket_place::none || !row.stock || !row.route.run ||
-          row.route.run->stops.size() != row.stops || !row.carries(t.from, t.to)) {
+      if (&row != &row_ || (gone >> i & 1U) != 0 || t.place == ticket_place::none || !row.stock ||
+          !row.route.run || row.route.run->stops.size() != row.stops ||
+          !row.carries(t.from, t.to)) {
         continue;
       }
       auto& leg = by_number.try_emplace(t.leg, booked_leg{&row, t.from, t.to}).first->second;
@@ -112,11 +135,9 @@ class status_change {
     auto out = std::vector<booked_leg>{};
     out.reserve(by_number.size());
     for (auto& [number, leg] : by_number) {
-      if (auto const* const status = leg.row == &row_ ? &next_ : leg.row->status.get()) {
-        leg.departure_delay = status->delay_at(leg.from);
-        leg.arrival_delay = status->arrival_delay_at(leg.to);
-        leg.is_skipped = status->skips_either(leg.from, leg.to);
-      }
+      leg.departure_delay = next_.delay_at(leg.from);
+      leg.arrival_delay = next_.arrival_delay_at(leg.to);
+      leg.is_skipped = next_.skips_either(leg.from, leg.to);
       out.push_back(std::move(leg));
     }
     std::ranges::stable_sort(out, {}, &booked_leg::departs);
@@ -180,41 +201,6 @@ class status_change {
                           .fee_free = {}};
   }
 
-  bool is_missed(booked_leg const& feeder, booked_leg const& onward) const {
-    // A connection that was sold with less than the usual time is kept with that much.
-    auto const needed = std::min<milliseconds>(sale_.rules.limits.connection_min,
-                                               onward.departs() - feeder.arrives());
-    return feeder.row != onward.row &&
-           onward.expected_departure() < feeder.expected_arrival() + needed &&
-           !stays_on_board(sale_.rules.schedule, {feeder.row->id, feeder.to},
-                           {onward.row->id, onward.from});
-  }
-
-  std::optional<order_affected> missed_connection(order_row const& order,
-                                                  booked_leg const& feeder,
-                                                  booked_leg const& onward) const {
-    auto const is_over = now_ >= std::max(feeder.expected_arrival(), onward.expected_arrival());
-    if (is_over || feeder.is_skipped || onward.is_skipped || !is_missed(feeder, onward) ||
-        book_.notified_missed(order, onward.tickets.front())) {
-      return std::nullopt;
-    }
-    auto const seats = std::ranges::count_if(onward.tickets, [&](std::uint8_t i) {
-      auto const& t = book_.ticket(order, i);
-      return t.from == onward.from && t.place != ticket_place::lap;
-    });
-    auto const trip = onward_trip{
-        .from = onward.stop(onward.from).station.id,
-        .to = onward.stop(onward.to).station.id,
-        .not_before = std::max(now_, feeder.expected_arrival() + sale_.rules.limits.connection_min),
-        .seats = static_cast<std::size_t>(seats)};
-    return order_affected{.order = {},
-                          .change = order_change::connection_missed,
-                          .tickets = onward.tickets,
-                          .fee_free = not_yet_fee_free(order, onward),
-                          .delay = feeder.arrival_delay,
-                          .alternative = next_train(book_, sale_, trip, now_)};
-  }
-
   book const& book_;
   sale const& sale_;
   departure_row const& row_;
@@ -236,12 +222,15 @@ std::vector<order_affected> status_notices(book const& b,
   if (!change.concerns_passengers()) {
     return out;
   }
-  auto slots = std::set<std::uint32_t>{};
+  auto bookings = std::vector<std::vector<std::uint32_t>>{};
+  auto positions = std::map<order_id, std::size_t>{};
   for (auto const ticket : b.live_tickets_on(row)) {
-    slots.insert(ticket.order);
+    auto const [at, is_new] = positions.try_emplace(booking_id(b, ticket.order), bookings.size());
+    auto& slots = is_new ? bookings.emplace_back() : bookings[at->second];
+    if (slots.empty() || slots.back() != ticket.order) slots.push_back(ticket.order);
   }
-  for (auto const slot : slots) {
-    std::ranges::move(change.effects_on(slot), std::back_inserter(out));
+  for (auto const& slots : bookings) {
+    std::ranges::move(change.effects_on(slots), std::back_inserter(out));
   }
   return out;
 }

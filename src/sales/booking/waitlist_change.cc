@@ -105,4 +105,54 @@ waitlist_change change_waitlist(book const& b,
   return out;
 }
 
+std::vector<event> cut_waitlist(book const& b, departure_id id, stretch runs, instant now) {
+  auto out = std::vector<event>{};
+  b.waitlist().visit_rows([&](std::uint32_t slot, waiting_row const& request) {
+    auto const& o = b.order(slot);
+    if (!request.queued && o.status != order_status::init) return;
+    auto keeps = false;
+    auto loses = false;
+    for (auto const& wish : request.wishes) {
+      if (wish.departure == id && is_servable(b.find(id), wish, now)) {
+        (runs.from <= wish.from && wish.to <= runs.to ? keeps : loses) = true;
+      }
+    }
+    if (loses && !keeps && !waits_elsewhere(b, request, id, now)) {
+      out.emplace_back(order_cancelled{.order = o.id, .cause = refund_cause::disruption});
+    } else if (loses && request.queued) {
+      out.emplace_back(order_affected{
+          .order = o.id, .change = order_change::not_running, .tickets = {}, .fee_free = {}});
+    }
+  });
+  return out;
+}
+
+std::vector<order_affected> waitlist_notices(book const& b,
+                                             departure_row const& row,
+                                             departure_status const& next,
+                                             instant now) {
+  auto changes = std::map<std::uint32_t, order_change>{};  // by order slot
+  auto const most_people = [&](wished_stretch const& part) {
+    auto const will_serve =
+        row.carries(part.from, part.to) && !next.skips_either(part.from, part.to);
+    return will_serve == row.serves(part.from, part.to) ? 0 : book::kTicketsPerOrderMax;
+  };
+  b.waitlist().visit_kinds(row.id, most_people,
+                           [&](wished_stretch const& part, waiting_kind const& kind,
+                               std::span<place_in_line const> all) {
+                             if (kind.closes_at <= now) return;
+                             for (auto const& each : all) {
+                               changes.emplace(each.order, row.serves(part.from, part.to)
+                                                               ? order_change::not_running
+                                                               : order_change::running_again);
+                             }
+                           });
+  auto out = std::vector<order_affected>{};
+  out.reserve(changes.size());
+  for (auto const& [slot, change] : changes) {
+    out.push_back({.order = b.order(slot).id, .change = change, .tickets = {}, .fee_free = {}});
+  }
+  return out;
+}
+
 }  // namespace chepiao

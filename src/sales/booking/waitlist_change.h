@@ -28,4 +28,15 @@ waitlist_change change_waitlist(book const&,
                                 new_course const* course,
                                 instant now);
 
+// The events for requests that lose a train when only `runs` of the departure is run from now on;
+// an empty stretch if it is cancelled. A request with nothing left to wait for ends.
+std::vector<event> cut_waitlist(book const&, departure_id, stretch runs, instant now);
+
+// The notices for paid requests whose train a realtime feed cancels or brings back. They keep
+// waiting, since the feed may take it back.
+std::vector<order_affected> waitlist_notices(book const&,
+                                             departure_row const&,
+                                             departure_status const& next,
+                                             instant now);
+
 }  // namespace chepiao

@@ -39,11 +39,16 @@ result<std::uint64_t> wanted_tickets(book const& b,
     if ((mask & gone) != 0) return refuse(refusal_code::already_refunded);
   }
   mask = with_linked(b, o, mask);
-  if (b.changes().is_changing(order)) {
-    auto const* const change = b.changes().find(b.changes().changing_to(order));
-    if ((mask & change->tickets) != 0) return refuse(refusal_code::change_pending);
-  }
+  if ((mask & b.changes().changing_tickets(o.id)) != 0) return refuse(refusal_code::change_pending);
   return mask;
+}
+
+result<void> check_ticketed(order_row const& o, refusal_id otherwise) {
+  if (o.status == order_status::refunded || o.status == order_status::changed) {
+    return refuse(refusal_code::already_refunded);
+  }
+  if (o.status != order_status::ticketed) return refuse(otherwise);
+  return {};
 }
 
 result<void> check_quoted(std::optional<quoted_cost> const& quoted, quote_view const& now) {

@@ -24,6 +24,9 @@ result<std::uint64_t> wanted_tickets(book const&,
                                      std::optional<quoted_cost> const&,
                                      instant now);
 
+// Refusals: already_refunded if its tickets are gone, `otherwise` if it never had any.
+result<void> check_ticketed(order_row const&, refusal_id otherwise);
+
 // Does it cost what was told? Refusal: quote_outdated.
 result<void> check_quoted(std::optional<quoted_cost> const&, quote_view const&);
 

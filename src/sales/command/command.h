@@ -209,9 +209,12 @@ struct refund_tickets {
   std::vector<std::uint8_t> tickets;  // indices; empty: all that are left
   std::optional<quoted_cost> quoted{};
   std::optional<fee_waiver> waived{};  // then the account is not looked at
+  // Instead of `tickets`: of any orders of that order's booking, all or none. The answer and the
+  // quote then name the order of the first.
+  std::vector<ticket_id> booking_tickets{};
 };
 
-// Give tickets of one leg back for others on another journey (改签), the same passengers. Where
+// Give tickets back for others on another journey (改签), the same passengers. Where
 // that costs nothing more it is done at once; else the new order waits for its payment, and the old
 // tickets stay until then. The caller draws the new order's id.
 struct change_tickets {
@@ -222,6 +225,11 @@ struct change_tickets {
   leg_request leg;
   std::optional<quoted_cost> quoted{};
   std::optional<hall_admission> admitted{};  // as in hold_seats
+  // Instead of `tickets`: of any orders of that order's booking. For each passenger they are
+  // consecutive legs of one journey, which may be lost ones. Named seats go to the passengers in
+  // the order of their first tickets here. Refusals then name a leg as "legs[0]".
+  std::vector<ticket_id> booking_tickets{};
+  std::vector<leg_request> onward{};  // the new legs after `leg`
 };
 
 // Somebody stands at a gate with a ticket.

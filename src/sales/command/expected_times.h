@@ -16,4 +16,8 @@ inline instant expected_arrival(ticket_route const& route) {
   return expected_arrival(route.current(), route.status);
 }
 
+inline instant expected_departure(ticket_route const& route) {
+  return route.current().from.at + route.status.departure_delay;
+}
+
 }  // namespace chepiao

@@ -33,6 +33,14 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
     {"seat_taken", 409, "所选座位已售出", "That seat has just been taken. Choose another seat"},
     {"overlapping_legs", 422, "同一订单的行程不能重叠",
      "The trains in this order overlap. Each must depart after the previous one arrives"},
+    {"connection_broken", 409, "所选车次无法与行程中的其他车次衔接，请另选车次或改签整段行程",
+     "This train does not connect with the rest of the journey. Choose another train, or change "
+     "the whole journey"},
+    {"return_before_outward", 409, "返程将早于去程到达，请另选车次或先改签另一程",
+     "The return would leave before the outward journey arrives. Choose another train, or change "
+     "the other journey first"},
+    {"too_many_changes", 409, "该订单改签次数过多，请退票后重新购买",
+     "This booking has been changed too often. Refund the tickets and book again"},
     {"seats_available", 409, "该车次还有余票，请直接购买",
      "Seats are available on this train, so you can book now without joining the waitlist"},
     {"waitlist_closed", 409, "已过候补截止时间", "The waitlist for this train has closed"},
@@ -114,6 +122,9 @@ inline constexpr auto unknown_formation = refusal_id{kSales, "unknown_formation"
 inline constexpr auto same_formation = refusal_id{kSales, "same_formation"};
 inline constexpr auto seat_taken = refusal_id{kSales, "seat_taken"};
 inline constexpr auto overlapping_legs = refusal_id{kSales, "overlapping_legs"};
+inline constexpr auto connection_broken = refusal_id{kSales, "connection_broken"};
+inline constexpr auto return_before_outward = refusal_id{kSales, "return_before_outward"};
+inline constexpr auto too_many_changes = refusal_id{kSales, "too_many_changes"};
 inline constexpr auto seats_available = refusal_id{kSales, "seats_available"};
 inline constexpr auto waitlist_closed = refusal_id{kSales, "waitlist_closed"};
 inline constexpr auto too_many_wishes = refusal_id{kSales, "too_many_wishes"};

@@ -20,6 +20,13 @@ struct exchange_view {
   std::uint64_t tickets = 0;  // of it, bit by bit
   minor_units credit{};       // what they were worth
   minor_units fee{};          // of the change and on the difference
+  ticket_set others{};        // as in exchange, like the next
+  ticket_set rebooks{};
+  // The booking's first order. The engine names a later one if an earlier release has dropped the
+  // link between them; the order store always knows.
+  order_id booking{};
+
+  ticket_set parts() const { return ticket_set_of({order, tickets}, others); }
   friend bool operator==(exchange_view const&, exchange_view const&) = default;
 };
 
@@ -87,6 +94,8 @@ struct order_view {
   // release 0.1.0, and its service had left the timetable before the upgrade.
   std::vector<ticket_route> routes{};
   std::optional<promo_use> promo{};
+
+  order_id booking() const { return replaces ? replaces->booking : order; }
 };
 
 // What a refund or a change would cost if it were asked for at this moment.
@@ -98,6 +107,7 @@ struct quote_view {
     minor_units new_price{};       // of the ticket instead; 0 for a refund
     minor_units fee{};             // of the refund or the change
     minor_units difference_fee{};  // kept of what a cheaper journey gives back
+    ticket_set others{};           // its tickets of other orders of the booking
   };
   order_id order;
   currency money;
@@ -107,7 +117,7 @@ struct quote_view {
   minor_units to_pay{};
   minor_units to_return{};
   instant asked_at{};
-  std::optional<promo_use> promo{};  // of a new order
+  std::optional<promo_use> promo{};  // of a new order, or what a change keeps
 };
 
 // A promo code and how often it has been used.

@@ -6,6 +6,7 @@
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/book.h"
+#include "sales/booking/booking_remedies.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/departure_views.h"
@@ -17,12 +18,13 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{10};
+constexpr auto kSnapshotVersion = std::uint32_t{11};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
 constexpr auto kFirstWithRoutes = std::uint32_t{9};
 constexpr auto kFirstWithPromoCodes = std::uint32_t{10};
+constexpr auto kFirstWithJourneyChanges = std::uint32_t{11};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -92,6 +94,11 @@ result<order_view> engine::find_order(order_id order, account_id account) const 
 
 result<order_view> engine::find_order(order_id order) const {
   return state_->view(TRY(any_order(state_->book, order)));
+}
+
+result<booking_view> engine::find_booking(order_id order, instant now) const {
+  auto const slot = TRY(any_order(state_->book, order));
+  return view_booking(state_->book, state_->sale(), slot, now);
 }
 
 result<departure_view> engine::find_departure(departure_id id, detail how) const {
@@ -218,7 +225,9 @@ deferred_bytes engine::image() const {
   // same in every release.
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
-  auto const version = promos.size() > 0                ? kFirstWithPromoCodes
+  auto const& changes = state_->book.changes();
+  auto const version = changes.has_journey_changes()    ? kFirstWithJourneyChanges
+                       : promos.size() > 0              ? kFirstWithPromoCodes
                        : state_->book.has_route_state() ? kFirstWithRoutes
                        : payments.has_reversal_state()  ? kFirstWithReversals
                                                         : kFirstWithPayments;
@@ -234,6 +243,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithPromoCodes) {
     promos.save(out);
+  }
+  if (version >= kFirstWithJourneyChanges) {
+    changes.save_journey_changes(out);
   }
   return saved;
 }
@@ -270,6 +282,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithPromoCodes) {
     fresh.load_promos(in);
+  }
+  if (version >= kFirstWithJourneyChanges) {
+    fresh.load_journey_changes(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

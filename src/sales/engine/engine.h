@@ -19,6 +19,7 @@
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/inventory/availability.h"
+#include "sales/journeys/booking_view.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 
 namespace chepiao {
@@ -80,7 +81,8 @@ class engine {
   // The order as it was told with this answer. CHECKs that the order exists.
   order_view view(recorded_result const&) const;
   result<order_view> find_order(order_id, account_id) const;
-  result<order_view> find_order(order_id) const;  // whosever it is
+  result<order_view> find_order(order_id) const;                   // whosever it is
+  result<booking_view> find_booking(order_id, instant now) const;  // by any of its orders
   // Refusal: unknown_departure.
   enum class detail : std::uint8_t { plain, with_boarding };
   result<departure_view> find_departure(departure_id, detail = detail::plain) const;

@@ -13,6 +13,7 @@
 #include "sales/event/catalog_version.h"
 #include "sales/event/departure_status.h"
 #include "sales/event/itinerary.h"
+#include "sales/event/order_tickets.h"
 #include "sales/event/promo_code.h"
 #include "sales/event/reversal.h"
 
@@ -122,6 +123,13 @@ struct exchange {
   std::vector<std::uint8_t> tickets;  // indices, rising
   minor_units fee{};                  // for the change itself
   minor_units difference_fee{};       // on what is returned because the new tickets are cheaper
+  ticket_set others{};                // given back too, of other orders of the same booking
+  // Tickets of the booking that a disruption has refunded, and that the new ones make up for. They
+  // give no credit. With these, `tickets` may be empty, and then `others` is.
+  ticket_set rebooks{};
+
+  // All that is given back.
+  ticket_set parts() const { return ticket_set_of({order, ticket_mask(tickets)}, others); }
   friend bool operator==(exchange const&, exchange const&) = default;
 };
 
@@ -141,7 +149,7 @@ struct order_reserved {
   std::optional<exchange> replaces{};  // of a change: the owner's own tickets
   sales_channel channel{};
   std::optional<hall_admission> admitted{};
-  std::optional<promo_use> promo{};
+  std::optional<promo_use> promo{};  // with `replaces`: a discount that is kept, and no new use
   friend bool operator==(order_reserved const&, order_reserved const&) = default;
 };
 
@@ -194,6 +202,7 @@ struct tickets_changed {
   minor_units returned{};  // credit - fees - price of the new tickets, where that is more than 0
   refund_cause cause{};
   order_id old_order{};  // whose tickets are gone
+  ticket_set others{};   // as in its exchange
   friend bool operator==(tickets_changed const&, tickets_changed const&) = default;
 };
 

@@ -20,10 +20,16 @@ void list_terms(auto const& codec, is<held_ticket> auto& v) {
         varint<w::kMarksFieldNumber>(v.marks));
 }
 
+void list_fields(auto const& codec, is<order_tickets> auto& v) {
+  using w = wire::OrderTickets;
+  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketsFieldNumber>(v.tickets));
+}
+
 void list_fields(auto const& codec, is<exchange> auto& v) {
   using w = wire::Exchange;
   codec(order<w::kOrderFieldNumber>(v.order), text<w::kTicketsFieldNumber>(v.tickets),
-        varint<w::kFeeFieldNumber>(v.fee), varint<w::kDifferenceFeeFieldNumber>(v.difference_fee));
+        varint<w::kFeeFieldNumber>(v.fee), varint<w::kDifferenceFeeFieldNumber>(v.difference_fee),
+        repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks));
 }
 
 void list_fields(auto const& codec, is<held_ticket> auto& v) {
@@ -88,7 +94,7 @@ void list_fields(auto const& codec, is<tickets_changed> auto& v) {
   codec(order<w::kOrderFieldNumber>(v.order), varint<w::kCreditFieldNumber>(v.credit),
         varint<w::kReturnedFieldNumber>(v.returned),
         enum_or_first<w::kCauseFieldNumber, refund_cause::disruption>(v.cause),
-        order<w::kOldOrderFieldNumber>(v.old_order));
+        order<w::kOldOrderFieldNumber>(v.old_order), repeated<w::kOthersFieldNumber>(v.others));
 }
 
 void list_fields(auto const& codec, is<orders_settled> auto& v) {

@@ -89,6 +89,9 @@ template <typename Event>
 void note_order(Event const& e, std::vector<order_id>& out) {
   if constexpr (requires { e.old_order; }) {
     out.push_back(e.old_order);
+    for (auto const& part : e.others) {
+      out.push_back(part.order);
+    }
   }
   if constexpr (requires { e.order; }) {
     out.push_back(e.order);

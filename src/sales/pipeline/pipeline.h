@@ -41,6 +41,7 @@ struct rulebook;
 class io;
 struct activation_result;  // sales/command/catalog_impact.h
 struct catalog_impact;
+struct booking_view;  // sales/journeys
 
 // Durable records, handed on in order: every row of the journal once, rows without records with
 // none (never null). Called on the flush thread (what is already in the journal: within start()),
@@ -160,6 +161,10 @@ class pipeline {
   void find_order(order_id, account_id, on_order);
   // For staff: whosever it is.
   void find_order(order_id, on_order);
+  // The booking that this order belongs to, whosever it is; `unknown_order` once it has left
+  // memory.
+  using on_booking = std::move_only_function<void(result<booking_view>)>;
+  void find_booking(order_id, on_booking);
   using on_departure = std::move_only_function<void(result<departure_view>)>;
   void find_departure(departure_id, on_departure);
   // The same, with everybody who may board.

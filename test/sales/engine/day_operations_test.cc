@@ -137,7 +137,7 @@ TEST_F(day_operations, offer_the_next_train_with_seats_for_a_missed_connection_o
   EXPECT_EQ(missed[0].change, order_change::connection_missed);
   EXPECT_TRUE(missed[0].notifies && !missed[1].notifies);
   EXPECT_EQ(route(1, 1).alternative.value().departure, kLater);
-  EXPECT_TRUE(route(1, 1).fee_free && !route(1, 0).fee_free);
+  EXPECT_TRUE(route(1, 1).fee_free && route(1, 0).fee_free);
   EXPECT_TRUE(delay(31).empty());
 }
 

@@ -1,0 +1,64 @@
+#include "sales/booking/kept_promo.h"
+
+#include "sales/booking/booking_orders.h"
+#include "sales/booking/promo_discount.h"
+#include "sales/booking/wanted_tickets.h"
+
+namespace chepiao {
+namespace {
+
+// Of the booking's other live tickets, before their discount.
+minor_units fares_that_stay(book const& b, ticket_set const& replaced) {
+  auto staying = ticket_set{};
+  for (auto const slot : booking_slots(b, b.slot_of(replaced.front().order))) {
+    if (auto const& o = b.order(slot); o.status == order_status::ticketed) {
+      add_to(staying,
+             order_tickets{o.id, all_tickets(o) & ~b.refunded(slot) & ~mask_in(replaced, o.id)});
+    }
+  }
+  return b.worth(staying) + promo_share(b, staying).value_or(promo_use{}).discount;
+}
+
+}  // namespace
+
+std::optional<promo_use> promo_share(book const& b, ticket_set const& tickets) {
+  __extension__ using wide = __int128;
+  auto out = promo_use{};
+  for (auto const& part : tickets) {
+    auto const use = b.promos().use_of(b.slot_of(part.order));
+    if (!use) continue;
+    auto const& o = b.order(part.order);
+    // A code that has paid for everything leaves no prices to go by.
+    auto const by_price = b.total(o) > minor_units{};
+    auto own = wide{0};
+    auto all = wide{0};
+    for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+      auto const t = b.ticket(o, i);
+      auto const weight = count(by_price ? t.price() : t.public_price());
+      all += weight;
+      own += (part.tickets >> i & 1U) != 0 ? weight : 0;
+    }
+    if (all == 0) continue;
+    out.code = use->code;
+    out.discount +=
+        minor_units{static_cast<std::int64_t>((own * count(use->discount) + all / 2) / all)};
+  }
+  return out.discount > minor_units{} ? std::optional{out} : std::nullopt;
+}
+
+std::optional<promo_use> keep_promo(book const& b,
+                                    ticket_set const& replaced,
+                                    std::vector<held_ticket>& tickets) {
+  auto use = promo_share(b, replaced);
+  if (!use) return std::nullopt;
+  auto terms = b.promos().find(use->code)->definition.terms;
+  terms.amount_off = terms.percent_off > 0 ? minor_units{} : use->discount;
+  terms.minimum_total = terms.minimum_total - fares_that_stay(b, replaced);
+  auto const discount = discount_on(terms, tickets, b.money(b.order(replaced.front().order)));
+  if (!discount) return std::nullopt;
+  use->discount = *discount;
+  spread_discount(*discount, tickets);
+  return use;
+}
+
+}  // namespace chepiao

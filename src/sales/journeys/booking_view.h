@@ -1,0 +1,70 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "sales/command/command.h"
+#include "sales/command/reply.h"
+
+// A booking and its journeys (docs/internals/adr/0028).
+
+namespace chepiao {
+
+enum class leg_state : std::uint8_t {
+  valid,
+  not_running,  // its tickets are live, but the train or one of its stops is cancelled
+  lost,         // the operator could not carry it, and has refunded its tickets
+  missed,       // the train before it is expected too late
+  unreachable,  // an earlier leg of its journey is in one of the three states above
+};
+
+// One train of a journey.
+struct journey_leg {
+  std::vector<ticket_id> tickets;  // several for a passenger who changes seats on the way
+  ticket_route route;              // from boarding to alighting
+  departure_id departure;
+  stop_index from{};  // as in its tickets
+  stop_index to{};
+  place_class_id place_class{};
+  leg_state state{};
+
+  station_id origin() const { return route.current().from.station.id; }
+  station_id destination() const { return route.current().to.station.id; }
+  bool runs() const { return state != leg_state::lost && !route.status.cancelled; }
+};
+
+// A refund without a fee. The engine has quoted it: pass `tickets` as `booking_tickets`.
+struct refund_offer {
+  std::vector<ticket_id> tickets;
+  minor_units amount{};
+  instant until{};  // when the right of the first of them ends, by the times expected now
+};
+
+// What the passengers of a disrupted journey may do free of charge.
+struct journey_remedies {
+  // The legs from this one on are not travelled yet. A change of their tickets, lost ones included,
+  // to the same destination and class has no fee and costs no more than they did.
+  std::size_t first_open_leg = 0;
+  instant not_before{};                              // when the party can leave that leg's station
+  std::optional<refund_offer> refund{};              // none: no ticket is left to refund
+  std::optional<refund_offer> refund_with_return{};  // also their later journeys, if there are any
+};
+
+// A chain of connecting trains to one destination, for the passengers who share all of them.
+struct party_journey {
+  std::vector<passenger_ref> passengers;
+  std::vector<journey_leg> legs;               // in order of travel; never empty
+  std::optional<journey_remedies> remedies{};  // only in an answer of the engine
+
+  std::optional<std::size_t> first_broken_leg() const;
+  bool is_lost() const;  // all its legs are
+};
+
+// An order with all its changes and moves.
+struct booking_view {
+  std::vector<order_view> orders;       // the first order, then the others by time; never empty
+  std::vector<party_journey> journeys;  // by departure
+};
+
+}  // namespace chepiao

@@ -1,0 +1,64 @@
+#include "sales/journeys/connection.h"
+
+#include <algorithm>
+
+#include "catalog/timetable/transfer_table.h"
+#include "sales/command/expected_times.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kWaitAtPlaceMax = std::chrono::hours{12};
+constexpr auto kTransferBetweenPlacesMax = std::chrono::hours{3};
+
+// Not so for some tickets of release 0.1.0.
+bool have_routes(journey_leg const& a, journey_leg const& b) {
+  return !a.route.sold.numbers.empty() && !b.route.sold.numbers.empty();
+}
+
+}  // namespace
+
+bool is_same_place(timetable const& schedule, station_id a, station_id b) {
+  auto const* const one = schedule.find(a);
+  auto const* const other = schedule.find(b);
+  return a == b ||
+         (one != nullptr && other != nullptr && !one->city.empty() && one->city == other->city);
+}
+
+milliseconds sold_gap(journey_leg const& feeder, journey_leg const& onward) {
+  return onward.route.sold.from.at - feeder.route.sold.to.at;
+}
+
+bool starts_where_ends(timetable const& schedule,
+                       journey_leg const& feeder,
+                       journey_leg const& onward) {
+  return have_routes(feeder, onward) &&
+         is_same_place(schedule, feeder.destination(), onward.origin());
+}
+
+bool continues_journey(timetable const& schedule,
+                       journey_leg const& feeder,
+                       journey_leg const& onward) {
+  auto const gap = sold_gap(feeder, onward);
+  return have_routes(feeder, onward) && gap >= milliseconds{0} &&
+         gap <= (starts_where_ends(schedule, feeder, onward) ? kWaitAtPlaceMax
+                                                             : kTransferBetweenPlacesMax);
+}
+
+bool is_gap_too_short(sale_limits const& limits, milliseconds sold, milliseconds expected) {
+  return expected < std::clamp<milliseconds>(sold, milliseconds{0}, limits.connection_min);
+}
+
+bool misses_connection(timetable const& schedule,
+                       sale_limits const& limits,
+                       journey_leg const& feeder,
+                       journey_leg const& onward) {
+  if (!have_routes(feeder, onward) || feeder.departure == onward.departure) {
+    return false;
+  }
+  auto const expected = expected_departure(onward.route) - expected_arrival(feeder.route);
+  return is_gap_too_short(limits, sold_gap(feeder, onward), expected) &&
+         !stays_on_board(schedule, {feeder.departure, feeder.to}, {onward.departure, onward.from});
+}
+
+}  // namespace chepiao
