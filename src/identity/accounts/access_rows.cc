@@ -1,5 +1,6 @@
 #include "identity/accounts/access_rows.h"
 
+#include <array>
 #include <utility>
 
 #include "platform/db/transaction.h"
@@ -7,9 +8,21 @@
 namespace chepiao {
 namespace {
 
+// The console works on bookings where it worked on orders. A role that was saved before, and so
+// lacks this first word, may do to a booking what it could do to each of its orders.
+constexpr auto kKnowsBookings = std::string_view{"+bookings "};
+constexpr auto kBookingPermissions = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"getAnyOrder", "getAnyBooking"},
+    {"quoteAnyRefund", "quoteAnyBookingRefund"},
+    {"refundAnyOrder", "refundAnyBooking"},
+    {"quoteAnyChange", "quoteAnyBookingChange"},
+    {"quoteAnyChange", "listAnyAlternatives"},
+    {"changeAnyOrder", "changeAnyBooking"},
+});
+
 // By name, each with a blank after it: the table of permissions is another one in each release.
 std::string text_of(permission_set const& all) {
-  auto out = std::string{};
+  auto out = std::string{kKnowsBookings};
   for (auto i = std::size_t{0}; i < permission_table().size(); ++i) {
     if (all[i]) {
       out += permission_table()[i].name;
@@ -21,12 +34,18 @@ std::string text_of(permission_set const& all) {
 
 // What this release does not know is left out.
 permission_set permissions_in(std::string_view text) {
+  auto const knows_bookings = text.starts_with(kKnowsBookings);
   auto out = permission_set{};
   for (auto end = text.find(' '); end != std::string_view::npos; end = text.find(' ')) {
     if (auto const known = permission_named(text.substr(0, end))) {
       out.set(std::to_underlying(*known));
     }
     text.remove_prefix(end + 1);
+  }
+  for (auto const& [of_order, of_booking] : kBookingPermissions) {
+    if (!knows_bookings && out[std::to_underlying(permission_of(of_order))]) {
+      out.set(std::to_underlying(permission_of(of_booking)));
+    }
   }
   return out;
 }
