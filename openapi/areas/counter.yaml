@@ -143,7 +143,7 @@ operations:
   payOutCash:
     route: POST /api/v1/admin/counter/orders/{id}/payouts
     summary: Pay out the cash that is due back for an order
-    description: "Settles every payout of a cash payment for this order and for those that it replaces. Each is paid once: the same key gets the
+    description: "Settles every payout of a cash payment for any order of this order's booking. Each is paid once: the same key gets the
       same amount again, and another key gets 0. Refused for the caller's own order: `own_order`. Needs a shift that the caller opened:
       `shift_required`."
     permission: {zh: 退还现金, en: Pay out cash that is due back, roles: [clerk]}
@@ -161,10 +161,10 @@ operations:
     permission: {zh: 查看订单的现金收支, en: See the cash of an order, roles: [clerk, support, finance, auditor]}
     priority: order_read
     audit: status_only
-    parameters: [OrderId]
+    parameters: [OrderId, OrderScope]
     responses:
       200: {description: The cash of the order., schema: OrderCash}
-    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
   printTickets:
     route: GET /api/v1/admin/counter/orders/{id}/tickets.pdf
@@ -176,6 +176,7 @@ operations:
     pool: printers
     parameters:
       - OrderId
+      - OrderScope
       - name: lang
         in: query
         required: false
@@ -466,7 +467,7 @@ schemas:
     properties:
       taken: {$ref: Money}
       paid_out: {$ref: Money}
-      due: {$ref: Money, description: "Due back in cash, for this order and those that it replaces."}
+      due: {$ref: Money, description: "Due back in cash, for the whole booking."}
       movements: {type: array, items: {$ref: CashMovement}}
       up_to_date:
         type: boolean

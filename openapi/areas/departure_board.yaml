@@ -230,12 +230,13 @@ schemas:
 
   ChartTicket:
     type: object
-    required: [from, to, order_id, reference, ticket_id, status, place, passenger_type, channel, test, lost, coach, seat, class]
+    required: [from, to, order_id, reference, booking_reference, ticket_id, status, place, passenger_type, channel, test, lost, coach, seat, class]
     properties:
       from: {type: integer, minimum: 0, description: Index into `stops`.}
       to: {type: integer, minimum: 0, description: Index into `stops`.}
       order_id: {type: string}
       reference: {type: string, description: The order's short reference.}
+      booking_reference: {type: string, description: The reference on the ticket.}
       ticket_id: {type: string}
       status: {type: string, enum: [held, sold, checked_in]}
       place: {type: string, enum: [seat, standing, lap, none]}

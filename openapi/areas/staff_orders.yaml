@@ -23,10 +23,10 @@ operations:
     audit: status_only
     pool: readers
     queuePriority: order_read
-    parameters: [OrderId]
+    parameters: [OrderId, OrderScope]
     responses:
       200: {description: The access is written to the audit log., schema: Passengers}
-    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
   waiveFee:
     route: POST /api/v1/admin/orders/{id}/refunds
@@ -140,10 +140,10 @@ operations:
     priority: order_read
     audit: without_bodies
     pool: console
-    parameters: [OrderId]
+    parameters: [OrderId, OrderScope]
     responses:
       200: {description: The timeline., schema: OrderTimeline}
-    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
   listOrderNotes:
     route: GET /api/v1/admin/orders/{id}/notes
@@ -153,10 +153,10 @@ operations:
     priority: order_read
     audit: without_bodies
     pool: console
-    parameters: [OrderId]
+    parameters: [OrderId, OrderScope]
     responses:
       200: {description: "The notes, oldest first.", schema: OrderNotes}
-    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
   addOrderNote:
     route: POST /api/v1/admin/orders/{id}/notes
@@ -190,7 +190,7 @@ operations:
   resendConfirmation:
     route: POST /api/v1/admin/orders/{id}/confirmations
     summary: Resend the confirmation email
-    description: "Sends it to the customer's confirmed address, with the valid tickets attached as a PDF. At most five times in 24 hours for one
+    description: "Sends it to the customer's confirmed address, with the booking's valid tickets as a PDF. At most five times in 24 hours for one
       order. Refusals: `no_valid_tickets`, `email_not_configured`, `no_email_address`, `too_many_resends`."
     permission: {zh: 重发确认邮件, en: Resend the confirmation email, roles: [clerk, support]}
     priority: order_read
@@ -267,6 +267,10 @@ schemas:
         maxLength: 2048
         x-max-bytes: 2048  # a railway barcode in base64url fits
       limit: {type: integer, minimum: 1, maximum: 50, description: 50 unless given.}
+      scope:
+        type: string
+        enum: [order, booking]
+        description: With `booking`, each booking that has a match is listed once, as its latest order with valid tickets, or else its latest paid one.
 
   OrderSearchResult:
     type: object
@@ -301,8 +305,9 @@ schemas:
 
   OrderTimelineEntry:
     type: object
-    required: [at, kind, staff]
+    required: [reference, at, kind, staff]
     properties:
+      reference: {$ref: OrderReference, description: Of the order that it happened to.}
       at: {type: string, format: date-time}
       kind:
         type: string
@@ -385,9 +390,10 @@ schemas:
 
   OrderNote:
     type: object
-    required: [note_id, at, staff, text]
+    required: [note_id, order_id, at, staff, text]
     properties:
       note_id: {type: integer}
+      order_id: {type: string}
       at: {type: string, format: date-time}
       staff: {$ref: StaffMember}
       text: {type: string, description: Empty if the stored note is damaged.}

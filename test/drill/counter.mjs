@@ -79,6 +79,32 @@ async function checkAfterSale(same, office, { ann, bob, sue }) {
   return refund
 }
 
+// One of two passengers changes, so the booking has tickets and cash in two orders.
+async function checkBooking(same, office, { ann, sue }) {
+  const first = await ann.sell(office.order(2, 2))
+  const { order: second } = await ann.afterSale('change', first, { ...office.leg(3), ticket_ids: [first.tickets[0].ticket_id] })
+  const ticket_ids = [first.tickets[1].ticket_id, second.tickets[0].ticket_id]
+  const read = (what) => sue.ok('GET', `admin/orders/${first.order_id}/${what}?scope=booking`)
+
+  const search = async (q) => (await ann.ok('POST', 'admin/order-searches', { q, scope: 'booking' })).orders.map(({ order_id }) => order_id)
+  const { passengers } = await read('passengers')
+  same('either reference, or a name in both orders, finds the booking once', await Promise.all([first.reference, second.reference, passengers[2].name].map(search)), Array(3).fill([second.order_id]))
+  const text = textOf(await ann.call('GET', counter(second, 'tickets.pdf?scope=booking&paper=roll&lang=en')))
+  same('a reprint has its current tickets, its reference and both payments', [...[...ticket_ids, first.reference, first.tickets[0].ticket_id].map((part) => text.includes(part)), text.match(/Paid in cash/g).length], [true, true, true, false, 2])
+  const { tickets } = await ann.ok('GET', `admin/departures/${office.departure}/chart`)
+  same('the boarding list has that reference too', tickets.find(({ order_id }) => order_id === second.order_id).booking_reference, first.reference)
+  await ann.ok('POST', `admin/orders/${second.order_id}/notes`, { text: 'Window seat' })
+  same('its notes are those of all its orders', (await read('notes')).notes.map(({ order_id }) => order_id), [second.order_id])
+
+  const refund = ['POST', `admin/bookings/${first.reference}/refunds`, { ticket_ids }, 'booking']
+  const { cash_paid_out, cash_due } = await ann.ok(...refund)
+  ann.cash -= cash_paid_out.amount
+  const { money } = await ann.ok('GET', `admin/bookings/${first.reference}`)
+  same('one refund pays out the cash of both orders, once', [cash_paid_out, cash_due.amount, (await ann.ok(...refund)).cash_paid_out], [money.refunded, 0, money.refunded])
+  const refunds = (await read('timeline')).entries.filter(({ kind }) => kind === 'refunded')
+  same('and the timeline names the clerk for each', refunds.map(({ reference, staff }) => [reference, staff?.username]), [[first.reference, 'ann'], [second.reference, 'ann']])
+}
+
 // ZXing looks for an Aztec code in the middle of a picture. It stands above the ticket number.
 function readRollBarcode(office, pdf, order) {
   const dots = (points) => String(Math.round((points * 203) / 72))
@@ -93,6 +119,7 @@ async function checkPrinting(same, office, { ann }, order) {
     const pdf = await ann.call('GET', counter(order, `tickets.pdf?paper=${paper}&lang=${lang}&tendered=12050`))
     const text = textOf(pdf)
     same(`${paper}: the size, reference, name and change`, [size.test(poppler('pdfinfo', pdf, '-')), ...[order.reference, '旅客 1', change].map((part) => text.includes(part))], [true, true, true, true])
+    same(`${paper}: the passenger type, coach and seat`, (lang === 'zh' ? /\w+车 \w+号[^]*成人 CNY/ : /Coach \w+, seat \w+[^]*Adult CNY/).test(text), true)
     if (paper === 'roll') same("its barcode reads at a thermal printer's resolution", /Text:\s+"?CP1/.test(readRollBarcode(office, pdf, order)), true)
   }
   same('less than the price cannot have been tendered', errorOf(await ann.call('GET', counter(order, 'tickets.pdf?tendered=1'))), 'invalid_field tendered')
@@ -209,6 +236,7 @@ export async function drill(check) {
     await checkPrinting(same, office, people, await checkSale(same, office, people))
     await checkOwnOrder(same, office, people)
     const refund = await checkAfterSale(same, office, people)
+    await checkBooking(same, office, people)
     await Promise.all([sellAtRandom(office, ann, 7), sellAtRandom(office, bob, 2026)])
     await office.kill()
     await office.start()

@@ -34,6 +34,7 @@ void add_chart_tickets(departure_chart& chart, departure_order const& entry, sto
     auto const is_lost = t.place == ticket_place::none || !chart.departure.carries(t.from, t.to);
     clamp_stops(chart.departure, t.from, t.to);
     chart.tickets.push_back({.id = {order.order, static_cast<std::uint8_t>(i)},
+                             .booking = order.booking,
                              .ticket = std::move(t),
                              .state = state,
                              .channel = entry.channel,

@@ -18,6 +18,7 @@ enum class chart_ticket_state : std::uint8_t { held, sold, checked_in };
 // A ticket that is held or sold. Its stops are within the departure's route.
 struct chart_ticket {
   ticket_id id;
+  order_id booking;
   held_ticket ticket;
   chart_ticket_state state{};
   sales_channel channel{};

@@ -1,4 +1,5 @@
 #include <ranges>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -52,7 +53,7 @@ http::response pdf_response(std::string pdf, std::string_view name) {
 }
 
 result<cash_receipt> receipt_of(request_context const& c,
-                                order_view const& order,
+                                std::span<order_view const> orders,
                                 std::optional<std::string_view> tendered_text) {
   auto out = cash_receipt{};
   // The passenger gets the tickets even while the store is behind.
@@ -61,8 +62,7 @@ result<cash_receipt> receipt_of(request_context const& c,
     return out;
   }
   auto paid = std::optional<minor_units>{};
-  for (auto const& each :
-       c.reporting.read([&](sql::connection& db) { return cash_movements_of(db, order.order); })) {
+  for (auto const& each : order_cash_movements(c, orders)) {
     auto const is_payout = each.amount < minor_units{};
     out.lines.push_back({.time = printed_time(c, each.at),
                          .is_payout = is_payout,
@@ -78,8 +78,8 @@ result<cash_receipt> receipt_of(request_context const& c,
       return refuse(refusal_code::invalid_field, "tendered");
     }
     if (paid) {
-      out.tendered = printed_amount(minor_units{*tendered}, order.money);
-      out.change = printed_amount(minor_units{*tendered} - *paid, order.money);
+      out.tendered = printed_amount(minor_units{*tendered}, orders.front().money);
+      out.change = printed_amount(minor_units{*tendered} - *paid, orders.front().money);
     }
   }
   return out;
@@ -126,12 +126,12 @@ shift_report shift_report_of(request_context const& c, shift_view const& view) {
 
 result<http::response> print_tickets(request_context const& c,
                                      result<contract::PrintTicketsQuery> const& input) {
-  auto const target = TRY(any_order_in(c));
+  auto const orders = TRY(orders_in_scope(c, input ? std::string_view{input->scope} : "order"));
   auto const query = TRY(input);
   auto const options = print_options_of(query);
   auto const form = barcode_form_named(query.format);
-  auto const tickets = ticket_documents(c).printed(target.order, options.language, form);
-  auto const receipt = TRY(receipt_of(c, target.order, query.tendered));
+  auto const tickets = ticket_documents(c).printed(orders, options.language, form);
+  auto const receipt = TRY(receipt_of(c, orders, query.tendered));
   if (tickets.tickets.empty() && receipt.lines.empty()) {
     return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date
                                          : refusal_code::unknown_ticket);

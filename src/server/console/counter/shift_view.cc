@@ -1,6 +1,7 @@
 #include "server/console/counter/shift_view.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 #include <utility>
 
@@ -40,6 +41,18 @@ shift_view with_totals(request_context const& c, cash_shift shift) {
 
 bool may_see_totals(request_context const& c, cash_shift const& shift) {
   return shift.closed || caller_may(c, "listShifts");
+}
+
+std::vector<cash_movement> order_cash_movements(request_context const& c,
+                                                std::span<order_view const> orders) {
+  auto out = std::vector<cash_movement>{};
+  c.reporting.read([&](sql::connection& db) {
+    for (auto const& each : orders) {
+      std::ranges::move(cash_movements_of(db, each.order), std::back_inserter(out));
+    }
+  });
+  std::ranges::sort(out, {}, &cash_movement::position);
+  return out;
 }
 
 contract::CashMovement cash_movement_json(request_context const& c,

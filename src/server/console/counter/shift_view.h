@@ -1,5 +1,6 @@
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "back_office/counter/cash_movements.h"
@@ -25,6 +26,10 @@ shift_view with_totals(request_context const&, cash_shift);
 
 // A clerk counts the drawer before learning what should be in it.
 bool may_see_totals(request_context const&, cash_shift const&);
+
+// Oldest first.
+std::vector<cash_movement> order_cash_movements(request_context const&,
+                                                std::span<order_view const>);
 
 contract::CashMovement cash_movement_json(request_context const&,
                                           cash_movement const&,

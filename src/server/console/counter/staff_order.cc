@@ -8,6 +8,7 @@
 #include "back_office/order_notes/staff_commands.h"
 #include "platform/base/await_result.h"
 #include "server/common/caller.h"
+#include "server/endpoint/booking_access.h"
 #include "server/endpoint/order_access.h"
 
 namespace chepiao::api::console {
@@ -19,7 +20,7 @@ result<staff_order> load_staff_order(request_context const& c, order_id id) {
     return staff_order{.order = *std::move(live)};
   }
   if (live.error().code != refusal_code::unknown_order) return std::unexpected{live.error()};
-  TRY(order_history(c).catch_up());
+  TRY(order_history(c).catch_up_to_show());
   auto stored = c.orders.find(id);
   if (!stored) return refuse(refusal_code::unknown_order);
   return staff_order{.order = view_of(*std::move(stored)), .is_past = true};
@@ -27,23 +28,28 @@ result<staff_order> load_staff_order(request_context const& c, order_id id) {
 
 }  // namespace
 
-result<staff_order> any_order_in(request_context const& c) {
-  return load_staff_order(c, TRY(order_id_in_path(c)));
-}
-
 result<staff_order> others_order_in(request_context const& c) {
-  auto found = TRY(any_order_in(c));
+  auto const id = TRY(order_id_in_path(c));
+  auto found = TRY(load_staff_order(c, id));
   if (found.order.account == c.caller) return refuse(refusal_code::own_order);
   return found;
 }
 
-result<std::vector<order_id>> order_lineage(request_context const& c, order_view const& order) {
-  constexpr auto kChangesMax = std::size_t{64};
+result<std::vector<order_view>> orders_in_scope(request_context const& c, std::string_view scope) {
+  auto const id = TRY(order_id_in_path(c));
+  if (scope == "booking") {
+    auto booking = TRY(load_booking(c, id, std::nullopt));
+    return std::move(booking.orders);
+  }
+  auto const found = TRY(load_staff_order(c, id));
+  return std::vector{found.order};
+}
+
+result<std::vector<order_id>> cash_orders_of(request_context const& c, order_view const& order) {
+  auto const booking = TRY(load_booking(c, order.order, std::nullopt));
   auto out = std::vector{order.order};
-  for (auto replaced = order.replaces; replaced && out.size() <= kChangesMax;) {
-    out.push_back(replaced->order);
-    auto const earlier = TRY(load_staff_order(c, replaced->order));
-    replaced = earlier.order.replaces;
+  for (auto const& each : booking.orders) {
+    if (each.order != order.order) out.push_back(each.order);
   }
   return out;
 }
@@ -62,9 +68,18 @@ result<reply> submit_for_owner(request_context const& c,
   auto clerk = std::string{};
   append_hex(clerk, std::to_underlying(c.caller));
   key.action = clerk;
+  auto refunded = ticket_set{};
+  if (auto const* const refund = std::get_if<refund_tickets>(&command)) {
+    add_to(refunded, refund->booking_tickets);
+  }
   auto decided = TRY(await_result<reply>(
       [&](auto done) { counter_orders(c).submit(std::move(command), key, std::move(done)); }));
   record_clerk(c, decided);
+  for (auto const& each : refunded) {
+    if (!decided.replayed && each.order != decided.order.order) {
+      record_staff_command(c.records, each.order, decided.seq, c.caller);
+    }
+  }
   return decided;
 }
 

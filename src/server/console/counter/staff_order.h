@@ -18,13 +18,14 @@ struct staff_order {
   bool is_past = false;  // it has left the engine, so no command applies to it
 };
 
-// Refusals: unknown_order, overloaded.
-result<staff_order> any_order_in(request_context const&);
-// For what moves seats or money. Also refuses the caller's own order: own_order.
+// For what moves seats or money. Refusals: unknown_order, overloaded, own_order.
 result<staff_order> others_order_in(request_context const&);
 
-// The order, then those that it replaces through changes.
-result<std::vector<order_id>> order_lineage(request_context const&, order_view const&);
+// The order in the path, or with the scope "booking" all orders of its booking, oldest first.
+result<std::vector<order_view>> orders_in_scope(request_context const&, std::string_view scope);
+
+// The order, then the others of its booking: a refund may go back to a payment of any of them.
+result<std::vector<order_id>> cash_orders_of(request_context const&, order_view const&);
 
 inline sales::order_service counter_orders(request_context const& c) {
   return {c.sales, sales::order_source::counter};

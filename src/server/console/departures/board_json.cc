@@ -72,6 +72,7 @@ contract::ChartTicket chart_ticket_json(timetable const& schedule, chart_ticket 
           .to = position(t.to),
           .order_id = to_text(each.id.order),
           .reference = to_text(reference_of(each.id.order)),
+          .booking_reference = to_text(reference_of(each.booking)),
           .ticket_id = to_text(each.id),
           .status = kChartStates.at(position(each.state)),
           .place = text_of(t.place),

@@ -70,7 +70,7 @@ crew_manifest::line manifest_line(crew_manifest const& m,
     auto const& shown = schedule.place_classes[position(t.place_class)];
     out.place_class = m.language == sheets::language::zh ? shown.name_zh : shown.name_en;
   }
-  out.reference = to_text(reference_of(each.id.order));
+  out.reference = to_text(reference_of(each.booking));
   out.passenger_type = manifest_passenger_type(m, t.type);
   if (each.state == chart_ticket_state::checked_in) {
     out.remark = m.word("已检票", "Checked in");

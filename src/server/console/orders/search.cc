@@ -147,6 +147,30 @@ order_keys order_keys_of(request_context const& c,
   return keys;
 }
 
+// The latest order with valid tickets, or else the latest that had any, or else the first.
+order_id current_order_of(stored_booking const& booking) {
+  for (auto const status : {order_status::ticketed, order_status::refunded}) {
+    auto const found = std::ranges::find(booking.orders.rbegin(), booking.orders.rend(), status,
+                                         &stored_order::status);
+    if (found != booking.orders.rend()) return found->order;
+  }
+  return booking.orders.front().order;
+}
+
+std::vector<indexed_order> one_per_booking(request_context const& c,
+                                           std::span<indexed_order const> matches) {
+  auto out = std::vector<indexed_order>{};
+  for (auto const& match : matches) {
+    auto const id =
+        c.orders.find_booking(match.order).transform(current_order_of).value_or(match.order);
+    if (std::ranges::find(out, id, &indexed_order::order) != out.end()) continue;
+    auto const current =
+        c.reporting.read([&](sql::connection& db) { return find_indexed_order(db, id); });
+    out.push_back(current.value_or(match));
+  }
+  return out;
+}
+
 result<contract::OrderSearchResult> search_orders(request_context const& c,
                                                   contract::OrderSearch const& body) {
   auto const text = visible_text(body.q);
@@ -155,11 +179,13 @@ result<contract::OrderSearchResult> search_orders(request_context const& c,
   auto const is_current = catch_up_order_index(c);
   auto const people = c.accounts.search().find(text, kFoundPeopleMax);
   auto const keys = order_keys_of(c, text, people);
-  auto const found =
+  auto found =
       c.reporting.read([&](sql::connection& db) { return find_orders(db, keys, limit + 1); });
+  auto const has_more = found.size() > limit;
+  if (body.scope == "booking") found = one_per_booking(c, found);
   return contract::OrderSearchResult{
       .orders = indexed_orders_json(c, std::span{found}.first(std::min(found.size(), limit))),
-      .truncated = found.size() > limit || people.is_truncated,
+      .truncated = has_more || people.is_truncated,
       .up_to_date = is_current && people.is_index_complete};
 }
 

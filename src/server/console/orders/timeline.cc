@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <bit>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -17,12 +18,11 @@
 #include "platform/base/await_result.h"
 #include "platform/text/scan.h"
 #include "platform/text/typed_text.h"
-#include "retail/documents/ticket_pdf.h"
 #include "retail/order_notices/confirmation_email.h"
-#include "retail/order_notices/guest_link.h"
 #include "server/common/caller.h"
 #include "server/common/payment_names.h"
 #include "server/common/waiver_names.h"
+#include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
 #include "server/contract/money.h"
@@ -59,9 +59,11 @@ account_id acting_staff(back_office_db& records, order_id order, timeline_entry 
 }
 
 contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
-                                                 stored_order const& order,
+                                                 order_view const& order,
                                                  timeline_entry const& e) {
-  auto out = contract::OrderTimelineEntry{.at = c.local(e.at), .kind = name_of(e.kind)};
+  auto out = contract::OrderTimelineEntry{.reference = to_text(reference_of(order.order)),
+                                          .at = c.local(e.at),
+                                          .kind = name_of(e.kind)};
   auto const staff = e.staff != account_id{} ? e.staff : acting_staff(c.records, order.order, e);
   if (staff != account_id{}) out.staff = staff_member_json(c, staff);
   if (e.amount != minor_units{}) out.amount = contract::money(e.amount, order.money);
@@ -81,24 +83,30 @@ contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
   return out;
 }
 
-result<contract::OrderTimeline> get_order_timeline(request_context const& c) {
-  auto const order = TRY(stored_order_in(c));
+result<contract::OrderTimeline> get_order_timeline(request_context const& c,
+                                                   contract::GetOrderTimelineQuery const& query) {
+  auto const orders = TRY(orders_in_scope(c, query.scope));
   auto out = contract::OrderTimeline{.entries = {}, .up_to_date = c.reporting.catch_up()};
-  auto entries = std::vector<timeline_entry>{};
-  c.reporting.read([&](sql::connection& db) {
-    if (auto const found = find_indexed_order(db, order.order)) {
+  auto entries = std::vector<std::pair<order_view const*, timeline_entry>>{};
+  for (auto const& order : orders) {
+    c.reporting.read([&](sql::connection& db) {
+      auto const found = find_indexed_order(db, order.order);
+      if (!found) return;
       out.channel = kOrderChannels.at(std::to_underlying(found->channel));
-      entries = timeline_of(db, found->number, kTimelineEntriesMax);
+      for (auto const& each : timeline_of(db, found->number, kTimelineEntriesMax)) {
+        entries.emplace_back(&order, each);
+      }
+    });
+    for (auto const& each : resend_log{c.records}.of_order(order.order)) {
+      entries.emplace_back(&order, timeline_entry{.at = each.at,
+                                                  .kind = timeline_kind::confirmation_resent,
+                                                  .staff = each.staff});
     }
-  });
-  for (auto const& each : resend_log{c.records}.of_order(order.order)) {
-    entries.push_back(
-        {.at = each.at, .kind = timeline_kind::confirmation_resent, .staff = each.staff});
   }
-  std::ranges::stable_sort(entries, {}, &timeline_entry::at);
-  out.customer = order_customer_json(c, order.account);
+  std::ranges::stable_sort(entries, {}, [](auto const& each) { return each.second.at; });
+  out.customer = order_customer_json(c, orders.front().account);
   out.entries = contract::list_of(
-      entries, [&](auto const& each) { return timeline_entry_json(c, order, each); });
+      entries, [&](auto const& each) { return timeline_entry_json(c, *each.first, each.second); });
   return out;
 }
 
@@ -108,14 +116,20 @@ order_notes order_note_store(request_context const& c) {
 
 contract::OrderNote order_note_json(request_context const& c, order_note const& note) {
   return {.note_id = note.id,
+          .order_id = to_text(note.order),
           .at = c.local(note.at),
           .staff = staff_member_json(c, note.staff),
           .text = note.text};
 }
 
-result<contract::OrderNotes> list_order_notes(request_context const& c) {
-  auto const order = TRY(stored_order_in(c));
-  auto const notes = order_note_store(c).of_order(order.order);
+result<contract::OrderNotes> list_order_notes(request_context const& c,
+                                              contract::ListOrderNotesQuery const& query) {
+  auto const orders = TRY(orders_in_scope(c, query.scope));
+  auto notes = std::vector<order_note>{};
+  for (auto const& each : orders) {
+    std::ranges::move(order_note_store(c).of_order(each.order), std::back_inserter(notes));
+  }
+  std::ranges::sort(notes, {}, &order_note::id);
   return contract::OrderNotes{
       contract::list_of(notes, [&](auto const& each) { return order_note_json(c, each); })};
 }
@@ -144,17 +158,15 @@ result<void> delete_order_note(request_context const& c) {
 result<void> send_confirmation(request_context const& c,
                                stored_order const& order,
                                recipient_lookup const& recipients_of) {
-  if (order.status != order_status::ticketed) return refuse(refusal_code::no_valid_tickets);
+  auto const booking = c.orders.find_booking(order.order);
+  if (!booking ||
+      std::ranges::count(booking->orders, order_status::ticketed, &stored_order::status) == 0) {
+    return refuse(refusal_code::no_valid_tickets);
+  }
   if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
   auto const recipients = recipients_of(order.account, outbound::letter_kind::order_ticketed);
   if (recipients.empty()) return refuse(refusal_code::no_email_address);
-  auto const& to = recipients.back();
-  auto const language =
-      to.speaks == outbound::language::zh ? paper_language::zh : paper_language::en;
-  auto const printed = ticket_documents(c).printed(view_of(order), language, barcode_form::compact);
-  if (printed.tickets.empty()) return refuse(refusal_code::no_valid_tickets);
-  auto email = confirmation_email(order, to, pdf_of(printed, language));
-  add_guest_link(c.accounts, order, email);
+  auto email = confirmation_email(c.accounts, c.catalog, *booking, recipients.back());
   return await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); });
 }
 

@@ -1,45 +1,50 @@
 <script setup lang="ts">
-// Changes tickets of any order, and takes or pays out the difference in cash. Render it with v-if. `done`
-// gives the new order.
+// Changes a journey of any booking, and takes or pays out the difference in cash. Render it with v-if.
 import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
 import { until } from '@vueuse/core'
-import type { NewChange, Order } from '@/api/types'
-import { asPlace } from '@/features/station/wholeCity'
-import { isUnused } from '@/features/ticket/isUnused'
-import TicketChoice from '@/features/ticket/TicketChoice.vue'
-import { dayOf } from '@/i18n/format'
+import type { Booking, BookingJourney, Money, Order } from '@/api/types'
+import { placeName } from '@/i18n/placeName'
+import { useAccessStore } from '@/stores/access'
 import { useAdmissionStore } from '@/stores/admission'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import UiSelect from '@/ui/UiSelect.vue'
+import { useFormat } from '../../composables/useFormat'
+import { departureTime } from '../orders/orderText'
 import AfterSaleResult from './AfterSaleResult.vue'
-import { counterApi } from './api'
+import { counterApi, type BookingChange } from './api'
+import { changeableJourneys } from './bookingState'
+import ChangeChoice from './ChangeChoice.vue'
 import KeyHint from './KeyHint.vue'
-import { legOf, type Offer } from './offer'
+import OrderCash from './OrderCash.vue'
 import QuoteSummary from './QuoteSummary.vue'
 import RequestProblem from './RequestProblem.vue'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
-import TripPicker from './TripPicker.vue'
 import { useAfterSale } from './useAfterSale'
 import { ignoreHeldEnter } from './useShortcuts'
 
-const props = defineProps<{ order: Order }>()
-const emit = defineEmits<{ close: []; done: [order: Order] }>()
+const props = defineProps<{ booking: Booking; journeyId?: string }>()
+const emit = defineEmits<{ close: [] }>()
 
 useAdmissionStore()
-const id = props.order.order_id
-const tickets = props.order.tickets.filter(isUnused)
-const [first] = tickets
-// A change takes tickets of one leg.
-const chosen = ref(tickets.filter(({ leg }) => leg === first?.leg).map(({ ticket_id }) => ticket_id))
-const start = first && { from: asPlace({ ...first.from, kind: 'station' }), to: asPlace({ ...first.to, kind: 'station' }), date: dayOf(first.departs_at ?? ''), class: first.class }
-const offer = shallowRef<Offer>()
+const format = useFormat()
+const takesCash = useAccessStore().may('takeCash')
+const id = props.booking.booking_id
+const journeys = changeableJourneys(props.booking)
+const chosenId = ref(props.journeyId ?? journeys[0]?.journey_id ?? '')
+const journey = computed(() => journeys.find(({ journey_id }) => journey_id === chosenId.value))
+const optionOf = ({ journey_id, from, to, legs, passengers }: BookingJourney) => ({
+  value: journey_id,
+  text: `${placeName(from)} → ${placeName(to)} · ${departureTime(legs[0]?.departs_at ?? null)} · ${passengers.map(({ name }) => name).join(', ')}`,
+})
+const choice = shallowRef<BookingChange>()
 
-const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed } = useAfterSale<NewChange>({
+const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed } = useAfterSale<BookingChange>({
   name: `change.${id}`,
-  body: () => (offer.value && chosen.value.length ? { ticket_ids: chosen.value, ...legOf(offer.value) } : undefined),
+  body: () => choice.value,
   quote: (body, signal) => counterApi.quoteChange(id, body, signal),
   async send(body, key, payOut) {
     const made = await counterApi.change(id, body, key, payOut)
@@ -47,7 +52,7 @@ const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, 
     return made.order.status === 'RESERVED' ? { ...made, order: await counterApi.order(made.order.order_id) } : made
   },
 })
-const lacksShift = computed(() => Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
+const lacksShift = computed(() => takesCash && Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
 
 const tendered = ref<number>()
 const due = shallowRef<Order['due']>()
@@ -56,7 +61,7 @@ watch(result, (now) => (due.value ??= now?.order.due))
 
 const picker = useTemplateRef('picker')
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
-onMounted(() => picker.value?.focusDate())
+onMounted(() => picker.value?.focus())
 
 async function focusSubmit() {
   await until(() => quoted.pending).toBe(false)
@@ -69,6 +74,10 @@ function settled(order: Order) {
   if (order.status === 'CANCELLED') close()
 }
 
+function paidOut(left: Money) {
+  if (result.value) result.value = { ...result.value, cash_due: left }
+}
+
 function discard() {
   finish()
   emit('close')
@@ -76,20 +85,26 @@ function discard() {
 
 function close() {
   if (!result.value) return void (pending.value || emit('close'))
-  finish()
-  if (['TICKETED', 'RESERVED'].includes(result.value.order.status)) emit('done', result.value.order)
-  emit('close')
+  discard()
 }
 </script>
 
 <template>
-  <UiDialog :heading="$t('c.counter.changeOf', { reference: order.reference })" :wide="!result" @close="close">
+  <UiDialog :heading="$t('c.counter.changeOf', { reference: booking.reference })" :wide="!result" @close="close">
     <div v-if="result" class="space-y-5">
       <TicketLines :tickets="result.order.tickets" />
-      <TenderForm v-if="result.order.status === 'RESERVED'" :order="result.order" @tender="tendered = $event" @changed="settled" />
+      <template v-if="result.order.status === 'RESERVED' && takesCash">
+        <!-- The refund of a cancelled train pays for its replacement. -->
+        <OrderCash :booking="booking" only-due @changed="paidOut" />
+        <TenderForm :order="result.order" @tender="tendered = $event" @changed="settled" />
+      </template>
+      <template v-else-if="result.order.hold_expires_at">
+        <UiNotice tone="warn">{{ $t('c.counter.notice.unpaidChange', { time: format.dateTime(result.order.hold_expires_at) }) }}</UiNotice>
+        <UiButton variant="primary" class="w-full" @click="close">{{ $t('c.counter.done') }}</UiButton>
+      </template>
       <AfterSaleResult
         v-else-if="result.order.status === 'TICKETED'"
-        :text="$t('c.counter.changed', { reference: result.order.reference })"
+        :text="$t('c.counter.changed', { reference: booking.reference })"
         :result="result"
         :is-resumed="isResumed"
         :tendered="tendered"
@@ -100,8 +115,8 @@ function close() {
     </div>
     <form v-else class="space-y-3" novalidate @submit.prevent="confirm" @keydown="ignoreHeldEnter">
       <div class="space-y-3" :inert="isUncertain">
-        <TicketChoice v-model="chosen" :tickets="tickets" />
-        <TripPicker v-if="tickets.length" ref="picker" v-model="offer" :start="start" @next="focusSubmit" />
+        <UiSelect v-if="journeys.length > 1" v-model="chosenId" :label="$t('c.orders.journey')" :options="journeys.map(optionOf)" />
+        <ChangeChoice v-if="journey" ref="picker" :key="chosenId" :booking="booking" :journey="journey" @chosen="choice = $event" @next="focusSubmit" />
         <p v-else class="text-muted">{{ $t('c.counter.noUnused') }}</p>
       </div>
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />

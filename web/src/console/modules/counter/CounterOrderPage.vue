@@ -1,9 +1,9 @@
 <script setup lang="ts">
-// An order at the counter: pay, refund, change and print, by keyboard.
+// The booking of an order at the counter: pay, refund, change and print, by keyboard.
 import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import type { Money, Order } from '@/api/types'
-import { isUnused } from '@/features/ticket/isUnused'
+import { allTickets } from '@/features/itinerary/bookingTickets'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -12,15 +12,17 @@ import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import PageSection from '../../ui/PageSection.vue'
-import StatusTag from '../../ui/StatusTag.vue'
+import OrderStatusTag from '../orders/OrderStatusTag.vue'
+import AfterSaleDialogs from './AfterSaleDialogs.vue'
 import { counterApi } from './api'
-import ChangeDialog from './ChangeDialog.vue'
+import BookingHistory from './BookingHistory.vue'
+import BookingJourneys from './BookingJourneys.vue'
+import BookingNotices from './BookingNotices.vue'
+import { bookingStatus, changeableJourneys, currentOrder, currentTickets, unpaidOrder, unusedTickets, type AfterSaleStep } from './bookingState'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
 import PrintButtons from './PrintButtons.vue'
-import RefundDialog from './RefundDialog.vue'
-import { findRequest } from './storedRequests'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
 import { useOwnShift } from './useOwnShift'
@@ -31,61 +33,67 @@ const props = defineProps<{ id: string }>()
 const router = useRouter()
 const access = useAccessStore()
 const shift = useOwnShift()
-const order = useResource((signal) => counterApi.order(props.id, signal))
+const booking = useResource((signal) => counterApi.booking(props.id, signal))
 const cash = useTemplateRef('cash')
-// A refund or change that a reload interrupted is shown again.
-const dialog = ref<'refund' | 'change' | 'find' | undefined>((['refund', 'change'] as const).find((name) => findRequest(`${name}.${props.id}`)))
-const tender = shallowRef<{ amount: number; change: Money }>()
+const step = shallowRef<AfterSaleStep>()
+const isFinding = ref(false)
+const tender = shallowRef<{ orderId: string; amount: number; change: Money }>()
 
-const hasUnused = computed(() => order.data?.tickets.some(isUnused) === true)
-const can = computed(() => ({ refund: hasUnused.value && access.may('refundAnyOrder'), change: hasUnused.value && access.may('changeAnyOrder'), find: access.may('searchOrders') }))
-const open = (name: 'refund' | 'change' | 'find') => () => can.value[name] && (dialog.value = name)
+const unpaid = computed(() => booking.data && unpaidOrder(booking.data))
+const taken = computed(() => (booking.data?.orders.some(({ order_id, status }) => order_id === tender.value?.orderId && ['TICKETED', 'PAID'].includes(status)) ? tender.value : undefined))
+const can = computed(() => ({
+  refund: booking.data && unusedTickets(booking.data).length > 0 && access.may('refundAnyBooking'),
+  change: booking.data && changeableJourneys(booking.data).length > 0 && access.may('changeAnyBooking'),
+  find: access.may('searchOrders'),
+}))
+const open = (kind: AfterSaleStep['kind']) => can.value[kind] && (step.value = { kind })
 
-// Also after Cancel: a request without a response may have gone through.
-function closeAfterSale() {
-  dialog.value = undefined
-  void order.reload()
+function afterSale() {
+  tender.value = undefined
+  void booking.reload()
 }
 
-function noteTender(amount: number, { due, total }: Order) {
-  tender.value = { amount, change: { ...total, amount: amount - (due ?? total).amount } }
+function noteTender(amount: number, { order_id, due, total }: Order) {
+  tender.value = { orderId: order_id, amount, change: { ...total, amount: amount - (due ?? total).amount } }
 }
 
-useShortcuts({ F2: () => router.push('/counter'), F3: open('find'), F4: open('change'), F9: open('refund') })
+useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = can.value.find), F4: () => open('change'), F9: () => open('refund') })
 </script>
 
 <template>
-  <ConsolePage :heading="order.data && $t('c.counter.orderOf', { reference: order.data.reference })" :back="{ to: '/counter', text: $t('c.counter.title') }">
+  <ConsolePage :heading="booking.data && $t('c.counter.orderOf', { reference: booking.data.reference })" :back="{ to: '/counter', text: $t('c.counter.title') }">
     <template #tags>
-      <StatusTag v-if="order.data" :tone="order.data.status === 'TICKETED' ? 'good' : 'neutral'">{{ $t(`order.status.${order.data.status}`) }}</StatusTag>
+      <OrderStatusTag v-if="booking.data" :status="bookingStatus(booking.data)" />
     </template>
     <template #actions>
       <UiButton aria-keyshortcuts="F2" @click="router.push('/counter')">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
-      <UiButton v-if="can.find" aria-keyshortcuts="F3" @click="dialog = 'find'">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
-      <UiButton v-if="can.change" aria-keyshortcuts="F4" @click="dialog = 'change'">{{ $t('c.counter.change') }} <KeyHint name="F4" /></UiButton>
-      <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="dialog = 'refund'">{{ $t('c.counter.refund') }} <KeyHint name="F9" /></UiButton>
+      <UiButton v-if="can.find" aria-keyshortcuts="F3" @click="isFinding = true">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
+      <UiButton v-if="can.change" aria-keyshortcuts="F4" @click="open('change')">{{ $t('c.counter.change') }} <KeyHint name="F4" /></UiButton>
+      <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="open('refund')">{{ $t('c.counter.refund') }} <KeyHint name="F9" /></UiButton>
     </template>
-    <AsyncContent v-slot="{ data }" :of="order">
+    <AsyncContent v-slot="{ data }" :of="booking">
       <div class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
-        <PageSection :heading="$t('c.counter.tickets')">
-          <template #actions>
-            <RouterLink :to="`/orders/${id}`" class="link">{{ $t('c.counter.details') }}</RouterLink>
-          </template>
-          <TicketLines :tickets="data.tickets" />
-        </PageSection>
-        <div class="space-y-4">
-          <PageSection v-if="data.status === 'RESERVED' && access.may('takeCash') && !shift.pending" :heading="$t('c.counter.payment')">
-            <TenderForm v-if="shift.data" :order="data" @tender="noteTender($event, data)" @changed="order.reload" />
+        <div class="min-w-0 space-y-4">
+          <BookingNotices :booking="data" />
+          <BookingJourneys :booking="data" @open="step = $event" />
+          <PageSection v-if="allTickets(data).length" :heading="$t('c.counter.tickets')">
+            <TicketLines :tickets="currentTickets(data).length ? currentTickets(data) : allTickets(data)" />
+          </PageSection>
+        </div>
+        <div class="min-w-0 space-y-4">
+          <PageSection v-if="unpaid && access.may('takeCash') && !shift.pending" :heading="$t('c.counter.payment')">
+            <TenderForm v-if="shift.data" :key="unpaid.order_id" :order="unpaid" @tender="noteTender($event, unpaid)" @changed="booking.reload" />
             <RouterLink v-else to="/counter" class="link">{{ $t('c.counter.needsShift') }}</RouterLink>
           </PageSection>
-          <UiNotice v-if="tender && data.status === 'TICKETED'" tone="good">{{ $t('c.counter.changeDue') }} {{ money(tender.change) }}</UiNotice>
-          <PrintButtons :order="data" :tendered="tender?.amount" :has-receipt="cash?.hasReceipt" shortcut />
-          <OrderCash ref="cash" :order="data" />
+          <UiNotice v-if="taken" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
+          <PrintButtons :order="currentOrder(data)" :tendered="taken?.amount" :has-receipt="cash?.hasReceipt" shortcut />
+          <OrderCash ref="cash" :booking="data" />
+          <BookingHistory :booking="data" />
+          <RouterLink :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
         </div>
       </div>
-      <RefundDialog v-if="dialog === 'refund'" :order="data" @close="closeAfterSale" />
-      <ChangeDialog v-if="dialog === 'change'" :order="data" @close="closeAfterSale" @done="router.push(`/counter/orders/${$event.order_id}`)" />
+      <AfterSaleDialogs v-model="step" :booking="data" :is-stale="booking.pending" @changed="afterSale" />
     </AsyncContent>
-    <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />
+    <FindOrderDialog v-if="isFinding" @close="isFinding = false" />
   </ConsolePage>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Finds the order to refund, change or print. A single match opens at once.
+// Finds the booking to refund, change or print. A single match opens at once.
 import { nextTick, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import type { Order } from '@/api/types'
@@ -18,7 +18,7 @@ const router = useRouter()
 const text = ref('')
 const found = shallowRef<Awaited<ReturnType<typeof counterApi.search>>>()
 const list = useTemplateRef('list')
-const pathOf = (order: Order) => `/counter/orders/${order.order_id}`
+const pathOf = (order: Order) => `/counter/orders/${order.booking_id}`
 
 const { run: search, pending, problem } = useAsyncAction(async () => {
   if (!text.value.trim()) return
@@ -46,7 +46,7 @@ function move(step: number) {
     <ul v-else-if="found" ref="list" class="max-h-80 divide-y divide-line overflow-y-auto rounded-lg border border-line" @keydown.down.prevent="move(1)" @keydown.up.prevent="move(-1)">
       <li v-for="order in found.orders" :key="order.order_id">
         <RouterLink :to="pathOf(order)" class="flex flex-wrap items-center gap-x-4 px-3 py-2 -outline-offset-3 hover:bg-paper focus:bg-rail-soft" @click="$emit('close')">
-          <span class="font-mono font-medium">{{ order.reference }}</span>
+          <span class="font-mono font-medium">{{ order.booking_reference }}</span>
           <span v-for="ticket in order.tickets.slice(0, 1)" :key="ticket.ticket_id" class="min-w-0 flex-1 basis-60">
             {{ ticket.passenger.name }} · {{ ticket.service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}
             <template v-if="ticket.departs_at"> · {{ dayText(dayOf(ticket.departs_at)) }} {{ clockTime(ticket.departs_at) }}</template>

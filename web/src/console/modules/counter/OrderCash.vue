@@ -1,8 +1,9 @@
 <script setup lang="ts">
-// The cash of an order, and the payout of what is still due back. Shows nothing if there is none.
+// The cash of a booking, and the payout of what is still due back. Shows nothing if there is none.
+// `changed` gives what is due afterwards.
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Money, Order } from '@/api/types'
+import type { Booking, Money } from '@/api/types'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
@@ -16,8 +17,8 @@ import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
 import { useOwnShift } from './useOwnShift'
 
-const props = defineProps<{ order: Order }>()
-const emit = defineEmits<{ changed: [] }>()
+const props = defineProps<{ booking: Booking; onlyDue?: boolean }>()
+const emit = defineEmits<{ changed: [due: Money] }>()
 
 const { t } = useI18n()
 const format = useFormat()
@@ -25,7 +26,7 @@ const access = useAccessStore()
 const shift = useOwnShift()
 const key = useIdempotencyKey()
 const paidOut = shallowRef<Money>()
-const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(props.order.order_id, signal) : undefined), { watch: () => props.order })
+const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(props.booking.booking_id, signal) : undefined), { watch: () => props.booking })
 
 const payOut = (due: Money) =>
   confirmAction({
@@ -33,10 +34,11 @@ const payOut = (due: Money) =>
     text: t('c.counter.payOutText'),
     action: t('c.counter.payOut'),
     async run() {
-      paidOut.value = (await counterApi.payOut(props.order.order_id, key.keyFor(props.order.order_id))).cash_paid_out
+      const result = await counterApi.payOut(props.booking.booking_id, key.keyFor(props.booking.booking_id))
+      paidOut.value = result.cash_paid_out
       key.done()
       await cash.reload()
-      emit('changed')
+      emit('changed', result.cash_due)
     },
   })
 
@@ -44,10 +46,10 @@ defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)) 
 </script>
 
 <template>
-  <PageSection v-if="cash.problem || cash.data?.movements.length || cash.data?.due.amount" :heading="$t('c.counter.cash')">
+  <PageSection v-if="cash.problem || (onlyDue ? paidOut : cash.data?.movements.length) || cash.data?.due.amount" :heading="$t('c.counter.cash')">
     <UiProblem :problem="cash.problem" :retry="cash.reload" />
     <div v-if="cash.data" class="space-y-3">
-      <ul class="space-y-1">
+      <ul v-if="!onlyDue" class="space-y-1">
         <li v-for="movement in cash.data.movements" :key="movement.movement_id" class="flex justify-between gap-4">
           <span>{{ $t(`c.counter.kinds.${movement.kind}`) }} <span class="ms-2 text-sm text-muted">{{ format.dateTime(movement.at) }}</span></span>
           <span v-if="movement.amount" class="font-medium">{{ money(movement.amount) }}</span>

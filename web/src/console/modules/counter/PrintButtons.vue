@@ -1,5 +1,6 @@
 <script setup lang="ts">
-// Prints an order's tickets and cash receipt. With `shortcut`, F8 does too.
+// Prints the valid tickets and the cash receipt of an order's booking. With `shortcut`, F8 does too.
+// A sale that `isNew` has no other orders, and so prints even while the order store is behind.
 import { computed } from 'vue'
 import { Printer } from 'lucide-vue-next'
 import type { Order } from '@/api/types'
@@ -12,13 +13,13 @@ import PaperSelect from './PaperSelect.vue'
 import { usePrinter } from './usePrinter'
 import { useShortcuts } from './useShortcuts'
 
-const props = defineProps<{ order: Order; tendered?: number; shortcut?: boolean; hasReceipt?: boolean }>()
+const props = defineProps<{ order: Order; tendered?: number; shortcut?: boolean; hasReceipt?: boolean; isNew?: boolean }>()
 
 const access = useAccessStore()
 const isShown = computed(() => access.may('printTickets') && (props.order.status === 'TICKETED' || props.hasReceipt))
 const { print, pending, problem } = usePrinter(
-  () => props.order.reference,
-  (query) => counterApi.ticketsPdf(props.order.order_id, { ...query, tendered: props.tendered }),
+  () => props.order.booking_reference,
+  (query) => counterApi.ticketsPdf(props.order.order_id, { ...query, scope: props.isNew ? 'order' : 'booking', tendered: props.tendered }),
 )
 
 if (props.shortcut) useShortcuts({ F8: () => isShown.value && print() })

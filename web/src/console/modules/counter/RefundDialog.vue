@@ -1,27 +1,27 @@
 <script setup lang="ts">
-// Refunds tickets of any order, with the fee of its rules. Render it with v-if.
+// Refunds tickets of any booking, with the fee of their rules. Render it with v-if.
 import { computed, ref, useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
-import type { Order } from '@/api/types'
-import { isUnused } from '@/features/ticket/isUnused'
+import type { Booking } from '@/api/types'
 import TicketChoice from '@/features/ticket/TicketChoice.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import AfterSaleResult from './AfterSaleResult.vue'
-import { counterApi, type NewRefund } from './api'
+import { counterApi, type BookingRefund } from './api'
+import { unusedTickets } from './bookingState'
 import KeyHint from './KeyHint.vue'
 import QuoteSummary from './QuoteSummary.vue'
 import RequestProblem from './RequestProblem.vue'
 import { useAfterSale } from './useAfterSale'
 import { ignoreHeldEnter } from './useShortcuts'
 
-const props = defineProps<{ order: Order }>()
-const emit = defineEmits<{ close: []; done: [order: Order] }>()
+const props = defineProps<{ booking: Booking; ticketIds?: string[] }>()
+const emit = defineEmits<{ close: [] }>()
 
-const id = props.order.order_id
-const tickets = computed(() => props.order.tickets.filter(isUnused))
-const chosen = ref(tickets.value.map(({ ticket_id }) => ticket_id))
-const { confirm, finish, retry, quote, quoted, result, pending, problem, isUncertain, isResumed } = useAfterSale<NewRefund>({
+const id = props.booking.booking_id
+const tickets = computed(() => unusedTickets(props.booking))
+const chosen = ref(props.ticketIds ?? tickets.value.map(({ ticket_id }) => ticket_id))
+const { confirm, finish, retry, quote, quoted, result, pending, problem, isUncertain, isResumed } = useAfterSale<BookingRefund>({
   name: `refund.${id}`,
   body: () => (chosen.value.length ? { ticket_ids: chosen.value } : undefined),
   quote: (body, signal) => counterApi.quoteRefund(id, body, signal),
@@ -38,14 +38,12 @@ function discard() {
 
 function close() {
   if (!result.value) return void (pending.value || emit('close'))
-  finish()
-  emit('done', result.value.order)
-  emit('close')
+  discard()
 }
 </script>
 
 <template>
-  <UiDialog :heading="$t('c.counter.refundOf', { reference: order.reference })" @close="close">
+  <UiDialog :heading="$t('c.counter.refundOf', { reference: booking.reference })" @close="close">
     <AfterSaleResult v-if="result" :text="$t('c.counter.refunded')" :result="result" :is-resumed="isResumed" @done="close" />
     <form v-else class="space-y-4" @submit.prevent="confirm" @keydown="ignoreHeldEnter">
       <TicketChoice v-model="chosen" :tickets="tickets" :inert="isUncertain" />

@@ -43,7 +43,7 @@ const tried = ref(false)
 const refusedField = computed(() => hold.problem.value?.field)
 const refusalAt = (field: string) => (hold.problem.value && refusedField.value === field ? problemText(hold.problem.value) : undefined)
 const errors = computed(() =>
-  passengerErrors(passengers.value).map((own, row) => ({
+  passengerErrors(passengers.value, true).map((own, row) => ({
     ...Object.fromEntries(['name', 'document_number', 'type', 'on_lap'].map((name) => [name, refusalAt(`passengers[${row}].${name}`)])),
     ...(tried.value && Object.fromEntries(Object.entries(own).map(([name, key]) => [name, t(`passenger.${key}`)]))),
   })),
@@ -68,11 +68,11 @@ async function submit() {
   if (hold.isUncertain.value) return hold.retry()
   passengers.value = passengers.value.filter((each, row) => row === 0 || !isBlank(each))
   tried.value = true
-  if (!offer.value || passengerErrors(passengers.value).some((own) => Object.keys(own).length)) return focusError()
+  if (!offer.value || passengerErrors(passengers.value, true).some((own) => Object.keys(own).length)) return focusError()
   last.value = { from: picker.value?.from }
   await hold.send({
     legs: [{ ...legOf(offer.value), ...(offer.value.place.available === 0 && offer.value.place.standing ? { standing: 'if_no_seat' } : {}) }],
-    passengers: passengers.value.map((each) => ({ ...each, on_lap: each.type === 'child' && each.on_lap === true })),
+    passengers: passengers.value.map((each) => ({ ...each })),
     ...(contact.email.trim() && { email: contact.email }),
     ...(contact.phone.trim() && { phone: contact.phone }),
     language: locale.value,

@@ -36,7 +36,7 @@ onMounted(() => {
     <UiNotice v-else tone="warn">{{ $t('c.counter.notSold', { status: $t(`order.status.${order.status}`) }) }}</UiNotice>
     <UiButton ref="next" variant="primary" class="w-full" @click="$emit('next')">{{ $t('c.counter.nextSale') }} <KeyHint name="Enter" /></UiButton>
     <template v-if="order.status === 'TICKETED'">
-      <PrintButtons ref="printer" :order="order" :tendered="tendered" shortcut />
+      <PrintButtons ref="printer" :order="order" :tendered="tendered" is-new shortcut />
       <CheckField v-model="autoPrint" :label="$t('c.counter.autoPrint')" />
     </template>
   </div>

@@ -100,7 +100,7 @@ useShortcuts({ F8: () => canPrint.value && report.print(), F10: () => (isClosing
         <PageSection :heading="$t('c.counter.shift.movements')" flush>
           <DataTable :label="$t('c.counter.shift.movements')" :list="movements" :columns="columns" :row-key="(row) => row.movement_id" :empty-heading="$t('c.counter.shift.noMovements')">
             <template #reference="{ row }">
-              <RouterLink v-if="row.order_id && access.may('getAnyOrder')" :to="`/orders/${row.order_id}`" class="link font-mono">{{ row.reference }}</RouterLink>
+              <RouterLink v-if="row.order_id && access.may('getAnyBooking')" :to="`/orders/${row.order_id}`" class="link font-mono">{{ row.reference }}</RouterLink>
               <span v-else class="font-mono">{{ row.reference }}</span>
             </template>
           </DataTable>

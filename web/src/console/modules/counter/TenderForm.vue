@@ -70,6 +70,6 @@ onMounted(focus)
       <UiButton type="submit" variant="primary" :aria-busy="pending">{{ $t('c.counter.takeCash') }} <KeyHint name="Enter" /></UiButton>
       <UiButton aria-keyshortcuts="Escape" @click="run(counterApi.cancel)">{{ $t('c.counter.cancelHold') }} <KeyHint name="Esc" /></UiButton>
     </div>
-    <p class="text-sm text-muted">{{ $t('c.counter.heldFor', { time: timeLeft }) }}</p>
+    <p v-if="order.tickets.length" class="text-sm text-muted">{{ $t('c.counter.heldFor', { time: timeLeft }) }}</p>
   </form>
 </template>

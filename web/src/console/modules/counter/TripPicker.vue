@@ -1,11 +1,9 @@
 <script setup lang="ts">
 // Stations, date, train and class. Enter leads from each to the next, and then emits `next`.
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { serverNow } from '@/api/clock'
 import { api } from '@/api/endpoints'
 import type { Station } from '@/api/types'
 import { dayText } from '@/i18n/format'
-import { useSettingsStore } from '@/stores/settings'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useResource } from '../../composables/useResource'
 import EmptyState from '../../ui/EmptyState.vue'
@@ -14,14 +12,13 @@ import LoadingRows from '../../ui/LoadingRows.vue'
 import { trainsOf, type Offer } from './offer'
 import OfferGrid from './OfferGrid.vue'
 import StationField from './StationField.vue'
-import { parseTypedDate } from './typedDate'
 import { isPlainEnter } from './useShortcuts'
+import { useTypedDate } from './useTypedDate'
 
 const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string } }>()
 defineEmits<{ next: [] }>()
 const offer = defineModel<Offer | undefined>({ required: true })
 
-const store = useSettingsStore()
 const from = ref(props.start?.from)
 const to = ref(props.start?.to)
 const typedDate = ref(props.start?.date ?? '')
@@ -30,9 +27,7 @@ const toField = useTemplateRef('toField')
 const dateField = useTemplateRef('dateField')
 const grid = useTemplateRef('grid')
 
-// A counter stays open past midnight, so the day of the settings may be old.
-const today = () => new Intl.DateTimeFormat('sv-SE', { timeZone: store.settings?.zone }).format(serverNow())
-const date = computed(() => parseTypedDate(typedDate.value, today()))
+const date = useTypedDate(typedDate)
 const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value } : undefined))
 const queryText = computed(() => JSON.stringify(query.value))
 

@@ -1,12 +1,13 @@
 import { get, getBlob, post } from '@/api/client'
 import type { Query } from '@/api/contract'
-import type { NewChange, Schemas } from '@/api/types'
+import type { Schemas } from '@/api/types'
 
+export type BookingChange = Schemas['BookingChange']
+export type BookingRefund = Schemas['BookingRefund']
 export type CashDay = Schemas['CashDay']
 export type CashMovement = Schemas['CashMovement']
 export type CounterResult = Schemas['CounterResult']
 export type NewCounterOrder = Schemas['NewCounterOrder']
-export type NewRefund = Schemas['NewRefund']
 export type Shift = Schemas['Shift']
 
 const payOutParam = (payOut: boolean) => (payOut ? undefined : false)
@@ -14,19 +15,23 @@ const payOutParam = (payOut: boolean) => (payOut ? undefined : false)
 export const counterApi = {
   hold: (body: NewCounterOrder, key: string) => post('/admin/counter/orders', { body, key }),
   order: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}', { path: { id }, signal }),
-  search: (q: string) => post('/admin/order-searches', { body: { q } }),
+  // Bookings are named by the id of any of their orders.
+  booking: (reference: string, signal?: AbortSignal) => get('/admin/bookings/{reference}', { path: { reference }, signal }),
+  search: (q: string) => post('/admin/order-searches', { body: { q, scope: 'booking' } }),
   // An order is paid or cancelled once, so its id makes a key that survives any reload.
   takeCash: (id: string) => post('/admin/orders/{id}/payments', { path: { id }, body: { method: 'counter' }, key: `cash-${id}` }),
   cancel: (id: string) => post('/admin/counter/orders/{id}/cancel', { path: { id }, body: {}, key: `cancel-${id}` }),
 
-  quoteRefund: (id: string, body: NewRefund, signal: AbortSignal) => post('/admin/counter/orders/{id}/refund-quotes', { path: { id }, body, signal }),
-  refund: (id: string, body: NewRefund, key: string, payOut: boolean) =>
-    post('/admin/counter/orders/{id}/refunds', { path: { id }, query: { pay_out: payOutParam(payOut) }, body, key }),
-  quoteChange: (id: string, body: NewChange, signal: AbortSignal) => post('/admin/counter/orders/{id}/change-quotes', { path: { id }, body, signal }),
-  change: (id: string, body: NewChange, key: string, payOut: boolean) =>
-    post('/admin/counter/orders/{id}/changes', { path: { id }, query: { pay_out: payOutParam(payOut) }, body, key }),
+  alternatives: (reference: string, journey_id: string, query: { date?: string; to?: string }, signal: AbortSignal) =>
+    get('/admin/bookings/{reference}/journeys/{journey_id}/alternatives', { path: { reference, journey_id }, query, signal }),
+  quoteRefund: (reference: string, body: BookingRefund, signal: AbortSignal) => post('/admin/bookings/{reference}/refund-quotes', { path: { reference }, body, signal }),
+  refund: (reference: string, body: BookingRefund, key: string, payOut: boolean) =>
+    post('/admin/bookings/{reference}/refunds', { path: { reference }, query: { pay_out: payOutParam(payOut) }, body, key }),
+  quoteChange: (reference: string, body: BookingChange, signal: AbortSignal) => post('/admin/bookings/{reference}/change-quotes', { path: { reference }, body, signal }),
+  change: (reference: string, body: BookingChange, key: string, payOut: boolean) =>
+    post('/admin/bookings/{reference}/changes', { path: { reference }, query: { pay_out: payOutParam(payOut) }, body, key }),
   payOut: (id: string, key: string) => post('/admin/counter/orders/{id}/payouts', { path: { id }, body: {}, key }),
-  cash: (id: string, signal: AbortSignal) => get('/admin/counter/orders/{id}/cash', { path: { id }, signal }),
+  cash: (id: string, signal: AbortSignal) => get('/admin/counter/orders/{id}/cash', { path: { id }, query: { scope: 'booking' }, signal }),
   ticketsPdf: (id: string, query: Query<'/admin/counter/orders/{id}/tickets.pdf'>) => getBlob('/admin/counter/orders/{id}/tickets.pdf', { path: { id }, query }),
 
   shifts: (whose: 'own' | 'all', query: Query<'/admin/shifts'>, signal: AbortSignal) =>

@@ -5,7 +5,7 @@ import { forgetRequestsOnSignOut } from './storedRequests'
 export default {
   routes: [
     { path: '/counter', component: () => import('./CounterPage.vue'), meta: { title: 'c.counter.title', needs: 'createCounterOrder' } },
-    { path: '/counter/orders/:id', component: () => import('./CounterOrderPage.vue'), props: true, meta: { title: 'c.counter.order', needs: 'getAnyOrder' } },
+    { path: '/counter/orders/:id', component: () => import('./CounterOrderPage.vue'), props: true, meta: { title: 'c.counter.order', needs: 'getAnyBooking' } },
     { path: '/shifts', component: () => import('./ShiftsPage.vue'), meta: { title: 'c.counter.shift.title', needs: 'listOwnShifts' } },
     { path: '/shifts/:id', component: () => import('./ShiftPage.vue'), props: true, meta: { title: 'c.counter.shift.title', needs: 'getShift' } },
   ],

@@ -33,7 +33,7 @@ const searchKey = (text: string) => text.normalize('NFKD').replace(/[\p{M}\s-]/g
 const sold = computed(() => chart.tickets.filter(({ status, lost }) => status !== 'held' && !lost))
 const matching = computed(() => {
   const wanted = searchKey(search.value)
-  const texts = ({ reference, coach, seat, ticket_id }: ChartTicket) => [reference, coach + seat, names?.get(ticket_id)?.name ?? '']
+  const texts = ({ reference, booking_reference, coach, seat, ticket_id }: ChartTicket) => [reference, booking_reference, coach + seat, names?.get(ticket_id)?.name ?? '']
   return sold.value.filter((ticket) => (!boardsAt.value || String(ticket.from) === boardsAt.value) && texts(ticket).some((text) => searchKey(text).includes(wanted)))
 })
 const checkedIn = computed(() => matching.value.filter(({ status }) => status === 'checked_in').length)

@@ -22,7 +22,7 @@ const cells = computed(() =>
   cellsOf(row, stops.length - 1).map((cell) => {
     const { ticket } = cell
     const name = ticket && names?.get(ticket.ticket_id)?.name
-    const parts = [name, ticket?.reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && t(`passenger.types.${ticket.passenger_type}`), ticket?.lost && t('c.departures.statuses.lost')]
+    const parts = [name, ticket?.booking_reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && t(`passenger.types.${ticket.passenger_type}`), ticket?.lost && t('c.departures.statuses.lost')]
     return { ...cell, name, description: parts.filter(Boolean).join(' · ') }
   }),
 )
@@ -61,7 +61,7 @@ const tabindex = ({ from, to }: Pick<Cell, 'from' | 'to'>) => (cursor !== undefi
       <OrderLink v-if="cell.ticket" :order="cell.ticket" :tabindex="tabindex(cell)" class="relative flex h-full items-center gap-1 overflow-hidden rounded px-1 text-xs outline-offset-0" :class="cellLooks[cell.status].class">
         <component :is="cellLooks[cell.status].icon" v-if="cellLooks[cell.status].icon" class="size-3 shrink-0" aria-hidden="true" />
         <span aria-hidden="true" class="truncate" :class="{ 'line-through': cell.ticket.lost }">
-          {{ cell.name }} <span class="font-mono">{{ cell.ticket.reference }}</span>
+          {{ cell.name }} <span class="font-mono">{{ cell.ticket.booking_reference }}</span>
         </span>
         <span class="sr-only">{{ cell.description }}</span>
       </OrderLink>

@@ -53,7 +53,7 @@ export default {
   sections: 'Departure details',
   tabs: { seats: 'Seats', stops: 'Stops', passengers: 'Boarding list', waitlist: 'Waitlist', quota: 'Quotas' },
   statuses: { held: 'Held', sold: 'Sold', checked_in: 'Checked in', blocked: 'Blocked', free: 'Free', lost: 'Being moved or refunded' },
-  reference: 'Order',
+  reference: 'Reference',
   journey: 'Journey',
   class: 'Class',
   names: { show: 'Show names', hide: 'Hide names', logged: 'Viewing names is logged.' },

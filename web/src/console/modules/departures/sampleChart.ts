@@ -6,7 +6,7 @@ export const sampleStop = (code: string, hour: number): BoardStop => ({
 })
 
 export const chartTicket = (seat: string, from: number, to: number, changes: Partial<ChartTicket> = {}): ChartTicket => ({
-  ticket_id: `${seat}${from}-1`, order_id: `${seat}${from}`, reference: `REF${seat}${from}`, from, to, status: 'sold', place: 'seat', passenger_type: 'adult',
+  ticket_id: `${seat}${from}-1`, order_id: `${seat}${from}`, reference: `NEW${seat}${from}`, booking_reference: `REF${seat}${from}`, from, to, status: 'sold', place: 'seat', passenger_type: 'adult',
   channel: 'web', test: false, lost: false, coach: '02', seat, class: 'second', ...changes,
 })
 

@@ -51,7 +51,7 @@ export default {
   sections: '班次信息',
   tabs: { seats: '席位图', stops: '停站', passengers: '乘车名单', waitlist: '候补', quota: '票额' },
   statuses: { held: '待支付', sold: '已售', checked_in: '已检票', blocked: '已封锁', free: '空余', lost: '正在改签或退款' },
-  reference: '订单号',
+  reference: '预订号',
   journey: '乘车区间',
   class: '席别',
   names: { show: '显示姓名', hide: '隐藏姓名', logged: '查看姓名会记入审计日志。' },

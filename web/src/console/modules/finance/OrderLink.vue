@@ -8,6 +8,6 @@ const access = useAccessStore()
 </script>
 
 <template>
-  <RouterLink v-if="access.may('getAnyOrder')" :to="`/orders/${id}`" class="link whitespace-nowrap">{{ $t('c.finance.openOrder') }}</RouterLink>
+  <RouterLink v-if="access.may('getAnyBooking')" :to="`/orders/${id}`" class="link whitespace-nowrap">{{ $t('c.finance.openOrder') }}</RouterLink>
   <span v-else class="font-mono text-sm">{{ id }}</span>
 </template>

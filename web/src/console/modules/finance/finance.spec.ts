@@ -83,7 +83,7 @@ it('pages through disputes and reversals', async () => {
 })
 
 it('lists failed payments, and apart from them those without a result', async () => {
-  await signInWith('listFailedPayments', 'getAnyOrder')
+  await signInWith('listFailedPayments', 'getAnyBooking')
   vi.spyOn(financeApi, 'failedPayments').mockResolvedValue({
     up_to_date: true, next_cursor: null,
     payments: [{ payment_id: 'p1', order_id: 'abc', method: 'alipay', total: yuan(553), ended_at: at }],

@@ -1,61 +1,57 @@
 <script setup lang="ts">
 // The buttons of the order page and their dialogs.
-import { computed, ref } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useRouter } from 'vue-router'
 import { newKey } from '@/api/key'
-import type { Order } from '@/api/types'
+import type { Booking, Order } from '@/api/types'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import { confirmAction } from '../../composables/confirm'
 import { toast } from '../../composables/toast'
 import ActionMenu from '../../ui/ActionMenu.vue'
-import ChangeDialog from '../counter/ChangeDialog.vue'
+import { changeableJourneys, currentOrder, unpaidOrder, unusedTickets, type AfterSaleStep } from '../counter/bookingState'
 import PrintButtons from '../counter/PrintButtons.vue'
-import RefundDialog from '../counter/RefundDialog.vue'
 import { ordersApi } from './api'
-import { orderPath } from './orderText'
 import TakeCashDialog from './TakeCashDialog.vue'
 import WaiverDialog from './WaiverDialog.vue'
 
-const { order } = defineProps<{ order: Order }>()
-const emit = defineEmits<{ changed: [] }>()
+const { booking } = defineProps<{ booking: Booking }>()
+const emit = defineEmits<{ changed: []; open: [step: AfterSaleStep] }>()
 
 const { t } = useI18n()
-const router = useRouter()
 const { may } = useAccessStore()
-const dialog = ref<'cash' | 'waiver' | 'refund' | 'change'>()
-const isTicketed = computed(() => order.status === 'TICKETED')
+const dialog = shallowRef<{ kind: 'cash' | 'waiver'; order: Order }>()
+const unpaid = computed(() => unpaidOrder(booking))
+const ticketed = computed(() => booking.orders.filter(({ status }) => status === 'TICKETED'))
 
-// Also after a dialog is dismissed: a refund is made before its cash is paid out.
-function close(message?: string) {
+function close(message: string) {
   dialog.value = undefined
-  if (message) toast(message)
+  toast(message)
   emit('changed')
 }
 
 async function resend() {
   const key = newKey()
-  const run = () => ordersApi.resend(order.order_id, key)
+  const run = () => ordersApi.resend(booking.booking_id, key)
   if (await confirmAction({ heading: t('c.orders.resend.action'), text: t('c.orders.resend.text'), action: t('c.orders.resend.send'), run })) close(t('c.orders.resend.done'))
 }
 
 const moreActions = computed(() => [
   may('resendConfirmation') && { text: t('c.orders.resend.action'), run: resend },
-  may('waiveFee') && { text: t('c.orders.waiver.action'), danger: true, run: () => (dialog.value = 'waiver') },
+  ...ticketed.value.map((order) => may('waiveFee') && {
+    text: t('c.orders.waiver.action') + (ticketed.value.length > 1 ? ` · ${order.reference}` : ''),
+    danger: true,
+    run: () => (dialog.value = { kind: 'waiver', order }),
+  }),
 ])
 </script>
 
 <template>
-  <UiButton v-if="order.due && may('takeCash')" variant="primary" @click="dialog = 'cash'">{{ $t('c.orders.cash.action') }}</UiButton>
-  <template v-if="isTicketed">
-    <PrintButtons :order="order" />
-    <UiButton v-if="may('changeAnyOrder')" @click="dialog = 'change'">{{ $t('c.orders.change') }}</UiButton>
-    <UiButton v-if="may('refundAnyOrder')" @click="dialog = 'refund'">{{ $t('c.orders.refund') }}</UiButton>
-    <ActionMenu :label="$t('c.orders.more')" :actions="moreActions" />
-  </template>
-  <TakeCashDialog v-if="dialog === 'cash'" :order="order" @done="close($t('c.orders.cash.done'))" @close="dialog = undefined" />
-  <WaiverDialog v-if="dialog === 'waiver'" :order="order" @done="close($t('c.orders.waiver.done'))" @close="dialog = undefined" />
-  <RefundDialog v-if="dialog === 'refund'" :order="order" @done="close()" @close="close()" />
-  <ChangeDialog v-if="dialog === 'change'" :order="order" @done="router.push(orderPath($event))" @close="close()" />
+  <UiButton v-if="unpaid && may('takeCash')" variant="primary" @click="dialog = { kind: 'cash', order: unpaid }">{{ $t('c.orders.cash.action') }}</UiButton>
+  <PrintButtons :order="currentOrder(booking)" />
+  <UiButton v-if="changeableJourneys(booking).length && may('changeAnyBooking')" @click="$emit('open', { kind: 'change' })">{{ $t('c.orders.change') }}</UiButton>
+  <UiButton v-if="unusedTickets(booking).length && may('refundAnyBooking')" @click="$emit('open', { kind: 'refund' })">{{ $t('c.orders.refund') }}</UiButton>
+  <ActionMenu v-if="ticketed.length" :label="$t('c.orders.more')" :actions="moreActions" />
+  <TakeCashDialog v-if="dialog?.kind === 'cash'" :order="dialog.order" @done="close($t('c.orders.cash.done'))" @close="dialog = undefined" />
+  <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" @done="close($t('c.orders.waiver.done'))" @close="dialog = undefined" />
 </template>

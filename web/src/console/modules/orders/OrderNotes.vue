@@ -36,8 +36,8 @@ async function add() {
   await notes.reload()
 }
 
-async function remove({ note_id }: OrderNote) {
-  const run = () => ordersApi.deleteNote(orderId, note_id)
+async function remove({ note_id, order_id }: OrderNote) {
+  const run = () => ordersApi.deleteNote(order_id, note_id)
   await confirmAction({ heading: t('c.orders.notes.delete'), text: t('c.orders.notes.deleteText'), action: t('c.ui.delete'), danger: true, run })
   await notes.reload()
 }

@@ -1,12 +1,18 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import WishList from '@/features/waitlist/WishList.vue'
+// The whole booking of an order.
+import { ref, shallowRef } from 'vue'
+import { allTickets } from '@/features/itinerary/bookingTickets'
 import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
-import PageSection from '../../ui/PageSection.vue'
 import StatusTag from '../../ui/StatusTag.vue'
+import AfterSaleDialogs from '../counter/AfterSaleDialogs.vue'
+import { counterApi } from '../counter/api'
+import BookingHistory from '../counter/BookingHistory.vue'
+import BookingJourneys from '../counter/BookingJourneys.vue'
+import BookingNotices from '../counter/BookingNotices.vue'
+import { bookingStatus, type AfterSaleStep } from '../counter/bookingState'
 import OrderCash from '../counter/OrderCash.vue'
 import { ordersApi } from './api'
 import OrderActions from './OrderActions.vue'
@@ -22,34 +28,38 @@ const { id } = defineProps<{ id: string }>()
 const access = useAccessStore()
 // Counts the changes made on this page.
 const version = ref(0)
-const order = useResource((signal) => ordersApi.order(id, signal), { watch: version })
+const step = shallowRef<AfterSaleStep>()
+const booking = useResource((signal) => counterApi.booking(id, signal), { watch: version })
 const timeline = access.may('getOrderTimeline') ? useResource((signal) => ordersApi.timeline(id, signal), { watch: version }) : undefined
 </script>
 
 <template>
   <ConsolePage
-    :heading="order.data && $t('c.orders.heading', { reference: order.data.reference })"
+    :heading="booking.data && $t('c.orders.heading', { reference: booking.data.reference })"
     :back="access.may('listAnyOrders') ? { to: '/orders', text: $t('c.orders.title') } : undefined"
   >
-    <template v-if="order.data" #tags>
-      <OrderStatusTag :status="order.data.status" />
-      <StatusTag v-if="order.data.tickets.some(({ test }) => test)" tone="warn">{{ $t('c.orders.test') }}</StatusTag>
+    <template v-if="booking.data" #tags>
+      <OrderStatusTag :status="bookingStatus(booking.data)" />
+      <StatusTag v-if="allTickets(booking.data).some(({ test }) => test)" tone="warn">{{ $t('c.orders.test') }}</StatusTag>
     </template>
-    <template v-if="order.data" #actions><OrderActions :order="order.data" @changed="version++" /></template>
-    <AsyncContent v-slot="{ data }" :of="order">
+    <template v-if="booking.data" #actions><OrderActions :booking="booking.data" @open="step = $event" @changed="version++" /></template>
+    <AsyncContent v-slot="{ data }" :of="booking">
       <div class="grid items-start gap-4 xl:grid-cols-[minmax(0,1fr)_26rem]">
         <div class="min-w-0 space-y-4">
-          <OrderTickets v-if="data.tickets.length" :order="data" />
-          <PageSection v-else-if="data.waits_for" :heading="$t('waitlist.waitingFor')"><WishList :wishes="data.waits_for.wishes" /></PageSection>
+          <BookingNotices :booking="data" />
+          <BookingJourneys :booking="data" @open="step = $event" />
+          <OrderTickets v-if="allTickets(data).length" :booking="data" />
           <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />
-          <OrderCash :order="data" @changed="version++" />
-          <OrderNotes v-if="access.may('listOrderNotes')" :order-id="id" />
+          <OrderCash :booking="data" @changed="version++" />
+          <OrderNotes v-if="access.may('listOrderNotes')" :order-id="data.booking_id" />
         </div>
         <div class="min-w-0 space-y-4">
-          <OrderSummary :order="data" :timeline="timeline?.data" />
-          <OrderTimeline v-if="timeline" :timeline="timeline" />
+          <OrderSummary :booking="data" :timeline="timeline?.data" />
+          <BookingHistory :booking="data" />
+          <OrderTimeline v-if="timeline" :timeline="timeline" :references="data.orders.map(({ reference }) => reference)" />
         </div>
       </div>
+      <AfterSaleDialogs v-model="step" :booking="data" :is-stale="booking.pending" @changed="version++" />
     </AsyncContent>
   </ConsolePage>
 </template>

@@ -44,7 +44,10 @@ const columns = computed(() => {
     :empty-heading="$t(list ? 'c.orders.empty' : 'c.orders.search.none')"
     :empty-text="$t(list ? 'c.orders.emptyText' : 'c.orders.search.noneText')"
   >
-    <template #reference="{ row }"><span class="font-mono">{{ row.reference }}</span></template>
+    <template #reference="{ row }">
+      <span class="font-mono">{{ row.booking_reference }}</span>
+      <span v-if="row.replaces" class="block text-xs font-normal text-muted">{{ $t('c.orders.changeOrder', { reference: row.reference }) }}</span>
+    </template>
     <template #created_at="{ row }"><span class="whitespace-nowrap">{{ format.dateTime(row.created_at) }}</span></template>
     <template #journey="{ row }">
       {{ journeyOf(row).route }}

@@ -1,11 +1,11 @@
 import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { signInWith } from '@/test-access'
-import { sampleOrder, sampleTicket } from '@/test-samples'
+import { sampleBooking, sampleTicket } from '@/test-samples'
 import { ordersApi } from './api'
 import OrderTickets from './OrderTickets.vue'
 
-const show = () => mount(OrderTickets, { props: { order: sampleOrder({ tickets: [sampleTicket(1), sampleTicket(2)] }) }, global: { stubs: { RouterLink: RouterLinkStub } } })
+const show = () => mount(OrderTickets, { props: { booking: sampleBooking({}, [sampleTicket(1), sampleTicket(2)]) }, global: { stubs: { RouterLink: RouterLinkStub } } })
 
 it('loads names and documents only on request', async () => {
   await signInWith('getPassengers')
@@ -26,6 +26,6 @@ it('loads names and documents only on request', async () => {
 })
 
 it('does not offer them without the permission', async () => {
-  await signInWith('getAnyOrder')
+  await signInWith('getAnyBooking')
   expect(show().find('button').exists()).toBe(false)
 })

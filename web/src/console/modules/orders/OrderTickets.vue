@@ -1,10 +1,11 @@
 <script setup lang="ts">
-// The tickets of an order, leg by leg. Names and documents are masked until they are asked for.
+// All tickets of a booking, leg by leg, the current ones first. Names and documents are masked until they are asked for.
 import { computed, shallowRef } from 'vue'
-import type { Order, Passengers, Ticket } from '@/api/types'
+import type { Booking, Order, Passengers, Ticket } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
-import { orderLegs } from '@/features/order/orderLegs'
+import { isLive } from '@/features/itinerary/bookingTickets'
+import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -16,7 +17,7 @@ import StatusTag from '../../ui/StatusTag.vue'
 import { ordersApi } from './api'
 import { departureTime, statusTones } from './orderText'
 
-const { order } = defineProps<{ order: Order }>()
+const { booking } = defineProps<{ booking: Booking }>()
 
 const access = useAccessStore()
 const className = useClassName()
@@ -24,16 +25,15 @@ const placeText = usePlaceText()
 
 const revealed = shallowRef<Passengers['passengers']>()
 const mayReveal = computed(() => !revealed.value && access.may('getPassengers'))
-const { run: reveal, pending, problem } = useAsyncAction(async () => (revealed.value = (await ordersApi.passengers(order.order_id)).passengers))
+const { run: reveal, pending, problem } = useAsyncAction(async () => (revealed.value = (await ordersApi.passengers(booking.booking_id)).passengers))
 
 const withPerson = (ticket: Ticket) => ({ ...ticket, person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
-const legs = computed(() =>
-  orderLegs(order).map((leg) => ({
-    ...leg,
-    sold: order.legs.find((each) => each.leg === leg.leg),
-    tickets: order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson),
-  })),
-)
+const legsOf = (order: Order) =>
+  order.legs.map((leg) => {
+    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson)
+    return { ...asItRuns(leg), sold: leg, reference: order.reference, tickets, isCurrent: tickets.some(isLive) }
+  })
+const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent) || Date.parse(a.sold.departs_at ?? '') - Date.parse(b.sold.departs_at ?? '')))
 </script>
 
 <template>
@@ -42,20 +42,20 @@ const legs = computed(() =>
       <UiButton :pending="pending" @click="reveal()">{{ $t('c.orders.tickets.reveal') }}</UiButton>
     </template>
     <UiProblem :problem="problem" class="m-3" />
-    <div v-for="leg in legs" :key="leg.leg" class="border-b border-line last:border-0">
+    <div v-for="leg in legs" :key="leg.reference + leg.sold.leg" class="border-b border-line last:border-0">
       <h3 class="flex flex-wrap items-center gap-x-3 gap-y-1 bg-paper px-4 py-2">
-        <RouterLink v-if="access.may('getDepartureChart')" :to="`/departures/${leg.sold?.departure_id}`" class="link font-semibold">{{ leg.service }}</RouterLink>
+        <RouterLink v-if="access.may('getDepartureChart')" :to="`/departures/${leg.sold.departure_id}`" class="link font-semibold">{{ leg.service }}</RouterLink>
         <span v-else class="font-semibold">{{ leg.service }}</span>
         <span class="font-medium">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</span>
         <span v-if="leg.arrives_at" class="text-muted">{{ departureTime(leg.departs_at) }}–{{ clockTime(leg.arrives_at) }}</span>
-        <StatusTag v-if="leg.news" :tone="leg.news === 'cancelled' ? 'danger' : 'warn'">{{ $t(`leg.badges.${leg.news}`) }}</StatusTag>
-        <StatusTag v-if="leg.sold?.fee_free" tone="good">{{ $t('c.orders.tickets.feeFree') }}</StatusTag>
+        <StatusTag v-if="leg.isCurrent && leg.sold.fee_free" tone="good">{{ $t('c.orders.tickets.feeFree') }}</StatusTag>
+        <span v-if="booking.orders.length > 1" class="ms-auto font-mono text-sm text-muted">{{ leg.reference }}</span>
       </h3>
       <ul class="divide-y divide-line">
         <li v-for="ticket in leg.tickets" :key="ticket.ticket_id" class="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 gap-y-1 px-4 py-3 sm:grid-cols-[minmax(0,3fr)_minmax(0,2fr)_auto]">
           <div class="wrap-anywhere">
             <span class="font-medium">{{ ticket.person.name || $t('c.orders.erased') }}</span>
-            <span class="text-muted"> · {{ $t(`passenger.types.${ticket.passenger.type}`) }}</span>
+            <span class="text-muted"> · {{ $t(`passenger.types.${ticket.place === 'lap' ? 'infant' : ticket.passenger.type}`) }}</span>
             <p v-if="ticket.person.document_type" class="text-sm text-muted">
               {{ $t(`passenger.documents.${ticket.person.document_type}`) }} {{ ticket.person.document_number }}
             </p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// What happened to an order, newest first.
+// What happened to a booking, newest first. `references` are those of its orders.
 import { useI18n } from 'vue-i18n'
 import { duration, money } from '@/i18n/format'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -10,7 +10,7 @@ import PageSection from '../../ui/PageSection.vue'
 import type { Timeline, TimelineEntry } from './api'
 import { orderPath } from './orderText'
 
-defineProps<{ timeline: Resource<Timeline> }>()
+defineProps<{ timeline: Resource<Timeline>; references: string[] }>()
 
 const { t } = useI18n()
 const format = useFormat()
@@ -38,11 +38,13 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
           <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
           <p class="font-medium">
             {{ $t(`c.orders.timeline.kinds.${entry.kind}`) }}
-            <RouterLink v-if="entry.other_order" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
+            <span v-if="entry.other_order && references.includes(entry.other_order.reference)" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
+            <RouterLink v-else-if="entry.other_order" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
           <p v-if="details(entry)">{{ details(entry) }}</p>
           <p class="text-sm text-muted">
             <time :datetime="entry.at">{{ format.dateTime(entry.at) }}</time>
+            <template v-if="references.length > 1"> · <span class="font-mono">{{ entry.reference }}</span></template>
             <template v-if="entry.staff"> · {{ $t('c.orders.timeline.by', { name: entry.staff.username || $t('c.orders.erased') }) }}</template>
           </p>
         </li>

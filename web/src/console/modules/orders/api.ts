@@ -13,16 +13,17 @@ export async function listOrders(query: Query<'/admin/orders'>, signal?: AbortSi
   return { rows: page.orders, next: page.next_cursor, isUpToDate: page.up_to_date }
 }
 
+const wholeBooking = { scope: 'booking' } as const
+
 export const ordersApi = {
-  search: (search: Schemas['OrderSearch'], signal?: AbortSignal) => post('/admin/order-searches', { body: search, signal }),
+  search: (search: Schemas['OrderSearch'], signal?: AbortSignal) => post('/admin/order-searches', { body: { ...search, ...wholeBooking }, signal }),
   searchTrains: (q: string, signal?: AbortSignal) => post('/admin/train-searches', { body: { q }, signal }),
-  order: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}', { path: { id }, signal }),
-  timeline: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/timeline', { path: { id }, signal }),
-  passengers: (id: string) => get('/admin/orders/{id}/passengers', { path: { id } }),
+  timeline: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/timeline', { path: { id }, query: wholeBooking, signal }),
+  passengers: (id: string) => get('/admin/orders/{id}/passengers', { path: { id }, query: wholeBooking }),
   takeCash: (id: string, key: string) => post('/admin/orders/{id}/payments', { path: { id }, body: { method: 'counter' }, key }),
   waiveFee: (id: string, waiver: Waiver, key: string) => post('/admin/orders/{id}/refunds', { path: { id }, body: waiver, key }),
   resend: (id: string, key: string) => post('/admin/orders/{id}/confirmations', { path: { id }, key }),
-  notes: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/notes', { path: { id }, signal }),
+  notes: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/notes', { path: { id }, query: wholeBooking, signal }),
   addNote: (id: string, text: string, key: string) => post('/admin/orders/{id}/notes', { path: { id }, body: { text }, key }),
   deleteNote: (id: string, note: number) => remove('/admin/orders/{id}/notes/{n}', { path: { id, n: note } }),
 }

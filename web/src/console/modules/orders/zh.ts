@@ -1,11 +1,12 @@
 export default {
   title: '订单',
   order: '订单详情',
-  heading: '订单 {reference}',
+  heading: '预订 {reference}',
   empty: '还没有订单',
   emptyText: '网站、窗口和代理售出的订单都会显示在这里。',
   behind: '订单索引正在更新，结果可能不完整。',
   reference: '预订号',
+  changeOrder: '改签单 {reference}',
   created: '下单时间',
   journey: '行程',
   moreLegs: '另有 {count} 程',
@@ -43,7 +44,7 @@ export default {
     more: '查看更多订单',
     groups: { orders: '订单', customers: '客户', trains: '车次', pages: '页面' },
   },
-  summary: { heading: '概要', id: '订单号', due: '待支付', payBy: '支付截止', refunded: '已退款', replaces: '改签自' },
+  summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自' },
   tickets: {
     heading: '车票',
     number: '票号',

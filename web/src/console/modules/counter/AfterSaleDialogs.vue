@@ -1,0 +1,28 @@
+<script setup lang="ts">
+// The refund and change dialogs of a booking's page. `changed` also follows Cancel, because a request without a
+// response may have gone through. None opens while the booking `isStale`.
+import type { Booking } from '@/api/types'
+import type { AfterSaleStep } from './bookingState'
+import ChangeDialog from './ChangeDialog.vue'
+import RefundDialog from './RefundDialog.vue'
+import { findRequest } from './storedRequests'
+
+const props = defineProps<{ booking: Booking; isStale: boolean }>()
+const emit = defineEmits<{ changed: [] }>()
+const step = defineModel<AfterSaleStep | undefined>({ required: true })
+
+const interrupted = (['refund', 'change'] as const).find((kind) => findRequest(`${kind}.${props.booking.booking_id}`))
+if (interrupted) step.value = { kind: interrupted }
+
+function close() {
+  step.value = undefined
+  emit('changed')
+}
+</script>
+
+<template>
+  <template v-if="step && !isStale">
+    <RefundDialog v-if="step.kind === 'refund'" :booking="booking" :ticket-ids="step.ticketIds" @close="close" />
+    <ChangeDialog v-else :booking="booking" :journey-id="step.journeyId" @close="close" />
+  </template>
+</template>

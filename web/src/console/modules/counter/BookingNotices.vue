@@ -1,0 +1,40 @@
+<script setup lang="ts">
+// Why a booking is not what its passenger may expect, and what it waits for.
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Booking } from '@/api/types'
+import { allTickets } from '@/features/itinerary/bookingTickets'
+import WishList from '@/features/waitlist/WishList.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import { useFormat } from '../../composables/useFormat'
+import PageSection from '../../ui/PageSection.vue'
+import { bookingStatus, currentTickets, unpaidOrder } from './bookingState'
+
+const { booking } = defineProps<{ booking: Booking }>()
+
+const { t } = useI18n()
+const format = useFormat()
+const waiting = computed(() => (allTickets(booking).length ? undefined : booking.orders[0]?.waits_for))
+
+const sentences = computed(() => {
+  const status = bookingStatus(booking)
+  const unpaid = unpaidOrder(booking)
+  const replaced = new Set(allTickets(booking).filter((ticket) => ticket.status === 'CHANGED').map(({ service }) => service))
+  const used = currentTickets(booking).filter(({ checked_in }) => checked_in).length
+  return [
+    status === 'INIT' && t('c.counter.notice.deposit'),
+    status === 'PAID' && t('c.counter.notice.waitlisted'),
+    (status === 'CANCELLED' || status === 'EXPIRED') && t(waiting.value ? 'c.counter.notice.waitlistEnded' : 'c.counter.notice.neverPaid'),
+    status === 'TICKETED' && replaced.size > 0 && t('c.counter.notice.replaced', { trains: [...replaced].join(', ') }),
+    unpaid?.replaces && unpaid.hold_expires_at && t('c.counter.notice.unpaidChange', { time: format.dateTime(unpaid.hold_expires_at) }),
+    used > 0 && t('c.counter.notice.used', used),
+  ].flatMap((sentence) => sentence || [])
+})
+</script>
+
+<template>
+  <UiNotice v-if="sentences.length" tone="info" class="space-y-1">
+    <p v-for="sentence in sentences" :key="sentence">{{ sentence }}</p>
+  </UiNotice>
+  <PageSection v-if="waiting" :heading="$t('waitlist.waitingFor')"><WishList :wishes="waiting.wishes" /></PageSection>
+</template>

@@ -1,0 +1,34 @@
+import { serverNow } from '@/api/clock'
+import type { Booking, BookingJourney, Order, OrderStatus, Ticket } from '@/api/types'
+import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
+import { isUnused } from '@/features/ticket/isUnused'
+
+// A refund or change that staff have opened, with what is chosen at first.
+export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string }
+
+// A changed order, or a change that was never paid, does not end a booking.
+export const currentOrder = ({ orders }: Booking): Order =>
+  orders.find(({ status }) => status === 'TICKETED') ?? orders.find(({ status }) => status === 'REFUNDED') ?? orders[0]!
+
+export const bookingStatus = (booking: Booking): OrderStatus => currentOrder(booking).status
+
+export const unpaidOrder = ({ orders }: Booking): Order | undefined => orders.find(({ due }) => due)
+
+// The valid and held tickets, in order of travel.
+export const currentTickets = (booking: Booking): Ticket[] =>
+  allTickets(booking).filter(isLive).sort((a, b) => Date.parse(a.departs_at ?? '') - Date.parse(b.departs_at ?? ''))
+
+export const unusedTickets = (booking: Booking): Ticket[] => currentTickets(booking).filter(isUnused)
+
+// What a change can take of a journey: unused tickets, and those that a cancellation has refunded.
+export function changeableTickets(booking: Booking, { legs, remedies }: BookingJourney): Ticket[] {
+  const open = legs.filter(({ leg }) => leg >= (remedies?.first_open_leg ?? 1))
+  const lost = remedies ? ticketIdsOf({ legs: open.filter(({ state }) => state === 'lost') }) : []
+  return ticketsOf(booking, ticketIdsOf({ legs: open })).filter((ticket) => isUnused(ticket) || lost.includes(ticket.ticket_id))
+}
+
+// The most likely one first: disrupted, then still ahead.
+export function changeableJourneys(booking: Booking): BookingJourney[] {
+  const rank = ({ remedies, legs }: BookingJourney) => (remedies ? 0 : Date.parse(legs.at(-1)?.expected_arrives_at ?? '') > serverNow() ? 1 : 2)
+  return booking.journeys.filter((journey) => changeableTickets(booking, journey).length).sort((a, b) => rank(a) - rank(b))
+}
