@@ -29,6 +29,16 @@ export async function enterPassenger({ field, t }, name, index = 0) {
   await field(t('passenger.number')).nth(index).fill(residentId())
 }
 
+// Adults first, then children and infants. Where ID is required they get passports, which state no age.
+export async function enterPassengers({ field, t }, names) {
+  for (const [index, name] of names.entries()) {
+    await field(t('passenger.name')).nth(index).fill(name)
+    if (!(await field(t('passenger.number')).count())) continue
+    await field(t('passenger.document')).nth(index).selectOption('passport')
+    await field(t('passenger.number')).nth(index).fill(`E${residentId().slice(-9)}`)
+  }
+}
+
 // Waits for the order page and returns its order.
 export async function placedOrder({ page, api }) {
   await page.waitForURL('**/orders/*')

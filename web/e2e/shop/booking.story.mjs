@@ -145,7 +145,7 @@ export default async function ({ step, open, server, t, language }) {
     const order = await placedOrder(buyer)
     if (storedId) assert.equal(order.order_id, storedId)
     assert.equal(await free(), before - 1)
-    assert.equal(await page.evaluate(() => JSON.stringify({ ...sessionStorage }).includes('Zhao Lei')), false)
+    assert.equal(await page.evaluate(() => sessionStorage.getItem('chepiao.pendingOrder')), null)
   }
 
   // The server stores the order and is killed before the page hears of it. Repeats fail until `unroute`.

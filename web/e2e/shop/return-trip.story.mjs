@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { devices, fitWidth, visible } from '../browser.mjs'
 import { enterPassenger, placedOrder } from './booking.steps.mjs'
-import { chooseDate, chooseFirstTrainByKeyboard, chooseStations, chooseTrain } from './search.steps.mjs'
+import { chooseDate, chooseFirstTrainByKeyboard, chooseParty, chooseStations, chooseTrain } from './search.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
@@ -41,7 +41,7 @@ export default async function ({ step, open, t, language, device }) {
     await buyer.goto('/')
     await chooseStations(buyer, { from: name('北京', 'Beijing'), to: name('上海', 'Shanghai') })
     await radio(t('search.tripTypes.return')).check()
-    await buyer.field(t('search.passengers')).selectOption('2')
+    await chooseParty(buyer, { adults: 2 })
     await chooseDate(buyer, day(3), 'search.when.outward.date')
     await page.getByRole('button', { name: t('search.when.inbound.date') }).click()
     await visible(page.locator(`[data-day="${day(4)}"] [data-fare=available]`))

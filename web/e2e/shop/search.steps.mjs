@@ -18,6 +18,12 @@ export async function chooseDate({ page, t }, date, label = 'search.when.single.
   await page.locator(`[data-day="${date}"]`).click()
 }
 
+export async function chooseParty({ page, field, t }, { adults = 1, childAges = [], infants = 0 }) {
+  await page.getByRole('search').getByRole('button', { name: t('search.passengers') }).click()
+  for (const [name, count] of Object.entries({ adults, children: childAges.length, infants })) await field(t(`party.${name}`)).selectOption(String(count))
+  for (const [index, age] of childAges.entries()) await field(t('party.age', { n: index + 1 })).selectOption(String(age))
+}
+
 // Searches from the home page. `from` and `to` are typed into the boxes.
 export async function searchFor(person, { from, to, date }) {
   await person.goto('/')

@@ -3,6 +3,7 @@ import { onErrorCaptured, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { nameDevice } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
+import { useDraftStore } from '@/stores/draft'
 import { useNoticeStore } from '@/stores/notices'
 import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
@@ -35,6 +36,8 @@ onErrorCaptured((error) => {
 
 useShopHead()
 useOfflineTrips()
+// It must see its order being paid, whichever page the tab was loaded on.
+useDraftStore()
 
 watch(() => route.fullPath, () => (failure.value = undefined))
 

@@ -1,49 +1,59 @@
-import { computed, ref, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { defineStore } from 'pinia'
 import type { Journey, NewPassenger } from '@/api/types'
 import { defaultDocument } from '@/features/passenger/defaultDocument'
+import { ageGroupOf, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
 import { isBlank } from '@/features/passenger/passengerRules'
+import { useOrderStore } from './orders'
+import { clearTabState, tabRef } from './tabState'
 
 export interface Chosen {
   journey: Journey
   classes: string[] // of each leg
+  resultsPath?: string // the page on which it was chosen
 }
 
-interface StoredDraft {
-  chosen?: Chosen
-  inbound?: Chosen
-  passengerCount?: number
+// The last order placed from this draft.
+interface Placed {
+  orderId: string
+  fingerprint: string // of the form
+  // No train was chosen since, so paying for it completes the draft.
+  isCurrent: boolean
 }
 
-const storageKey = 'chepiao.draft'
-const passengerCountMax = 100
-
-// The order being put together. Journeys and the number of passengers survive a reload; names and documents stay in memory.
+// The order being put together. It stays in the tab until it is paid, so an unpaid order can be corrected or placed again.
 export const useDraftStore = defineStore('draft', () => {
-  const stored = readStored()
-  const chosen = ref(stored.chosen) // the outward journey
-  const inbound = ref(stored.inbound)
-  const passengers = ref<NewPassenger[]>([blankPassenger()])
-  setPassengerCount(stored.passengerCount ?? 1)
+  const orders = useOrderStore()
+  const chosen = tabRef<Chosen | undefined>('checkout.outward', () => undefined)
+  const inbound = tabRef<Chosen | undefined>('checkout.inbound', () => undefined)
+  const passengers = tabRef('checkout.passengers', () => [blankPassenger()])
+  const searchedParty = tabRef<PassengerKind[]>('checkout.party', () => ['adult'])
+  const placed = tabRef<Placed | undefined>('checkout.placed', () => undefined)
 
   const chosenJourneys = computed<Chosen[]>(() => (chosen.value ? [chosen.value, ...(inbound.value ? [inbound.value] : [])] : []))
-
-  watch([chosen, inbound, () => passengers.value.length], ([chosen, inbound, passengerCount]) => {
-    if (chosen) sessionStorage.setItem(storageKey, JSON.stringify({ ...chosen, inbound, passengerCount }))
-    else sessionStorage.removeItem(storageKey)
-  })
+  const seatsNeeded = computed(() => passengers.value.filter(({ on_lap }) => !on_lap).length)
 
   // The settings may arrive after this store was created.
-  watch(defaultDocument, () => (passengers.value = passengers.value.map((each) => (isBlank(each) ? blankPassenger() : each))))
+  watch(defaultDocument, (document_type) => (passengers.value = passengers.value.map((each) => (isBlank(each) ? { ...each, document_type } : each))))
+
+  watch(
+    () => placed.value && orders.byId.get(placed.value.orderId)?.status,
+    (status) => {
+      if (!placed.value?.isCurrent || (status !== 'TICKETED' && status !== 'PAID')) return
+      clearTabState('checkout.')
+      clearTabState('search.')
+    },
+  )
 
   // Starts a trip: a return journey chosen earlier is dropped.
-  function choose(journey: Journey, classes: string[]): void {
-    chosen.value = { journey, classes }
+  function choose(journey: Journey, classes: string[], resultsPath?: string): void {
+    chosen.value = { journey, classes, resultsPath }
     inbound.value = undefined
+    if (placed.value) placed.value.isCurrent = false
   }
 
-  function chooseInbound(journey: Journey, classes: string[]): void {
-    inbound.value = { journey, classes }
+  function chooseInbound(journey: Journey, classes: string[], resultsPath?: string): void {
+    inbound.value = { journey, classes, resultsPath }
   }
 
   function setClass(journeyIndex: number, legIndex: number, code: string): void {
@@ -52,22 +62,18 @@ export const useDraftStore = defineStore('draft', () => {
     target.value = { ...target.value, classes: target.value.classes.map((known, index) => (index === legIndex ? code : known)) }
   }
 
-  // Passengers already typed in are the last to go.
-  function setPassengerCount(count: number): void {
-    const wanted = Math.min(Math.max(count, 1), passengerCountMax)
-    const current = passengers.value
-    if (wanted === current.length) return
-    const retained = wanted < current.length ? current.filter((each) => !isBlank(each)) : current
-    passengers.value = Array.from({ length: wanted }, (_, index) => retained[index] ?? blankPassenger())
+  // Fits those already typed in to the party of a search. The same party again leaves the form as it was edited.
+  function setParty(kinds: PassengerKind[]): void {
+    if (kinds.join() === searchedParty.value.join()) return
+    searchedParty.value = kinds
+    const typed = passengers.value.filter((each) => !isBlank(each))
+    const take = (fits: (who: NewPassenger) => boolean): NewPassenger | undefined => (typed.some(fits) ? typed.splice(typed.findIndex(fits), 1)[0] : undefined)
+    const matched = kinds.map((kind) => take((who) => ageGroupOf(who) === kind))
+    // A child may have moved from a lap to a seat, or back.
+    passengers.value = kinds.map((kind, index) => matched[index] ?? withKind(take(({ type }) => type === 'child' && kind !== 'adult') ?? blankPassenger(), kind))
   }
 
-  function clear(): void {
-    chosen.value = undefined
-    inbound.value = undefined
-    passengers.value = [blankPassenger()]
-  }
-
-  return { chosen, inbound, chosenJourneys, passengers, choose, chooseInbound, setClass, setPassengerCount, clear }
+  return { chosen, inbound, chosenJourneys, passengers, seatsNeeded, placed, choose, chooseInbound, setClass, setParty }
 })
 
 export const blankPassenger = (): NewPassenger => ({
@@ -76,16 +82,3 @@ export const blankPassenger = (): NewPassenger => ({
   document_number: '',
   type: 'adult',
 })
-
-const whole = (part: Chosen | undefined): Chosen | undefined =>
-  part && part.journey.legs.length === part.classes.length ? { journey: part.journey, classes: part.classes } : undefined
-
-function readStored(): StoredDraft {
-  try {
-    const stored = JSON.parse(sessionStorage.getItem(storageKey) ?? '') as Chosen & StoredDraft
-    const chosen = whole(stored)
-    return chosen ? { chosen, inbound: whole(stored.inbound), passengerCount: Number(stored.passengerCount) || 1 } : {}
-  } catch {
-    return {}
-  }
-}

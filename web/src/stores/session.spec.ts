@@ -28,14 +28,14 @@ afterEach(() => {
 
 async function orders() {
   const { api } = await import('@/api/endpoints')
-  return api.trips('past', 10)
+  return api.bookings('past', 10)
 }
 
 it('renews the session before its token ends', async () => {
   vi.advanceTimersByTime(15 * 60_000)
   fetched.mockResolvedValueOnce(answer(201, opened(2))).mockImplementation(async () => answer(200, { orders: [] }))
   await Promise.all([orders(), orders()])
-  expect(asked()).toEqual(['POST /api/v1/sessions/refresh', 'GET /api/v1/trips?when=past&limit=10', 'GET /api/v1/trips?when=past&limit=10'])
+  expect(asked()).toEqual(['POST /api/v1/sessions/refresh', 'GET /api/v1/bookings?when=past&limit=10', 'GET /api/v1/bookings?when=past&limit=10'])
   expect(stored()).toMatchObject({ token: 'token-2', refreshToken: 'refresh-2' })
 })
 
@@ -44,7 +44,7 @@ it('takes over what another page renewed', async () => {
   localStorage.setItem('chepiao.session', JSON.stringify({ ...stored(), token: 'token-9', refreshToken: 'refresh-9', expiresAt: inMinutes(15) }))
   fetched.mockResolvedValueOnce(answer(200, { orders: [] }))
   await orders()
-  expect(asked()).toEqual(['GET /api/v1/trips?when=past&limit=10'])
+  expect(asked()).toEqual(['GET /api/v1/bookings?when=past&limit=10'])
   expect(fetched.mock.calls[0]?.[1]?.headers).toMatchObject({ authorization: 'Bearer token-9' })
 })
 

@@ -5,6 +5,7 @@ import { connectSession } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import { ApiError } from '@/api/problem'
 import type { NewAccount, NewSession, ProviderReturn, Session } from '@/api/types'
+import { clearTabState } from './tabState'
 
 interface SignedIn {
   username: string
@@ -14,6 +15,8 @@ interface SignedIn {
 }
 
 const storageKey = 'chepiao.session'
+// Tells other tabs that the session was ended on purpose, and did not just expire.
+const signOutKey = 'chepiao.signOut'
 // A request that is sent now should arrive before the token ends.
 const marginMs = 5_000
 
@@ -56,6 +59,9 @@ export const useSessionStore = defineStore('session', () => {
     // The token is forgotten here whether or not the server could be told.
     await api.signOut().catch(() => undefined)
     set(undefined)
+    clearTabState()
+    localStorage.setItem(signOutKey, 'now')
+    localStorage.removeItem(signOutKey)
   }
 
   let renewing: Promise<void> | undefined
@@ -90,6 +96,7 @@ export const useSessionStore = defineStore('session', () => {
 
   addEventListener('storage', (event) => {
     if (event.key === storageKey) current.value = remembered()
+    if (event.key === signOutKey) clearTabState()
   })
 
   return { username, signedIn, signIn, returnFrom, register, adopt, signOut }

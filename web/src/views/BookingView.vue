@@ -12,8 +12,7 @@ const draft = useDraftStore()
 const legs = computed(() => draft.chosenJourneys.flatMap(({ journey }) => journey.legs))
 
 async function goToPayment(order: Order): Promise<void> {
-  await router.replace({ name: 'order', params: { id: order.order_id } })
-  draft.clear()
+  await router.push({ name: 'order', params: { id: order.order_id } })
 }
 </script>
 

@@ -5,6 +5,7 @@ import JourneyList from '@/features/journey/JourneyList.vue'
 import type { Party } from '@/features/journey/legOffers'
 import ChosenOutward from '@/features/search/ChosenOutward.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
+import { seatsOf } from '@/features/search/party'
 import SearchSummary from '@/features/search/SearchSummary.vue'
 import { isArriveBy } from '@/features/search/trip'
 import { useJourneyResults } from '@/features/search/useJourneyResults'
@@ -22,11 +23,11 @@ const store = useSettingsStore()
 const summary = useTemplateRef('summary')
 const list = useTemplateRef('list')
 
-const { trip, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
-const { results, problem, load } = useJourneyResults(() => query.value)
+const { trip, kinds, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
+const { results, problem, load } = useJourneyResults(() => query.value && { ...query.value, child_prices: kinds.value.includes('child') || undefined })
 
 // A waitlist request is for one direction.
-const party = computed<Party>(() => ({ passengers: trip.value?.passengers ?? 1, mayStand: true, mayWait: !trip.value?.inbound }))
+const party = computed<Party>(() => ({ passengers: trip.value ? seatsOf(trip.value.party) : 1, kinds: kinds.value, mayStand: true, mayWait: !trip.value?.inbound }))
 
 // The other direction is a new page to the passenger, though its path is the same.
 watch(

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import GreenTrain from '@/features/search/GreenTrain.vue'
 import SearchForm from '@/features/search/SearchForm.vue'
+import { oneAdult } from '@/features/search/party'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
 import { tripParameters, wholeDay, type Trip } from '@/features/search/trip'
 import { placeName } from '@/i18n/placeName'
@@ -19,7 +20,7 @@ function search(trip: Trip): void {
 
 function again({ from, to }: RecentSearch): void {
   rememberSearch({ from, to })
-  search({ from: from.code, to: to.code, outward: wholeDay(store.clampDate(undefined)), passengers: 1, changes: false })
+  search({ from: from.code, to: to.code, outward: wholeDay(store.clampDate(undefined)), party: oneAdult(), changes: false })
 }
 </script>
 

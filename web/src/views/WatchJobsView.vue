@@ -1,23 +1,24 @@
 <script setup lang="ts">
-import { ref, shallowRef, useTemplateRef } from 'vue'
+import { shallowRef, useTemplateRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { WatchJob } from '@/api/types'
 import OfflineNotice from '@/features/offline/OfflineNotice.vue'
 import { useLiveLoad } from '@/features/trip/useLiveLoad'
 import WatchCard from '@/features/watch/WatchCard.vue'
+import { useWatchDraftStore } from '@/features/watch/watchDraft'
 import WatchForm from '@/features/watch/WatchForm.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
-const adding = ref(false)
+const draft = useWatchDraftStore()
 const heading = useTemplateRef<HTMLElement>('heading')
 const jobs = shallowRef<WatchJob[]>()
 const { problem, offlineSince, reload } = useLiveLoad({ load: async () => (jobs.value = await api.watchJobs()) })
 
 function closeForm(): void {
-  adding.value = false
+  draft.close()
   heading.value?.focus()
   void reload()
 }
@@ -27,14 +28,14 @@ function closeForm(): void {
   <div class="mx-auto max-w-3xl space-y-4">
     <h1 ref="heading" tabindex="-1" class="mb-2 text-2xl font-semibold tracking-tight sm:text-3xl">{{ $t('watch.heading') }}</h1>
     <p class="text-muted">{{ $t('watch.intro') }}</p>
-    <WatchForm v-if="adding" @added="closeForm" @cancel="closeForm" />
-    <UiButton v-else variant="primary" @click="adding = true">{{ $t('watch.add') }}</UiButton>
+    <WatchForm v-if="draft.isOpen" @added="closeForm" @cancel="closeForm" />
+    <UiButton v-else variant="primary" @click="draft.isOpen = true">{{ $t('watch.add') }}</UiButton>
     <OfflineNotice v-if="offlineSince" :saved-at="offlineSince" />
     <UiProblem :problem="problem" :retry="reload" />
     <UiLoading v-if="!jobs && !problem" :label="$t('common.loading')" />
     <ul v-else-if="jobs?.length" class="space-y-3">
       <li v-for="job in jobs" :key="job.watch_id"><WatchCard :job="job" @changed="reload" /></li>
     </ul>
-    <UiEmpty v-else-if="jobs && !adding" :heading="$t('watch.empty')" :text="$t('watch.emptyText')" />
+    <UiEmpty v-else-if="jobs && !draft.isOpen" :heading="$t('watch.empty')" :text="$t('watch.emptyText')" />
   </div>
 </template>

@@ -11,8 +11,13 @@ import TermsSection from '@/features/terms/TermsSection.vue'
 import WaitlistSection from '@/features/waitlist/WaitlistSection.vue'
 import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import BookingPrice from './BookingPrice.vue'
 import BookingSummary from './BookingSummary.vue'
+import FormProblem from './FormProblem.vue'
+import HoldConflictDialog from './HoldConflictDialog.vue'
+import HoldSummary from './HoldSummary.vue'
 import JourneySection from './JourneySection.vue'
 import UnconfirmedOrder from './UnconfirmedOrder.vue'
 import { useCheckout } from './useCheckout'
@@ -23,8 +28,8 @@ const draft = useDraftStore()
 const store = useSettingsStore()
 const form = useTemplateRef<HTMLFormElement>('form')
 const {
-  legs, selectSeats, selectFallback, waitlist, quote, promoCode, promoProblem,
-  submit, retry, needsSignIn, showErrors, errors, pending, unconfirmed, problem,
+  legs, selectSeats, selectFallback, waitlist, price, promoCode, promoProblem, hold, conflict, resume,
+  submit, retry, needsSignIn, showErrors, errors, pending, unconfirmed, problem, problemAt,
 } = useCheckout((order) => emit('placed', order))
 
 const opensAt = useSaleStart(() => legs.value.map(({ leg }) => leg))
@@ -32,16 +37,16 @@ const seatedLegs = computed(() => legs.value.filter(({ tooFewSeats }) => !tooFew
 const passengersMax = computed(() => (waitlist.active ? store.settings?.waitlist.passengers_max : undefined) ?? store.passengersMax)
 const termsLegs = computed(() => {
   if (waitlist.active) return waitlist.options.map(({ leg }) => leg)
-  return legs.value.map(({ leg }, index) => ({ ...leg, prices: quote.value?.tickets.filter((ticket) => ticket.leg === index).map(({ price }) => price.amount) }))
+  return legs.value.map(({ leg }, index) => ({ ...leg, prices: price.value?.tickets.filter((ticket) => ticket.leg === index).map((ticket) => ticket.price.amount) }))
 })
 
 // Booking another train from the waitlist dialog removes the control that had the focus.
 watch(() => draft.chosen?.journey, () => form.value?.querySelector<HTMLElement>('input:checked')?.focus(), { flush: 'post' })
-watch(unconfirmed, (now) => now || focusError())
+watch(() => unconfirmed.value || conflict.value !== undefined, (covered) => covered || focusError())
 
-async function submitOrShowErrors(): Promise<void> {
-  await submit()
-  if (!needsSignIn.value) await focusError()
+async function submitOrShowErrors(replaced?: Order): Promise<void> {
+  await submit(replaced)
+  if (!needsSignIn.value && !conflict.value) await focusError()
 }
 
 async function focusError(): Promise<void> {
@@ -53,36 +58,61 @@ async function focusError(): Promise<void> {
 
 <template>
   <UnconfirmedOrder v-if="unconfirmed" :problem="problem" @retry="retry" />
-  <form v-else ref="form" novalidate class="grid gap-5 lg:grid-cols-[1fr_21rem]" @submit.prevent="submitOrShowErrors">
+  <form v-else ref="form" novalidate class="grid gap-5 lg:grid-cols-[1fr_21rem]" @submit.prevent="submitOrShowErrors()">
     <div class="min-w-0 space-y-5">
+      <UiNotice v-if="hold" class="flex flex-wrap items-center justify-between gap-3">
+        <div>
+          <p class="font-semibold">{{ $t('hold.heading') }}</p>
+          <HoldSummary :order="hold" />
+        </div>
+        <UiButton @click="resume(hold)">{{ $t('hold.resume') }}</UiButton>
+      </UiNotice>
       <JourneySection
-        v-for="({ journey }, index) in draft.chosenJourneys"
+        v-for="({ journey, resultsPath }, index) in draft.chosenJourneys"
         :key="index"
         :journey="journey"
         :index="index"
         :legs="legs"
         :show-errors="showErrors"
         @fallback="selectFallback"
-      />
-      <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" />
+      >
+        <template #problem="{ leg }">
+          <FormProblem :problem="problemAt(`leg ${legs.indexOf(leg)}`)">
+            <RouterLink :to="resultsPath ?? '/'" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">{{ $t('booking.otherTrain') }}</RouterLink>
+          </FormProblem>
+        </template>
+      </JourneySection>
+      <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')" :allows-infants="!waitlist.active">
+        <FormProblem :problem="problemAt('party')" />
+      </PassengerSection>
+      <FormProblem :problem="problemAt('waitlist')" />
       <WaitlistSection v-if="waitlist.active" :request="waitlist" />
       <template v-else>
         <GuestCheckout />
         <SeatSection
           v-if="seatedLegs.length"
           :legs="seatedLegs"
-          :wanted="draft.passengers.length"
+          :wanted="draft.seatsNeeded"
           :show-errors="showErrors"
           :rejected="problem?.code === 'seat_taken'"
           @select="selectSeats"
-        />
+        >
+          <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>
+        </SeatSection>
       </template>
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
     </div>
-    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problem" :waitlist="waitlist.active">
-      <BookingPrice :legs="waitlist.dearest ? [waitlist.dearest] : legs" :passengers="draft.passengers.length" :quote="quote" :deposit="waitlist.active" />
-      <PromoCodeField v-if="!waitlist.active" v-model="promoCode" :problem="promoProblem" :discount="quote?.discount" />
+    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :waitlist="waitlist.active">
+      <BookingPrice :legs="waitlist.dearest ? [waitlist.dearest] : legs" :passengers="draft.passengers" :quote="price" :deposit="waitlist.active" />
+      <PromoCodeField v-if="!waitlist.active" v-model="promoCode" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>
   </form>
-  <SignInDialog v-if="needsSignIn" @done="submitOrShowErrors" @close="needsSignIn = false" />
+  <HoldConflictDialog
+    v-if="conflict"
+    :conflict="conflict"
+    @resume="resume(conflict.order)"
+    @replace="submitOrShowErrors(conflict.order)"
+    @close="conflict = undefined"
+  />
+  <SignInDialog v-if="needsSignIn" @done="submitOrShowErrors()" @close="needsSignIn = false" />
 </template>

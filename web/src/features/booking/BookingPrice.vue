@@ -1,50 +1,59 @@
 <script setup lang="ts">
-// The price, line by line. Without a quote it is an estimate at adult fares.
+// The price of each ticket, train by train. Without a quote it is an estimate from the search results.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Money, OrderQuote } from '@/api/types'
+import type { Money, NewPassenger } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { fareOf } from '@/features/journey/legOffers'
+import { kindOf } from '@/features/passenger/passengerKind'
 import PromoDiscount from '@/features/promo/PromoDiscount.vue'
+import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
+import type { PriceDetails } from './ownHold'
 import type { BookingLeg } from './useBookingLegs'
 
-type PricedLeg = Pick<BookingLeg, 'leg' | 'offer'> & Partial<Pick<BookingLeg, 'fallback'>>
+type PricedLeg = Pick<BookingLeg, 'leg' | 'offer'> & Partial<Pick<BookingLeg, 'fallback' | 'seats'>>
 
-const { legs, passengers, quote } = defineProps<{ legs: readonly PricedLeg[]; passengers: number; quote?: OrderQuote; deposit?: boolean }>()
+const { legs, passengers, quote } = defineProps<{ legs: readonly PricedLeg[]; passengers: readonly NewPassenger[]; quote?: PriceDetails; deposit?: boolean }>()
 
 const { t } = useI18n()
 const className = useClassName()
+const seatList = useSeatList()
 
-function ticketsOf({ offer, fallback }: PricedLeg, index: number): { price: Money; standing: boolean }[] {
-  if (quote) return quote.tickets.filter(({ leg }) => leg === index).map(({ price, place }) => ({ price, standing: place === 'standing' }))
-  const price = offer?.price
-  return price ? Array.from({ length: passengers }, (_, n) => ({ price, standing: fallback === 'standing' && n >= offer.available })) : []
+// Seats go to the passengers in order, passing over lap infants.
+function linesOf({ offer, fallback, seats }: PricedLeg, legIndex: number): { name: string; price: Money | undefined }[] {
+  const seated = passengers.filter(({ on_lap }) => !on_lap)
+  return passengers.map((who, index) => {
+    const quoted = quote?.tickets.find(({ leg, passenger }) => leg === legIndex && passenger === index)
+    const position = seated.indexOf(who)
+    const stands = quoted ? quoted.place === 'standing' : fallback === 'standing' && position >= (offer?.available ?? 0)
+    const seat = seats?.[position]
+    const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class)
+    return { name: [t(`passenger.types.${kindOf(who)}`), place].filter(Boolean).join(' · '), price: quoted?.price ?? (offer && fareOf(offer, kindOf(who))) }
+  })
 }
 
-const lines = computed(() => {
-  const grouped = new Map<string, { name: string; price: Money; count: number }>()
-  for (const [index, each] of legs.entries()) {
-    for (const { price, standing } of ticketsOf(each, index)) {
-      const name = [each.leg.service, each.offer && className(each.offer), standing && t('booking.standing')].filter(Boolean).join(' · ')
-      const key = `${index} ${name} ${price.amount}`
-      grouped.set(key, { name, price, count: (grouped.get(key)?.count ?? 0) + 1 })
-    }
-  }
-  return [...grouped.values()]
-})
+const trains = computed(() =>
+  legs.map((each, index) => ({ heading: [each.leg.service, each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
+)
 const total = computed(() => {
-  const [first] = lines.value
-  if (quote || !first || legs.some(({ offer }) => !offer?.price)) return quote?.total
-  return { ...first.price, amount: lines.value.reduce((sum, { price, count }) => sum + price.amount * count, 0) }
+  const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))
+  if (quote || !prices[0] || prices.includes(undefined)) return quote?.total
+  return { ...prices[0], amount: prices.reduce((sum, price) => sum + (price?.amount ?? 0), 0) }
 })
 </script>
 
 <template>
   <div class="space-y-2">
-    <p v-for="({ name, price, count }, index) in lines" :key="index" class="flex justify-between gap-4">
-      <span>{{ name }}</span>
-      <span class="whitespace-nowrap text-muted">{{ quote?.discount ? '' : money(price) }} × {{ count }}</span>
-    </p>
+    <div v-for="({ heading, lines }, index) in trains" :key="index">
+      <p class="font-medium">{{ heading }}</p>
+      <ul class="text-sm text-muted">
+        <li v-for="({ name, price }, n) in lines" :key="n" class="flex justify-between gap-4">
+          <span>{{ name }}</span>
+          <span v-if="price && !quote?.discount" class="whitespace-nowrap">{{ money(price) }}</span>
+        </li>
+      </ul>
+    </div>
     <!-- A quote's ticket prices are already discounted, so they would not add up to the amount before the discount. -->
     <template v-if="quote?.promo_code && quote.discount">
       <p class="flex justify-between gap-4 text-muted">

@@ -5,7 +5,6 @@ import { useI18n } from 'vue-i18n'
 import type { Problem } from '@/api/problem'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
 import { clockTime } from '@/i18n/format'
-import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -14,7 +13,6 @@ import UiProblem from '@/ui/UiProblem.vue'
 defineProps<{ opensAt?: string; pending: boolean; problem: Problem | undefined; waitlist: boolean }>()
 
 const { t } = useI18n()
-const session = useSessionStore()
 const store = useSettingsStore()
 
 const holdTime = computed(() => {
@@ -27,12 +25,9 @@ const holdTime = computed(() => {
 <template>
   <section :aria-label="$t('booking.summary')" class="card h-fit space-y-4 p-4 sm:p-5 lg:sticky lg:top-6">
     <slot />
-    <div v-if="problem && problem.field !== 'promo_code'" tabindex="-1" data-submit-error class="outline-none">
+    <div v-if="problem" tabindex="-1" data-submit-error class="outline-none">
       <UiNotice v-if="problem.code.startsWith('quote_')" tone="warn">{{ $t('booking.priceChanged') }}</UiNotice>
       <UiProblem v-else :problem="problem" />
-      <RouterLink v-if="problem.code === 'unpaid_order_exists' && session.signedIn" :to="{ name: 'orders' }" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
-        {{ $t('booking.unpaidOrders') }}
-      </RouterLink>
     </div>
     <UiButton type="submit" variant="primary" class="min-h-13 w-full text-lg" :disabled="!!opensAt" :pending="pending">
       {{ opensAt ? $t('journey.onSaleAt', { time: clockTime(opensAt) }) : $t(waitlist ? 'waitlist.submit' : 'booking.hold') }}

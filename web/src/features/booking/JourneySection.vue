@@ -1,5 +1,6 @@
 <script setup lang="ts">
 // One direction of the trip, with the class of each of its trains.
+import { computed } from 'vue'
 import type { Journey } from '@/api/types'
 import AssumedNote from '@/features/journey/AssumedNote.vue'
 import { departsAt } from '@/features/journey/journeyFilter'
@@ -7,6 +8,7 @@ import JourneyTimes from '@/features/journey/JourneyTimes.vue'
 import LegHeading from '@/features/journey/LegHeading.vue'
 import { isSold } from '@/features/journey/legOffers'
 import LegState from '@/features/journey/LegState.vue'
+import WatchOffer from '@/features/watch/WatchOffer.vue'
 import { dayOf, dayText } from '@/i18n/format'
 import { useDraftStore } from '@/stores/draft'
 import ClassPicker from './ClassPicker.vue'
@@ -14,10 +16,11 @@ import FallbackChoice from './FallbackChoice.vue'
 import type { BookingLeg, Fallback } from './useBookingLegs'
 
 // `legs` are those of the whole trip.
-defineProps<{ journey: Journey; index: number; legs: readonly BookingLeg[]; showErrors: boolean }>()
+const { index, legs } = defineProps<{ journey: Journey; index: number; legs: readonly BookingLeg[]; showErrors: boolean }>()
 defineEmits<{ fallback: [leg: BookingLeg, fallback: Fallback] }>()
 
 const draft = useDraftStore()
+const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex === index))
 </script>
 
 <template>
@@ -27,20 +30,22 @@ const draft = useDraftStore()
       <span class="text-muted">{{ dayText(dayOf(departsAt(journey)), 'long') }}</span>
     </h2>
     <JourneyTimes :journey="journey" />
-    <template v-for="each in legs.filter(({ journeyIndex }) => journeyIndex === index)" :key="each.legIndex">
-      <LegHeading v-if="journey.legs.length > 1" :journey="journey" :index="each.legIndex" />
+    <template v-for="each in ownLegs" :key="each.legIndex">
+      <LegHeading v-if="journey.legs.length > 1" :journey="{ ...journey, legs: ownLegs.map(({ leg }) => leg) }" :index="each.legIndex" />
       <LegState :leg="each.leg" class="mt-2" />
+      <slot name="problem" :leg="each" />
       <ClassPicker
         v-if="isSold(each.leg)"
         :model-value="each.classCode"
         :aria-label="legs.length > 1 ? $t('booking.classOf', { service: each.leg.service }) : $t('booking.class')"
         :offers="each.offers"
-        :passengers="draft.passengers.length"
+        :passengers="draft.seatsNeeded"
         :leg-count="legs.length"
         :class="journey.legs.length > 1 ? 'mt-2' : 'mt-4'"
         @update:model-value="draft.setClass(index, each.legIndex, $event)"
       />
       <FallbackChoice v-if="each.tooFewSeats" :leg="each" :show-errors="showErrors" class="mt-3" @select="$emit('fallback', each, $event)" />
+      <WatchOffer v-if="each.tooFewSeats && each.offer && journey.legs.length === 1" :leg="each.leg" :offers="[each.offer]" />
     </template>
     <AssumedNote :fares="journey.fares_assumed" :formation="journey.formation_assumed" class="mt-3" />
   </section>

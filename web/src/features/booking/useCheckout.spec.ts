@@ -3,10 +3,14 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { effectScope, type EffectScope } from 'vue'
 import { api } from '@/api/endpoints'
 import { ApiError, networkProblem } from '@/api/problem'
-import type { ClassOffer, OrderQuote } from '@/api/types'
+import type { ClassOffer, OrderQuote, Settings } from '@/api/types'
+import { guestApi } from '@/features/guest/guestApi'
+import { useGuestStore } from '@/features/guest/guestStore'
 import { useDraftStore } from '@/stores/draft'
+import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
-import { sampleLeg, sampleOrder, yuan } from '@/test-samples'
+import { useSettingsStore } from '@/stores/settings'
+import { sampleLeg, sampleOrder, sampleTicket, yuan } from '@/test-samples'
 import { useCheckout } from './useCheckout'
 
 const quoteOf = (quote: string, total = 553): OrderQuote => ({ quote, total: yuan(total), tickets: [], valid_until: '2026-12-17T18:05:00+08:00' })
@@ -28,6 +32,7 @@ beforeEach(async () => {
     close() {}
   })
   sessionStorage.clear()
+  localStorage.clear()
   placed.mockClear()
   setActivePinia(createPinia())
   scope = effectScope()
@@ -57,7 +62,7 @@ async function filledIn() {
 function reload() {
   scope.stop()
   scope = effectScope()
-  fillIn('')
+  setActivePinia(createPinia())
   return open()
 }
 
@@ -195,4 +200,90 @@ it.each([['RESERVED', 1], ['TICKETED', 0]] as const)('on coming back, opens an o
   await settle()
   expect(placed).toHaveBeenCalledTimes(times)
   expect(pending.value).toBe(times === 1)
+})
+
+const stored = (): string => JSON.stringify({ ...sessionStorage })
+const unpaid = sampleOrder({ status: 'RESERVED', tickets: [sampleTicket(1, { departure_id: '1-20261220' })] })
+
+it('keeps the form over a reload, until signing out', async () => {
+  const before = await filledIn()
+  before.promoCode.value = 'SPRING'
+  before.selectSeats(before.legs.value[0]!, [{ coach: '02', seat: '1A' }])
+  const { promoCode, legs } = reload()
+  expect([useDraftStore().passengers[0]?.name, promoCode.value, legs.value[0]?.seats]).toEqual(['Li Hua', 'SPRING', [{ coach: '02', seat: '1A' }]])
+  vi.spyOn(api, 'signOut').mockResolvedValue(undefined)
+  await useSessionStore().signOut()
+  expect([stored(), useDraftStore().passengers[0]?.name]).toEqual(['{}', ''])
+})
+
+it('keeps typed passengers when the party of the search changes', () => {
+  const draft = useDraftStore()
+  draft.setParty(['adult', 'infant'])
+  draft.passengers = draft.passengers.map((who, index) => ({ ...who, name: `P${index}` }))
+  draft.setParty(['adult', 'adult', 'child'])
+  expect(draft.passengers.map(({ name, type }) => `${type} ${name}`)).toEqual(['adult P0', 'adult ', 'child P1'])
+  expect(draft.seatsNeeded).toBe(3)
+})
+
+function expireSession(): void {
+  localStorage.removeItem('chepiao.session')
+  dispatchEvent(new StorageEvent('storage', { key: 'chepiao.session' }))
+}
+
+it('asks to sign in again when the session has expired, even where guests can buy', async () => {
+  useSettingsStore().settings = { guest_checkout: true } as Settings
+  const { submit, needsSignIn } = await filledIn()
+  vi.mocked(api.createOrder).mockImplementationOnce(() => (expireSession(), Promise.reject(refusal('unauthenticated', undefined, 401))))
+  await submit()
+  expect([needsSignIn.value, useDraftStore().passengers[0]?.name]).toEqual([true, 'Li Hua'])
+})
+
+it('renews an expired guest without asking', async () => {
+  expireSession()
+  useSettingsStore().settings = { guest_checkout: true } as Settings
+  useGuestStore().email = 'li@example.org'
+  vi.spyOn(guestApi, 'begin').mockResolvedValue({ token: 'g', expires_at: '2099-01-01T00:00:00Z', ordering_ends_at: '2099-01-01T00:00:00Z' })
+  vi.mocked(api.createOrder).mockImplementationOnce(() => (useGuestStore().setCheckout(undefined), Promise.reject(refusal('unauthenticated', undefined, 401))))
+  await (await filledIn()).submit()
+  expect(guestApi.begin).toHaveBeenCalledTimes(2)
+  expect(placed).toHaveBeenCalledOnce()
+})
+
+async function backFromPayment() {
+  vi.mocked(api.createOrder).mockResolvedValue(unpaid)
+  vi.spyOn(api, 'order').mockResolvedValue(unpaid)
+  await (await filledIn()).submit()
+  const checkout = reload()
+  await settle()
+  return checkout
+}
+
+it('resumes its own hold of the last seat, and forgets the form once that is paid', async () => {
+  const { submit, price } = await backFromPayment()
+  sendAvailability({ data: JSON.stringify({ ...sampleLeg(), classes: [{ class: 'second', available: 0 }] }) })
+  expect(price.value?.total).toEqual(unpaid.total)
+  await submit()
+  expect([calls().length, placed.mock.calls.length]).toEqual([1, 2])
+  expect(stored()).toContain('Li Hua')
+  vi.spyOn(api, 'pay').mockResolvedValue(sampleOrder())
+  await useOrderStore().pay(unpaid.order_id, 'key')
+  await settle()
+  expect(stored()).toBe('{}')
+})
+
+it('orders again when its hold has expired', async () => {
+  const { submit } = await backFromPayment()
+  vi.mocked(api.order).mockResolvedValue({ ...unpaid, status: 'EXPIRED' })
+  await submit()
+  expect(calls()).toHaveLength(2)
+})
+
+it.each([[1, true], [2, false]])('after %i of 3 cancellations, offers to replace a hold from another device: %s', async (count, canReplace) => {
+  useSettingsStore().settings = { cancellations_per_day: 3, today: '2026-12-17' } as Settings
+  const cancelled = sampleOrder({ status: 'CANCELLED' })
+  vi.spyOn(api, 'recentOrders').mockResolvedValue([unpaid, ...Array.from({ length: count }, () => cancelled), { ...cancelled, created_at: '2026-12-16T18:00:00+08:00' }])
+  vi.mocked(api.createOrder).mockRejectedValueOnce(refusal('unpaid_order_exists'))
+  const { submit, conflict } = await filledIn()
+  await submit()
+  expect(conflict.value).toEqual({ order: unpaid, canReplace })
 })

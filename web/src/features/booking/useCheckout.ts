@@ -1,25 +1,36 @@
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
 import type { Problem } from '@/api/problem'
-import type { NewOrder, Order } from '@/api/types'
+import type { NewOrder, NewWaiting, Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useBuyer } from '@/features/guest/useBuyer'
-import { passengerBody, passengerErrors, passengerField, type PassengerErrors } from '@/features/passenger/passengerRules'
+import { passengerBody, passengerErrors, type PassengerErrors } from '@/features/passenger/passengerRules'
 import { useWaitlistRequest, type WaitlistRequest } from '@/features/waitlist/useWaitlistRequest'
-import { blankPassenger, useDraftStore } from '@/stores/draft'
+import { useDraftStore } from '@/stores/draft'
+import { tabRef } from '@/stores/tabState'
+import { heldPrice, isUnpaid, type PriceDetails } from './ownHold'
+import { problemPlace, type ProblemPlace } from './problemPlace'
 import { useBookingLegs, type BookingLeg } from './useBookingLegs'
 import { useOrderQuote, type OrderPricing } from './useOrderQuote'
 import { useOrderSubmission, type OrderSubmission } from './useOrderSubmission'
+import { useOwnHold, type HoldConflict } from './useOwnHold'
 
 type Checkout = ReturnType<typeof useBookingLegs> &
-  Pick<OrderPricing, 'quote' | 'promoCode' | 'promoProblem'> &
+  Pick<OrderPricing, 'quote' | 'promoProblem'> &
   Pick<OrderSubmission, 'unconfirmed' | 'retry'> & {
     waitlist: WaitlistRequest
-    submit: () => Promise<unknown>
+    promoCode: Ref<string>
+    price: ComputedRef<PriceDetails | undefined>
+    hold: ComputedRef<Order | undefined>
+    conflict: Ref<HoldConflict | undefined>
+    // `replaced` is an unpaid order to cancel first.
+    submit: (replaced?: Order) => Promise<unknown>
+    resume: (unpaid: Order) => void
     needsSignIn: Ref<boolean>
     showErrors: Ref<boolean>
     errors: ComputedRef<PassengerErrors[]>
     pending: ComputedRef<boolean>
     problem: ComputedRef<Problem | undefined>
+    problemAt: (place: ProblemPlace) => Problem | undefined
   }
 
 const hasErrors = (errors: PassengerErrors[]): boolean => errors.some((found) => Object.keys(found).length > 0)
@@ -34,32 +45,44 @@ function legBody({ leg, classCode, seats, fallback }: BookingLeg): NewOrder['leg
 export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   const draft = useDraftStore()
   const buyer = useBuyer()
-  const submission = useOrderSubmission(onPlaced)
-  const booking = useBookingLegs(() => submission.active.value)
+  const own = useOwnHold()
+  const submission = useOrderSubmission(complete)
+  const booking = useBookingLegs(() => submission.active.value, () => own.hold.value)
   const waitlist = useWaitlistRequest(() => booking.legs.value.find(({ fallback }) => fallback === 'waitlist'))
+  const promoCode = tabRef('checkout.promoCode', () => '')
   const showErrors = ref(false)
+  const isPlaced = ref(false)
   const needsSignIn = ref(false)
 
   const isLegComplete = ({ tooFewSeats, fallback, seats }: BookingLeg): boolean =>
-    tooFewSeats ? fallback !== undefined : seats.length === 0 || seats.length === draft.passengers.length
+    tooFewSeats ? fallback !== undefined : seats.length === 0 || seats.length === draft.seatsNeeded
+  const errors = computed(() => passengerErrors(draft.passengers, !waitlist.active))
   const order = computed((): NewOrder | undefined => {
     const legs = booking.legs.value
-    if (!legs.length || !legs.every(isLegComplete) || hasErrors(passengerErrors(draft.passengers))) return undefined
+    if (!legs.length || !legs.every(isLegComplete) || hasErrors(errors.value)) return undefined
     return { legs: legs.map(legBody), passengers: draft.passengers.map(passengerBody) }
   })
+  const waitlistBody = (): NewWaiting | undefined => (waitlist.active && order.value ? waitlist.body(order.value.passengers) : undefined)
+  const fingerprint = computed(() => JSON.stringify([waitlistBody() ?? order.value, promoCode.value]))
+  const isUnchanged = computed(() => draft.placed?.fingerprint === fingerprint.value && buyer.owns(draft.placed.orderId))
+  const resumable = computed(() => (isUnchanged.value ? own.hold.value : undefined))
   const { priced, refresh, ...pricing } = useOrderQuote(
-    () => (buyer.canQuote.value && !waitlist.active ? order.value : undefined),
+    () => (buyer.canQuote.value && !waitlist.active && !resumable.value ? order.value : undefined),
+    promoCode,
     () => submission.active.value,
   )
+  // The form can be edited while the order is on its way.
+  let submittedFingerprint: string | undefined
 
-  // If the resumed order is refused, the form comes back as it was filled in.
-  if (submission.resumed) {
-    const body = 'order' in submission.resumed ? submission.resumed.order : submission.resumed.waitlist
-    draft.passengers = body.passengers.map((passenger) => ({ ...blankPassenger(), ...passenger }))
-    if ('legs' in body) {
-      pricing.promoCode.value = body.promo_code ?? ''
-      booking.legs.value.forEach((leg, index) => booking.selectSeats(leg, body.legs[index]?.seats ?? []))
-    }
+  function complete(placed: Order): void {
+    draft.placed = { orderId: placed.order_id, fingerprint: submittedFingerprint ?? fingerprint.value, isCurrent: true }
+    isPlaced.value = true
+    onPlaced(placed)
+  }
+
+  function resume(unpaid: Order): void {
+    if (draft.placed?.orderId === unpaid.order_id && isUnchanged.value) draft.placed.isCurrent = true
+    onPlaced(unpaid)
   }
 
   // A quote that has merely expired is renewed without troubling the passenger.
@@ -71,17 +94,36 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
     if (shownTotal !== undefined && pricing.quote.value?.total.amount === shownTotal) await submission.send({ order: priced(body) })
   }
 
-  const action = useAsyncAction(async () => {
+  async function prepareBuyer(needsAccount: boolean): Promise<boolean> {
+    const state = await buyer.prepare({ needsAccount })
+    needsSignIn.value = state === 'sign-in'
+    return state === 'ready'
+  }
+
+  // An expired guest is replaced unnoticed. The owner of an account signs in again, and does not become a guest.
+  async function send(body: NewOrder, request: NewWaiting | undefined): Promise<void> {
+    const needsAccount = !buyer.isGuest.value
+    const attempt = (): Promise<void> => (request ? submission.send({ waitlist: request }) : placeOrder(body))
+    await attempt()
+    if (submission.problem.value?.status === 401 && (await prepareBuyer(needsAccount))) await attempt()
+    if (submission.problem.value) await own.findConflict(submission.problem.value, booking.legs.value)
+  }
+
+  const action = useAsyncAction(async (replaced?: Order) => {
     showErrors.value = true
     needsSignIn.value = false
-    submission.problem.value = undefined
-    const body = order.value
-    if (!body) return
+    own.conflict.value = submission.problem.value = undefined
     // Built before waiting, so that what is sent is what the passenger saw.
-    const request = waitlist.active ? waitlist.body(body.passengers) : undefined
-    const state = await buyer.prepare({ needsAccount: request !== undefined })
-    needsSignIn.value = state === 'sign-in'
-    if (state === 'ready') await (request ? submission.send({ waitlist: request }) : placeOrder(body))
+    const [body, request] = [order.value, waitlistBody()]
+    submittedFingerprint = fingerprint.value
+    if (!body) return buyer.checkEmail()
+    if (!(await prepareBuyer(request !== undefined))) return
+    if (replaced) await own.cancel(replaced)
+    const wasResumable = resumable.value !== undefined
+    const earlier = await own.refresh()
+    // It may have been paid on another device while this page was open.
+    if (earlier && (isUnpaid(earlier) ? isUnchanged.value : wasResumable && earlier.status === 'TICKETED')) return resume(earlier)
+    if (draft.chosen) await send(body, request)
   })
 
   watch(submission.problem, (refusal) => {
@@ -89,22 +131,18 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   })
   watch(() => JSON.stringify(order.value), () => submission.active.value || (submission.problem.value = undefined))
 
-  const errors = computed(() => {
-    if (!showErrors.value) return []
-    const found = passengerErrors(draft.passengers)
-    const refused = passengerField(submission.problem.value?.field)
-    const target = refused && found[refused.index]
-    if (target && refused.name === 'name') target.name ??= 'nameInvalid'
-    if (target && refused.name === 'document_number') target.document_number ??= 'numberInvalid'
-    return found
-  })
+  const problem = computed(() => action.problem.value ?? submission.problem.value)
 
   return {
-    ...booking, ...pricing, waitlist, needsSignIn, showErrors, errors,
+    ...booking, ...pricing, waitlist, promoCode, needsSignIn, showErrors, problem, resume,
+    price: computed(() => (resumable.value?.tickets.length ? heldPrice(resumable.value, draft.passengers.length) : pricing.quote.value)),
+    hold: computed(() => (isPlaced.value ? undefined : own.hold.value)),
+    conflict: own.conflict,
+    errors: computed(() => (showErrors.value ? errors.value : [])),
     submit: action.run,
     retry: submission.retry,
     unconfirmed: submission.unconfirmed,
     pending: computed(() => action.pending.value || submission.active.value),
-    problem: computed(() => action.problem.value ?? submission.problem.value),
+    problemAt: (place) => (problem.value && !own.conflict.value && problemPlace(problem.value) === place ? problem.value : undefined),
   }
 }

@@ -6,7 +6,6 @@ import { useLoad } from '@/composables/useLoad'
 
 export interface OrderPricing {
   quote: ComputedRef<OrderQuote | undefined>
-  promoCode: Ref<string>
   // The error code with which the server refused `promoCode`.
   promoProblem: Ref<string | undefined>
   priced: (order: NewOrder) => NewOrder
@@ -17,8 +16,7 @@ const debounceMs = 400
 
 // The exact price of the order on the page, requested shortly after each edit. There is no quote until the
 // response for the current order has arrived. Refusals other than a promo code's are left to the order itself.
-export function useOrderQuote(order: () => NewOrder | undefined, paused: () => boolean): OrderPricing {
-  const promoCode = ref('')
+export function useOrderQuote(order: () => NewOrder | undefined, promoCode: Ref<string>, paused: () => boolean): OrderPricing {
   const promoProblem = ref<string>()
   const withPromo = (body: NewOrder): NewOrder => (promoCode.value && !promoProblem.value ? { ...body, promo_code: promoCode.value } : body)
   const current = computed(() => {
@@ -53,5 +51,5 @@ export function useOrderQuote(order: () => NewOrder | undefined, paused: () => b
   )
   onScopeDispose(() => clearTimeout(timer))
 
-  return { quote, promoCode, promoProblem, refresh, priced: (body) => ({ ...withPromo(body), quote: quote.value?.quote }) }
+  return { quote, promoProblem, refresh, priced: (body) => ({ ...withPromo(body), quote: quote.value?.quote }) }
 }

@@ -6,6 +6,7 @@ import { useGuestStore } from '@/features/guest/guestStore'
 import { useDraftStore } from '@/stores/draft'
 import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
+import { isUnpaid } from './ownHold'
 import { forgetPendingOrder, readPendingOrder, storePendingOrder, type OrderRequest, type PendingOrder } from './pendingOrder'
 
 export interface OrderSubmission {
@@ -16,8 +17,6 @@ export interface OrderSubmission {
   // The order may or may not exist. Nothing else can be sent until the server says which.
   unconfirmed: Readonly<Ref<boolean>>
   problem: Ref<Problem | undefined>
-  // The request that was under way when the page was reloaded.
-  resumed: OrderRequest | undefined
 }
 
 const retryDelayMs = 2000
@@ -72,8 +71,7 @@ export function useOrderSubmission(onPlaced: (order: Order) => void): OrderSubmi
 
   // If not, the passenger has dealt with that order meanwhile and is booking the same train again.
   async function awaitsPayment(order: Order): Promise<boolean> {
-    const { status } = await orders.load(order.order_id).catch(() => order)
-    return status === 'RESERVED' || status === 'INIT'
+    return isUnpaid(await orders.load(order.order_id).catch(() => order))
   }
 
   function backToForm(): void {
@@ -115,5 +113,5 @@ export function useOrderSubmission(onPlaced: (order: Order) => void): OrderSubmi
   })
   void attempt()
 
-  return { send, retry: attempt, active: readonly(active), unconfirmed: readonly(unconfirmed), problem, resumed }
+  return { send, retry: attempt, active: readonly(active), unconfirmed: readonly(unconfirmed), problem }
 }

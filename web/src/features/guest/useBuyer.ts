@@ -12,6 +12,9 @@ type Readiness = 'ready' | 'sign-in' | 'invalid'
 
 interface Buyer {
   isGuest: ComputedRef<boolean>
+  // Whether an order that this browser can open is the present buyer's.
+  owns: (orderId: string) => boolean
+  checkEmail: () => void
   canQuote: ComputedRef<boolean>
   // Makes sure that an order can be sent: somebody is signed in, or there is a guest for the typed address.
   prepare: (needs?: { needsAccount: boolean }) => Promise<Readiness>
@@ -29,11 +32,15 @@ export function useBuyer(): Buyer {
   const settings = useSettingsStore()
   const guest = useGuestStore()
   const isGuest = computed(() => !session.signedIn && settings.settings?.guest_checkout === true)
+  const isTyped = (email: string | undefined): boolean => email?.toLowerCase() === guest.email.trim().toLowerCase()
   const hasCheckout = (): boolean =>
-    guest.checkout?.email.toLowerCase() === guest.email.trim().toLowerCase() && Date.parse(guest.checkout.orderingEndsAt) - orderingMarginMs > serverNow()
+    guest.checkout !== undefined && isTyped(guest.checkout.email) && Date.parse(guest.checkout.orderingEndsAt) - orderingMarginMs > serverNow()
+
+  const owns = (orderId: string): boolean => (session.signedIn ? !guest.canOpen(orderId) : isTyped(guest.emailOf(orderId)))
+  const checkEmail = (): void => void (guest.emailError = emailError(guest.email))
 
   async function begin(): Promise<Readiness> {
-    guest.emailError = emailError(guest.email)
+    checkEmail()
     if (guest.emailError) return 'invalid'
     if (hasCheckout()) return 'ready'
     const email = guest.email.trim()
@@ -59,5 +66,5 @@ export function useBuyer(): Buyer {
     return (queue = queue.then(begin, begin))
   }
 
-  return { isGuest, canQuote: computed(() => session.signedIn || (isGuest.value && hasCheckout())), prepare }
+  return { isGuest, owns, checkEmail, canQuote: computed(() => session.signedIn || (isGuest.value && hasCheckout())), prepare }
 }

@@ -1,21 +1,25 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Leg } from '@/api/types'
 import { duration, minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 
 // Where and for how long one changes between two legs.
 const { before, after } = defineProps<{ before: Leg; after: Leg; stayOnBoard: boolean }>()
+
+const minutes = computed(() => minutesBetween(before.expected_arrives_at, after.expected_departs_at))
 </script>
 
 <template>
   <span v-if="stayOnBoard">{{ $t('journey.stayOnBoard', { station: placeName(before.to), service: after.service }) }}</span>
+  <span v-else-if="minutes < 0" class="font-semibold text-danger">{{ $t('journey.connectionLost', { first: before.service, next: after.service }) }}</span>
   <span v-else>{{
     before.to.code === after.from.code
-      ? $t('journey.changeAt', { station: placeName(after.from), wait: duration(minutesBetween(before.arrives_at, after.departs_at)) })
+      ? $t('journey.changeAt', { station: placeName(after.from), wait: duration(minutes) })
       : $t('journey.changeBetween', {
           from: placeName(before.to),
           to: placeName(after.from),
-          wait: duration(minutesBetween(before.arrives_at, after.departs_at)),
+          wait: duration(minutes),
         })
   }}</span>
 </template>

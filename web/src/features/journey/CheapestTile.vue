@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import type { CheapestClasses } from '@/api/types'
+import type { CheapestClasses, Money } from '@/api/types'
 import { clockTime, money } from '@/i18n/format'
 
 // What a journey with changes costs at the least; its classes can be changed when booking.
-defineProps<{ cheapest: CheapestClasses | null | undefined; opensAt?: string }>()
+defineProps<{ cheapest: CheapestClasses | null | undefined; total?: Money; opensAt?: string }>()
 defineEmits<{ choose: [] }>()
 </script>
 
@@ -19,6 +19,7 @@ defineEmits<{ choose: [] }>()
     <template v-if="cheapest">
       <span>{{ $t('journey.allLegs') }}</span>
       <span class="text-[0.9375rem] font-semibold text-rail sm:text-lg">{{ $t('journey.fromPrice', { price: money(cheapest.price) }) }}</span>
+      <span v-if="total" class="text-muted">{{ $t('party.total', { price: money(total) }) }}</span>
       <span v-if="opensAt" class="font-medium text-warn">{{ $t('journey.onSaleAt', { time: clockTime(opensAt) }) }}</span>
     </template>
     <span v-else>{{ $t('journey.soldOut') }}</span>

@@ -5,7 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { clockTime, money } from '@/i18n/format'
-import { availabilityOf, type Party } from './legOffers'
+import { availabilityOf, partyTotal, type Party } from './legOffers'
 
 const fewAtMost = 9
 const statusKeys = { standing: 'standing', waitlist: 'waitlist', too_few: 'tooFew', sold_out: 'soldOut', no_fare: 'noFare' }
@@ -17,6 +17,7 @@ const { t } = useI18n()
 const className = useClassName()
 const availability = computed(() => availabilityOf(offer, party))
 const enabled = computed(() => !opensAt && ['seats', 'standing', 'waitlist'].includes(availability.value))
+const total = computed(() => partyTotal(offer, party))
 const isPlentiful = computed(() => !opensAt && availability.value === 'seats' && offer.available > fewAtMost)
 const status = computed(() => {
   if (opensAt) return t('journey.onSaleAt', { time: clockTime(opensAt) })
@@ -39,6 +40,7 @@ const status = computed(() => {
       <span v-if="offer.price" class="text-[0.9375rem] font-semibold whitespace-nowrap sm:text-lg" :class="enabled && availability !== 'waitlist' ? 'text-rail' : 'text-muted'">
         {{ money(offer.price) }}
       </span>
+      <span v-if="total" class="text-muted">{{ $t('party.total', { price: money(total) }) }}</span>
       <span :class="isPlentiful ? 'text-muted max-sm:sr-only' : { 'font-medium text-warn': enabled || opensAt }">{{ status }}</span>
     </span>
   </button>

@@ -3,16 +3,17 @@ import { computed, useId } from 'vue'
 import type { Journey } from '@/api/types'
 import { useLiveAvailability } from '@/composables/useLiveAvailability'
 import { useSaleStart } from '@/composables/useSaleStart'
+import WatchOffer from '@/features/watch/WatchOffer.vue'
 import UiChevron from '@/ui/UiChevron.vue'
 import CheapestTile from './CheapestTile.vue'
 import ClassTile from './ClassTile.vue'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
-import { isSold, type Party } from './legOffers'
+import { isSold, partyTotal, type Party } from './legOffers'
 import LegState from './LegState.vue'
 import StopList from './StopList.vue'
 
-const { journey, open } = defineProps<{ journey: Journey; party: Party; open: boolean }>()
+const { journey, party, open } = defineProps<{ journey: Journey; party: Party; open: boolean }>()
 defineEmits<{ toggle: []; choose: [classes: string[]] }>()
 
 const stopsId = useId()
@@ -21,6 +22,13 @@ const { live, classesOf, legsOf } = useLiveAvailability(() => (open ? journey : 
 const legs = computed(() => legsOf(journey))
 const trains = computed(() => journey.legs.map((leg) => leg.service).join(' · '))
 const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
+const total = computed(() => (journey.cheapest ? partyTotal(journey.cheapest, party) : undefined))
+// The classes of a direct train on which none has seats for the party.
+const soldOutClasses = computed(() => {
+  if (legs.value.length > 1 || !legs.value.every(isSold) || opensAt.value) return []
+  const offers = classesOf(journey, 0).filter(({ price }) => price)
+  return offers.some(({ available }) => available >= party.passengers) ? [] : offers
+})
 </script>
 
 <template>
@@ -46,8 +54,8 @@ const cancelled = computed(() => legs.value.some(({ status }) => status === 'can
         {{ $t(cancelled ? 'leg.cancelled' : 'journey.salesClosedText') }}
       </p>
       <div v-else-if="journey.legs.length > 1" class="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-3">
-        <JourneyLegs :journey="journey" :brief="!open" />
-        <CheapestTile :cheapest="journey.cheapest" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
+        <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" />
+        <CheapestTile :cheapest="journey.cheapest" :total="total" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
       </div>
       <div v-else class="flex flex-wrap gap-1 sm:gap-2">
         <ClassTile
@@ -61,6 +69,7 @@ const cancelled = computed(() => legs.value.some(({ status }) => status === 'can
         />
       </div>
     </div>
+    <WatchOffer v-if="party.kinds && legs[0] && soldOutClasses.length" :leg="legs[0]" :offers="soldOutClasses" :kinds="party.kinds" />
     <div :id="stopsId">
       <template v-if="open">
         <StopList v-for="leg in journey.legs" :key="leg.departure_id" :leg="leg" class="mt-3 border-t border-line pt-3" />

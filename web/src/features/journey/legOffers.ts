@@ -1,8 +1,10 @@
-import type { ClassOffer, Journey, Leg } from '@/api/types'
+import type { ClassOffer, Journey, Leg, Money } from '@/api/types'
+import type { PassengerKind } from '@/features/passenger/passengerKind'
 
 // Who travels, and what they can do when seats run out.
 export interface Party {
-  passengers: number
+  passengers: number // who need a seat
+  kinds?: PassengerKind[] // of everybody, in a search for new tickets
   mayStand: boolean
   mayWait: boolean
 }
@@ -23,3 +25,18 @@ export function availabilityOf({ available, standing = 0, price }: ClassOffer, {
 }
 
 export const hasRoom = (offer: ClassOffer, party: Party): boolean => ['seats', 'standing'].includes(availabilityOf(offer, party))
+
+type Priced = Pick<ClassOffer, 'price' | 'child_price'>
+
+// The fare as far as a search knows it: other discounts need a quote.
+export function fareOf({ price, child_price }: Priced, kind: PassengerKind): Money | undefined {
+  if (!price) return undefined
+  if (kind === 'infant') return { ...price, amount: 0 }
+  return (kind === 'child' && child_price) || price
+}
+
+// Undefined where it would only repeat the adult's fare.
+export function partyTotal(offer: Priced, { passengers, kinds }: Party): Money | undefined {
+  if (!offer.price || !kinds || passengers < 2) return undefined
+  return { ...offer.price, amount: kinds.reduce((sum, kind) => sum + (fareOf(offer, kind)?.amount ?? 0), 0) }
+}

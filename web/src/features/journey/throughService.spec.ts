@@ -10,6 +10,7 @@ const station = (index: number) => ({ code: `S${index}`, name: `Stop ${index}`, 
 const leg = (index: number): Leg => sampleLeg({
   departure_id: `${index}-20261122`, service: `10${index}`, numbers: [], kind: 'R', from: station(index), to: station(index + 1),
   departs_at: `2026-11-22T1${index}:00:00+08:00`, arrives_at: `2026-11-22T1${index}:40:00+08:00`, distance_km: null, duration_minutes: 40, classes: [],
+  expected_departs_at: `2026-11-22T1${index}:00:00+08:00`, expected_arrives_at: `2026-11-22T1${index}:40:00+08:00`,
 })
 const journey = (...stays: boolean[]): Journey => ({
   legs: [leg(0), ...stays.map((_, index) => leg(index + 1))],

@@ -31,8 +31,11 @@ function toggle(who: NewPassenger) {
     passengers.value = others.length ? others : [blankPassenger()]
     return
   }
-  const free = passengers.value.findIndex(isBlank)
-  passengers.value = free < 0 ? [...passengers.value, who] : passengers.value.map((each, index) => (index === free ? who : each))
+  // A search leaves a blank form for each adult, child and infant.
+  const fitting = passengers.value.findIndex((each) => isBlank(each) && (each.type === 'child') === (who.type === 'child'))
+  const free = fitting < 0 ? passengers.value.findIndex(isBlank) : fitting
+  const filled = passengers.value[fitting]?.on_lap ? { ...who, on_lap: true } : who
+  passengers.value = free < 0 ? [...passengers.value, who] : passengers.value.map((each, index) => (index === free ? filled : each))
 }
 </script>
 

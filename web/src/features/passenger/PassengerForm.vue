@@ -1,22 +1,28 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useId, useTemplateRef, type WritableComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Problem } from '@/api/problem'
 import type { NewPassenger } from '@/api/types'
+import { useProblemText } from '@/composables/useProblemText'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { documentsRequired } from './defaultDocument'
-import { documentTypes, needsDocument, passengerTypes, type PassengerErrors } from './passengerRules'
+import { kindOf, withKind, type PassengerKind } from './passengerKind'
+import { documentTypes, needsDocument, passengerField, passengerTypes, type PassengerErrors } from './passengerRules'
 
-const { errors = {} } = defineProps<{ n: number; removable?: boolean; errors?: PassengerErrors }>()
+// `problem` is the server's refusal of this passenger.
+const { errors = {}, problem, allowsInfants } = defineProps<{ n: number; removable?: boolean; errors?: PassengerErrors; problem?: Problem; allowsInfants?: boolean }>()
 defineEmits<{ remove: [] }>()
 const passenger = defineModel<NewPassenger>({ required: true })
 
 const { t } = useI18n()
+const problemText = useProblemText()
 const headingId = useId()
 const fields = useTemplateRef('fields')
 const documents = computed(() => documentTypes.map((value) => ({ value, text: t(`passenger.documents.${value}`) })))
-const types = computed(() => passengerTypes.map((value) => ({ value, text: t(`passenger.types.${value}`) })))
+const kinds = computed<readonly PassengerKind[]>(() => (allowsInfants || passenger.value.on_lap ? [...passengerTypes, 'infant'] : passengerTypes))
+const types = computed(() => kinds.value.map((value) => ({ value, text: t(`passenger.types.${value}`) })))
 
 const field = <Key extends keyof NewPassenger>(key: Key): WritableComputedRef<NewPassenger[Key]> =>
   computed({
@@ -24,7 +30,7 @@ const field = <Key extends keyof NewPassenger>(key: Key): WritableComputedRef<Ne
     set: (value) => (passenger.value = { ...passenger.value, [key]: value }),
   })
 const name = field('name')
-const type = field('type')
+const type = computed({ get: () => kindOf(passenger.value), set: (kind) => (passenger.value = withKind(passenger.value, kind)) })
 const documentType = field('document_type')
 const documentNumber = field('document_number')
 
@@ -32,6 +38,20 @@ const documentNumber = field('document_number')
 const opened = ref(false)
 const isNeeded = computed(() => needsDocument(passenger.value))
 const showsDocument = computed(() => isNeeded.value || opened.value || documentNumber.value !== '')
+
+const refusedField = computed((): keyof PassengerErrors => {
+  const refused = passengerField(problem?.field)?.name ?? ''
+  if (refused === 'type' || refused === 'on_lap') return 'type'
+  return refused.startsWith('document') && showsDocument.value ? 'document_number' : 'name'
+})
+
+function errorAt(key: keyof PassengerErrors): string | undefined {
+  if (errors[key]) return t(`passenger.${errors[key]}`)
+  if (!problem || refusedField.value !== key) return undefined
+  // The server's text for a malformed value is written for programmers.
+  if (problem.code === 'invalid_field' && key !== 'type') return t(key === 'name' ? 'passenger.nameInvalid' : 'passenger.numberInvalid')
+  return problemText(problem)
+}
 
 async function openDocument(): Promise<void> {
   opened.value = true
@@ -43,7 +63,10 @@ async function openDocument(): Promise<void> {
 <template>
   <div role="group" :aria-labelledby="headingId" class="min-w-0">
     <div class="flex min-h-11 items-center justify-between">
-      <h3 :id="headingId" class="font-semibold">{{ $t('passenger.nth', { n }) }}</h3>
+      <h3 :id="headingId" class="font-semibold">
+        {{ $t('passenger.nth', { n }) }}
+        <span v-if="passenger.type === 'child'" class="font-normal text-muted">· {{ $t(`passenger.types.${type}`) }}</span>
+      </h3>
       <button
         v-if="removable"
         type="button"
@@ -56,20 +79,20 @@ async function openDocument(): Promise<void> {
     </div>
     <!-- What must be typed comes first; the passenger type precedes the fields that it can make necessary. -->
     <div ref="fields" class="grid gap-4 sm:grid-cols-2">
-      <UiTextField v-model="name" :label="$t('passenger.name')" :error="errors.name && $t(`passenger.${errors.name}`)" :autocomplete="`section-passenger${n} name`" />
-      <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" />
+      <UiTextField v-model="name" :label="$t('passenger.name')" :error="errorAt('name')" :autocomplete="`section-passenger${n} name`" />
+      <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :error="errorAt('type')" />
       <template v-if="showsDocument">
         <UiTextField
           v-model="documentNumber"
           :label="$t(isNeeded ? 'passenger.number' : 'passenger.numberOptional')"
           :hint="isNeeded && !documentsRequired() ? $t('passenger.documentNeeded') : undefined"
-          :error="errors.document_number && $t(`passenger.${errors.document_number}`)"
+          :error="errorAt('document_number')"
           autocomplete="off"
           @input="opened = true"
         />
         <UiSelect v-model="documentType" :label="$t('passenger.document')" :options="documents" />
       </template>
-      <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" />
+      <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :error="errorAt('type')" />
     </div>
     <UiButton v-if="!showsDocument" variant="quiet" class="-ms-4 mt-1 text-sm" @click="openDocument">{{ $t('passenger.addDocument') }}</UiButton>
   </div>

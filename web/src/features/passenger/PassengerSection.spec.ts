@@ -53,3 +53,11 @@ it('knows nobody before somebody has signed in', () => {
   const section = mount(PassengerSection, { props: { max: 5, errors: [], modelValue: [blankPassenger()] } })
   expect(section.text()).not.toContain('Choose saved passengers')
 })
+
+it('puts a saved child into the form that the search left for an infant', async () => {
+  await signInWith()
+  vi.spyOn(api, 'travellers').mockResolvedValue(known)
+  const { chosen, button } = await sectionFor([blankPassenger(), { ...blankPassenger(), type: 'child', on_lap: true }])
+  await button('Ann').trigger('click')
+  expect(chosen()).toEqual([blankPassenger(), { ...ann, on_lap: true }])
+})

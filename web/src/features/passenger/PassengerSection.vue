@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, useTemplateRef } from 'vue'
+import type { Problem } from '@/api/problem'
 import type { NewPassenger } from '@/api/types'
 import { blankPassenger } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
@@ -7,9 +8,9 @@ import UiButton from '@/ui/UiButton.vue'
 import { documentsRequired } from './defaultDocument'
 import KnownTravellers from './KnownTravellers.vue'
 import PassengerForm from './PassengerForm.vue'
-import type { PassengerErrors } from './passengerRules'
+import { passengerField, type PassengerErrors } from './passengerRules'
 
-defineProps<{ max: number; errors: readonly PassengerErrors[] }>()
+defineProps<{ max: number; errors: readonly PassengerErrors[]; problem?: Problem; allowsInfants?: boolean }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 const session = useSessionStore()
 const list = useTemplateRef('list')
@@ -31,6 +32,7 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
   <section class="card p-4 sm:p-6">
     <h2 class="mb-1 text-xl font-semibold">{{ $t('passenger.heading') }}</h2>
     <p class="mb-2 text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
+    <slot />
     <KnownTravellers v-if="session.signedIn" v-model="passengers" :max="max" class="my-3" />
     <div ref="list" class="divide-y divide-line">
       <PassengerForm
@@ -40,6 +42,8 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
         :n="index + 1"
         :removable="passengers.length > 1"
         :errors="errors[index]"
+        :problem="passengerField(problem?.field)?.index === index ? problem : undefined"
+        :allows-infants="allowsInfants"
         class="py-3"
         @update:model-value="set(index, $event)"
         @remove="remove(index)"

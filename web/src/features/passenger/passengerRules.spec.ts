@@ -57,3 +57,9 @@ it('reads the field a problem names', () => {
   expect(passengerField('legs[0].seats')).toBeUndefined()
   expect(passengerField(undefined)).toBeUndefined()
 })
+
+it('takes one lap infant for each adult, and only in an order', () => {
+  const infant: NewPassenger = { ...li, type: 'child', on_lap: true }
+  expect(passengerErrors([infant, li, infant], true).map(({ type }) => type)).toEqual([undefined, undefined, 'lapNeedsAdult'])
+  expect(passengerErrors([li, infant])[1]?.type).toBe('lapNotAllowed')
+})

@@ -9,10 +9,11 @@ export const passengerTypes: readonly PassengerType[] = ['adult', 'child', 'stud
 
 // Keys of the texts under `passenger`.
 type ShapeError = 'numberResident' | 'numberPassport' | 'numberHkMacau' | 'numberTaiwan' | 'numberForeigner'
-export type NumberError = ShapeError | 'numberMissing' | 'numberInvalid' | 'numberDuplicate'
+export type NumberError = ShapeError | 'numberMissing' | 'numberDuplicate'
 export interface PassengerErrors {
-  name?: 'nameMissing' | 'nameTooLong' | 'nameInvalid'
+  name?: 'nameMissing' | 'nameTooLong'
   document_number?: NumberError
+  type?: 'lapNeedsAdult' | 'lapNotAllowed'
 }
 
 // The same shapes as the server checks; the server has the last word.
@@ -55,10 +56,15 @@ export const isSamePerson = (one: NewPassenger, other: NewPassenger): boolean =>
 // A passenger as it is sent. An empty number means that there is no document.
 export const passengerBody = (who: NewPassenger): NewPassenger => ({ ...who, name: who.name.trim(), document_number: normalNumber(who.document_number) })
 
-export function passengerErrors(passengers: readonly NewPassenger[]): PassengerErrors[] {
+// `allowsInfants`: orders take lap infants, but waitlists and watch jobs do not.
+export function passengerErrors(passengers: readonly NewPassenger[], allowsInfants = false): PassengerErrors[] {
+  // The server would sell a seat to an infant without a lap, unasked.
+  let laps = passengers.filter(({ type }) => type !== 'child').length
   const documents = passengers.map(personKey)
   return passengers.map((passenger, index) => {
     const errors: PassengerErrors = {}
+    if (passenger.on_lap && !allowsInfants) errors.type = 'lapNotAllowed'
+    else if (passenger.on_lap && --laps < 0) errors.type = 'lapNeedsAdult'
     if (!visible.test(passenger.name)) errors.name = 'nameMissing'
     else if ([...passenger.name.trim()].length > nameLengthMax) errors.name = 'nameTooLong'
     if (!hasDocument(passenger) && !needsDocument(passenger)) return errors

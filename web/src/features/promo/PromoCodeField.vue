@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The promo code of an order: one button until it is opened. `problem` is the error code with which
 // the server refused the model, and `discount` what it took off.
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onScopeDispose, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { TicketPercent } from 'lucide-vue-next'
 import type { Money } from '@/api/types'
@@ -38,6 +38,10 @@ async function open(): Promise<void> {
 function apply(): void {
   code.value = typed.value.trim()
 }
+
+// A reload does not leave the field first.
+addEventListener('pagehide', apply)
+onScopeDispose(() => removeEventListener('pagehide', apply))
 
 // A refused code is sent again: a use may have come back, or the rate limit ended.
 async function applyAgain(): Promise<void> {

@@ -1,14 +1,19 @@
 <script setup lang="ts">
 // The search form. It is complete before the settings arrive, so that the page does not shift when they do.
-import { computed, nextTick, ref, useTemplateRef } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Station } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
+import { tabRef } from '@/stores/tabState'
 import UiButton from '@/ui/UiButton.vue'
+import UiChevron from '@/ui/UiChevron.vue'
+import { noAge, oneAdult } from './party'
+import PartyFields from './PartyFields.vue'
 import { rememberSearch } from './recent'
 import SegmentedChoice from './SegmentedChoice.vue'
 import StationFields from './StationFields.vue'
 import { inboundQuery, outwardQuery, wholeDay, type Trip, type When } from './trip'
+import { usePartyText } from './usePartyText'
 import WhenFields from './WhenFields.vue'
 
 const { initial } = defineProps<{ initial?: { trip: Trip; from: Station; to: Station } }>()
@@ -16,16 +21,23 @@ const emit = defineEmits<{ search: [Trip] }>()
 
 const { t } = useI18n()
 const store = useSettingsStore()
+const partyText = usePartyText()
 const form = useTemplateRef<HTMLElement>('form')
 const outwardFields = useTemplateRef('outwardFields')
 
-const tripType = ref<'single' | 'return'>(initial?.trip.inbound ? 'return' : 'single')
-const from = ref(initial?.from)
-const to = ref(initial?.to)
-const outwardInput = ref(initial?.trip.outward ?? wholeDay(''))
-const inboundInput = ref(initial?.trip.inbound ?? wholeDay(''))
-const passengers = ref(initial?.trip.passengers ?? 1)
-const changes = ref(initial?.trip.changes ?? false)
+// A search that is being edited comes from the address. A new one is remembered in the tab.
+function field<T>(name: string, value: T): Ref<T> {
+  return initial ? (ref(value) as Ref<T>) : tabRef(`search.${name}`, () => value)
+}
+
+const tripType = field<'single' | 'return'>('tripType', initial?.trip.inbound ? 'return' : 'single')
+const from = field('from', initial?.from)
+const to = field('to', initial?.to)
+const outwardInput = field('outward', initial?.trip.outward ?? wholeDay(''))
+const inboundInput = field('inbound', initial?.trip.inbound ?? wholeDay(''))
+const party = field('party', initial?.trip.party ?? oneAdult())
+const changes = field('changes', initial?.trip.changes ?? false)
+const partyOpen = ref(false)
 const submitted = ref(false)
 
 const tripTypes = computed(() => (['single', 'return'] as const).map((value) => ({ value, text: t(`search.tripTypes.${value}`) })))
@@ -38,12 +50,13 @@ const inbound = computed<When | undefined>(() => {
 })
 const trip = computed<Trip | undefined>(() => {
   if (!from.value || !to.value || from.value.code === to.value.code) return undefined
-  return { from: from.value.code, to: to.value.code, outward: outward.value, inbound: inbound.value, passengers: passengers.value, changes: changes.value }
+  return { from: from.value.code, to: to.value.code, outward: outward.value, inbound: inbound.value, party: party.value, changes: changes.value }
 })
 
 async function submit(): Promise<void> {
   submitted.value = true
-  if (trip.value && from.value && to.value) {
+  if (party.value.childAges.includes(noAge)) partyOpen.value = true
+  else if (trip.value && from.value && to.value) {
     rememberSearch({ from: from.value, to: to.value })
     return emit('search', trip.value)
   }
@@ -56,7 +69,7 @@ async function submit(): Promise<void> {
   <form ref="form" role="search" class="space-y-3 sm:space-y-4" novalidate @submit.prevent="submit">
     <SegmentedChoice v-if="legsMax > 1" v-model="tripType" :label="$t('search.tripType')" :options="tripTypes" class="sm:w-56" />
     <StationFields v-model:from="from" v-model:to="to" :submitted="submitted" @accept="outwardFields?.focus()" />
-    <div class="grid gap-x-15 gap-y-3 md:grid-cols-2">
+    <div class="grid items-start gap-x-15 gap-y-3 md:grid-cols-2">
       <WhenFields
         ref="outwardFields"
         :model-value="outward"
@@ -73,10 +86,18 @@ async function submit(): Promise<void> {
         :query="trip && inboundQuery(trip, inbound, legsMax - 1)"
         @update:model-value="inboundInput = $event"
       />
-      <div class="flex flex-wrap content-end items-center gap-x-4 gap-y-3" :class="{ 'md:col-span-2': inbound }">
-        <select v-model="passengers" :aria-label="$t('search.passengers')" class="control w-36! px-2! xl:min-h-13!">
-          <option v-for="count in store.passengersMax" :key="count" :value="count">{{ $t('search.passengerCount', { count }, count) }}</option>
-        </select>
+      <div class="flex flex-wrap content-end items-center gap-x-4 gap-y-3" :class="inbound ? 'md:col-span-2' : 'md:pt-6'">
+        <button
+          type="button"
+          :aria-expanded="partyOpen"
+          :aria-label="`${$t('search.passengers')} ${partyText(party)}`"
+          class="control flex w-auto! min-w-36 items-center justify-between gap-2 text-start xl:min-h-13!"
+          @click="partyOpen = !partyOpen"
+        >
+          {{ partyText(party) }}
+          <UiChevron :up="partyOpen" />
+        </button>
+        <PartyFields v-if="partyOpen && store.settings" v-model="party" :settings="store.settings" :submitted="submitted" class="w-full" />
         <label class="flex min-h-11 cursor-pointer items-center gap-2 whitespace-nowrap">
           <input v-model="changes" type="checkbox" class="size-6 accent-rail" />
           {{ $t('search.withChanges') }}

@@ -9,6 +9,7 @@ import { useStationStore } from '@/stores/stations'
 import UiButton from '@/ui/UiButton.vue'
 import SearchForm from './SearchForm.vue'
 import type { Trip } from './trip'
+import { usePartyText } from './usePartyText'
 
 const longTitle = 32
 
@@ -17,6 +18,7 @@ const emit = defineEmits<{ search: [Trip] }>()
 
 const { t, locale } = useI18n()
 const stations = useStationStore()
+const partyText = usePartyText()
 const heading = useTemplateRef<HTMLElement>('heading')
 const editing = ref(false)
 
@@ -37,7 +39,7 @@ const details = computed(() => {
     locale.value === 'zh' ? `${dayText(date)} ${weekdayText(date)}` : `${weekdayText(date)} ${dayText(date)}`,
     time && t(`search.times.${mode}`, { time }),
     !returning && trip.inbound && t('search.returnOn', { date: dayText(trip.inbound.date) }),
-    t('search.passengerCount', { count: trip.passengers }, trip.passengers),
+    partyText(trip.party),
   ].filter(Boolean)
 })
 

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 import type { Settings } from '@/api/types'
-import { inboundQuery, outwardQuery, readTrip, wholeDay } from './trip'
+import { kindsOf } from './party'
+import { inboundQuery, outwardQuery, readTrip, tripParameters, wholeDay } from './trip'
 
-const settings = { today: '2026-12-18', passengers_max: 5, legs_max: 4 } as Settings
+const settings = { today: '2026-12-18', passengers_max: 5, legs_max: 4, children_need_adult: true } as Settings
 
 it('replaces what makes no sense in an address', () => {
   const trip = readTrip({ from: 'A', to: 'B', date: '2026-13-45', arrive_by: '25:00', return_date: 'soon', passengers: '99' }, settings)
-  expect(trip).toEqual({ from: 'A', to: 'B', outward: wholeDay('2026-12-18'), passengers: 5, changes: false })
+  expect(trip).toEqual({ from: 'A', to: 'B', outward: wholeDay('2026-12-18'), party: { adults: 5, childAges: [], infants: 0 }, changes: false })
 })
 
 it('allows only as many changes as fit into one order', () => {
@@ -15,4 +16,17 @@ it('allows only as many changes as fit into one order', () => {
   expect([4, 3, 2].map((legsMax) => outwardQuery(trip, legsMax).changes)).toEqual([2, 1, undefined])
   expect(trip.inbound && inboundQuery(trip, trip.inbound, 1)).toEqual({ from: 'B', to: 'A', date: '2026-12-21', arrive_by: '09:00', passengers: 1 })
   expect(readTrip(query, { ...settings, legs_max: 1 }).inbound).toBeUndefined()
+})
+
+it('needs no seat for a lap infant, and an adult ticket for an older child', () => {
+  const trip = readTrip({ adults: '2', children: '13,14', infants: '1' }, settings)
+  expect(outwardQuery(trip, 4).passengers).toBe(4)
+  expect(kindsOf(trip.party, 14)).toEqual(['adult', 'adult', 'child', 'adult', 'infant'])
+  expect(tripParameters(trip)).toMatchObject({ adults: 2, children: '13,14', infants: 1 })
+})
+
+it('reads only parties that can be booked', () => {
+  const query = { adults: '0', children: 'x,0,-3', infants: '3' }
+  expect(readTrip(query, settings).party).toEqual({ adults: 1, childAges: [0], infants: 1 })
+  expect(readTrip(query, { ...settings, children_need_adult: false }).party).toEqual({ adults: 0, childAges: [0], infants: 0 })
 })

@@ -1,6 +1,7 @@
 // What the passenger searches for, and its form in the address of the results page.
 import type { LocationQuery, LocationQueryRaw } from 'vue-router'
 import type { JourneyQuery, Settings } from '@/api/types'
+import { oldestChild, seatsOf, withinLimits, type SearchParty } from './party'
 
 export type TimeMode = 'depart_after' | 'arrive_by'
 
@@ -15,7 +16,7 @@ export interface Trip {
   to: string
   outward: When
   inbound?: When
-  passengers: number
+  party: SearchParty
   changes: boolean
 }
 
@@ -35,15 +36,22 @@ function readWhen(query: LocationQuery, prefix: string): When | undefined {
   return mode ? { date, mode, time: text(query[prefix + mode]) } : wholeDay(date)
 }
 
+// Addresses of earlier releases have `passengers` for `adults`.
+function readParty(query: LocationQuery): SearchParty {
+  const count = (name: string): number => Math.trunc(Number(text(query[name]))) || 0
+  const childAges = text(query['children']).split(',').filter((age) => /^\d+$/.test(age)).map((age) => Math.min(Number(age), oldestChild))
+  return { adults: 'adults' in query ? count('adults') : count('passengers') || 1, childAges, infants: count('infants') }
+}
+
 // A value that makes no sense gives way to its default.
-export function readTrip(query: LocationQuery, { today, passengers_max, legs_max }: Settings): Trip {
-  const passengers = Math.trunc(Number(text(query['passengers']))) || 1
+export function readTrip(query: LocationQuery, settings: Settings): Trip {
+  const { today, legs_max } = settings
   return {
     from: text(query['from']),
     to: text(query['to']),
     outward: readWhen(query, '') ?? wholeDay(today),
     inbound: legs_max > 1 ? readWhen(query, 'return_') : undefined,
-    passengers: Math.min(Math.max(passengers, 1), passengers_max),
+    party: withinLimits(readParty(query), settings),
     changes: 'changes' in query,
   }
 }
@@ -54,20 +62,23 @@ function whenParameters(when: When | undefined, prefix: string): LocationQueryRa
 }
 
 // Defaults are present as undefined, so that spreading this over an address removes their old values.
-export function tripParameters({ from, to, outward, inbound, passengers, changes }: Trip): LocationQueryRaw {
+export function tripParameters({ from, to, outward, inbound, party, changes }: Trip): LocationQueryRaw {
   return {
     from,
     to,
     ...whenParameters(outward, ''),
     ...whenParameters(inbound, 'return_'),
-    passengers: passengers > 1 ? passengers : undefined,
+    passengers: undefined,
+    adults: party.adults === 1 ? undefined : party.adults,
+    children: party.childAges.join() || undefined,
+    infants: party.infants || undefined,
     changes: changes ? '1' : undefined,
   }
 }
 
 function journeyQuery(trip: Trip, { date, mode, time }: When, legsLeft: number): JourneyQuery {
   const changes = trip.changes ? Math.min(changesMax, legsLeft - 1) : 0
-  return { from: trip.from, to: trip.to, date, passengers: trip.passengers, ...(changes > 0 && { changes }), ...(time && { [mode]: time }) }
+  return { from: trip.from, to: trip.to, date, passengers: seatsOf(trip.party), ...(changes > 0 && { changes }), ...(time && { [mode]: time }) }
 }
 
 // Both directions go into one order, so the outward journey leaves a leg for the return.

@@ -3,7 +3,7 @@ import { api } from '@/api/endpoints'
 import type { Problem } from '@/api/problem'
 import type { Alert, Journey, JourneyQuery } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
-import { journeyKey } from '@/features/journey/journeyFilter'
+import { departsAt, journeyKey } from '@/features/journey/journeyFilter'
 
 export interface JourneyResults {
   journeys: Journey[]
@@ -32,14 +32,16 @@ async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promi
 }
 
 async function fetchResults(query: JourneyQuery, signal: AbortSignal): Promise<JourneyResults> {
-  const { from, to, date, depart_after, arrive_by, not_before } = query
+  const { from, to, date, depart_after, arrive_by, not_before, child_prices } = query
   const [direct, planned, alerts] = await Promise.all([
     // Without the optional parameters, the server can respond from its cache.
-    api.direct({ from, to, date, depart_after, arrive_by, not_before }, signal),
+    api.direct({ from, to, date, depart_after, arrive_by, not_before, child_prices }, signal),
     fetchWithChanges(query, signal),
     api.alerts({ from, to, date }, signal).catch(() => []), // trains are shown without them
   ])
-  return { journeys: [...direct.journeys, ...planned.journeys], more: direct.more === true || planned.more, alerts }
+  // A return that is only late enough because of its delay cannot be in one order with the outward journey.
+  const journeys = [...direct.journeys, ...planned.journeys].filter((journey) => !not_before || Date.parse(departsAt(journey)) >= Date.parse(not_before))
+  return { journeys, more: direct.more === true || planned.more, alerts }
 }
 
 // All direct trains for the query, the journeys with changes that beat them, and the alerts. `results` is undefined while loading.

@@ -1,15 +1,17 @@
 import { computed, type ComputedRef } from 'vue'
 import { useRoute, useRouter, type LocationQueryRaw } from 'vue-router'
 import type { Journey, JourneyQuery } from '@/api/types'
-import { arrivesAt, journeyKey } from '@/features/journey/journeyFilter'
-import { isBlank } from '@/features/passenger/passengerRules'
+import { journeyKey } from '@/features/journey/journeyFilter'
+import type { PassengerKind } from '@/features/passenger/passengerKind'
 import { dayOf } from '@/i18n/format'
 import { useDraftStore, type Chosen } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
+import { kindsOf } from './party'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, type Trip, type When } from './trip'
 
 export interface TripSearch {
   trip: ComputedRef<Trip | undefined> // once the settings have arrived
+  kinds: ComputedRef<PassengerKind[]> // of each passenger
   outward: ComputedRef<Chosen | undefined> // while the return is being chosen
   when: ComputedRef<When | undefined> // of the direction being chosen
   query: ComputedRef<JourneyQuery | undefined>
@@ -24,6 +26,8 @@ export interface TripSearch {
 const later = (a: string, b: string): string => (a > b ? a : b)
 // Stations differ between routes, and so between the two directions.
 const noStationFilters = { from_station: undefined, to_station: undefined }
+
+const arrivalDay = ({ legs }: Journey): string => dayOf(legs.at(-1)?.expected_arrives_at ?? '')
 
 function justAfterArrival({ legs }: Journey): string {
   const latest = Math.max(...legs.flatMap((leg) => [Date.parse(leg.arrives_at), Date.parse(leg.expected_arrives_at)]))
@@ -43,7 +47,8 @@ export function useTripSearch(): TripSearch {
     if (route.name !== 'journeys') return previous
     return trip.value?.inbound && draft.chosen && journeyKey(draft.chosen.journey) === route.query['outward'] ? draft.chosen : undefined
   })
-  const firstDate = computed(() => (outward.value ? store.clampDate(dayOf(arrivesAt(outward.value.journey))) : (store.settings?.first_date ?? '')))
+  const kinds = computed(() => (trip.value && store.settings ? kindsOf(trip.value.party, store.settings.child_age_limit) : []))
+  const firstDate = computed(() => (outward.value ? store.clampDate(arrivalDay(outward.value.journey)) : (store.settings?.first_date ?? '')))
   const when = computed(() => (outward.value ? trip.value?.inbound : trip.value?.outward))
   const query = computed<JourneyQuery | undefined>(() => {
     if (!trip.value || !store.settings) return undefined
@@ -73,17 +78,16 @@ export function useTripSearch(): TripSearch {
 
   function choose(journey: Journey, classes: string[]): void {
     if (!trip.value) return
-    // Passengers whose details were already typed in are kept.
-    draft.setPassengerCount(Math.max(trip.value.passengers, draft.passengers.filter((each) => !isBlank(each)).length))
-    if (outward.value) draft.chooseInbound(journey, classes)
-    else draft.choose(journey, classes)
+    draft.setParty(kinds.value)
+    if (outward.value) draft.chooseInbound(journey, classes, route.fullPath)
+    else draft.choose(journey, classes, route.fullPath)
     if (draft.inbound || !trip.value.inbound) return void router.push({ name: 'book' })
-    const inbound = inboundFrom(store.clampDate(dayOf(arrivesAt(journey))))
+    const inbound = inboundFrom(store.clampDate(arrivalDay(journey)))
     go({ inbound }, { outward: journeyKey(journey), period: undefined, ...noStationFilters })
   }
 
   return {
-    trip, outward, when, query, firstDate, search, setWhen, choose,
+    trip, kinds, outward, when, query, firstDate, search, setWhen, choose,
     setChanges: (changes) => go({ changes }),
     changeOutward: () => go({}, { outward: undefined, period: undefined, ...noStationFilters }),
   }

@@ -16,7 +16,10 @@ import SeatLegend from './SeatLegend.vue'
 import SeatTakenAlert from './SeatTakenAlert.vue'
 
 // `version` changes whenever a seat may have been sold or released. `rejected`: the order was refused for a taken seat.
-const { leg, classCode, wanted, version, rejected } = defineProps<{ leg: Leg; classCode: string; wanted: number; version: string; rejected?: boolean }>()
+// `own` are held by the buyer's unpaid order, and so can be selected again.
+const { leg, classCode, wanted, version, rejected, own = [] } = defineProps<{
+  leg: Pick<Leg, 'departure_id' | 'service' | 'from' | 'to'>; classCode: string; wanted: number; version: string; rejected?: boolean; own?: SeatChoice[]
+}>()
 const picks = defineModel<SeatChoice[]>({ required: true })
 
 const root = useTemplateRef<HTMLElement>('root')
@@ -25,7 +28,12 @@ const coachNumber = ref('')
 const { data: map, problem, pending, load } = useLoad(() =>
   api.seats(leg.departure_id, { from: leg.from.code, to: leg.to.code, class: classCode }),
 )
-const coaches = computed(() => map.value?.coaches ?? [])
+const coaches = computed(() =>
+  (map.value?.coaches ?? []).map((each) => ({
+    ...each,
+    seats: each.seats.map((seat): Seat => (own.some((held) => sameSeat(held, { coach: each.number, seat: seat.label })) ? { ...seat, status: 'free' } : seat)),
+  })),
+)
 const coach = computed(() => coaches.value.find(({ number }) => number === coachNumber.value))
 const lost = computed(() => (map.value ? picks.value.filter((pick) => !isFree(coaches.value, pick)) : []))
 const remaining = computed(() => picks.value.filter((pick) => !lost.value.includes(pick)))

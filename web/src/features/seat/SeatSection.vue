@@ -41,11 +41,13 @@ function assignAutomatically(): void {
         <p v-if="showErrors && each.seats.length && each.seats.length < wanted" role="alert" tabindex="-1" data-form-error class="mb-2 text-danger">
           {{ $t('seat.incomplete') }}
         </p>
+        <slot name="problem" :leg="each" />
         <SeatPicker
           :model-value="each.seats"
           :leg="each.leg"
           :class-code="each.classCode"
           :wanted="wanted"
+          :own="each.ownSeats"
           :version="String(each.offer?.available)"
           :rejected="rejected"
           @update:model-value="emit('select', each, $event)"

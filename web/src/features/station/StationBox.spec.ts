@@ -136,3 +136,18 @@ it('says when more stations match than it lists', async () => {
   expect((await typed('b')).text()).toContain('Keep typing')
   expect((await typed('bj')).text()).not.toContain('Keep typing')
 })
+
+it('suggests stations for text that is still being composed', async () => {
+  const box = await opened()
+  const input = box.find('input')
+  vi.useFakeTimers()
+  await input.trigger('compositionstart')
+  input.element.value = 'west'
+  await input.trigger('input')
+  await vi.runAllTimersAsync()
+  vi.useRealTimers()
+  await input.trigger('keydown', { key: 'Enter', isComposing: true })
+  expect(chosen(box)).toEqual([])
+  await box.find('[role=option]').trigger('click')
+  expect([chosen(box), input.element.value]).toEqual([[west], 'Beijing West'])
+})

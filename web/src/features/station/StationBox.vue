@@ -42,7 +42,9 @@ function show(event: FocusEvent) {
   void findNow(typed.value ? text.value : '')
 }
 
-function type() {
+// Not v-model, which ignores text until its composition ends. Android keyboards compose every word.
+function type(event: Event) {
+  text.value = (event.target as HTMLInputElement).value
   typed.value = true
   open.value = true
   find(text.value)
@@ -55,7 +57,9 @@ function pick(next: Station) {
   open.value = false
 }
 
-function move(step: number) {
+function move(event: KeyboardEvent, step: number) {
+  if (event.isComposing) return // the arrow keys select among the input method's candidates
+  event.preventDefault()
   const count = options.value.length
   hasMoved = true
   if (open.value && count) active.value = (active.value + step + count) % count
@@ -110,7 +114,7 @@ defineExpose({ focus: (): void => input.value?.focus() })
       <input
         :id="id"
         ref="input"
-        v-model="text"
+        :value="text"
         role="combobox"
         aria-autocomplete="list"
         :aria-expanded="open"
@@ -126,8 +130,8 @@ defineExpose({ focus: (): void => input.value?.focus() })
         @focus="show"
         @input="type"
         @blur="leave"
-        @keydown.down.prevent="move(1)"
-        @keydown.up.prevent="move(-1)"
+        @keydown.down="move($event, 1)"
+        @keydown.up="move($event, -1)"
         @keydown.enter="enter"
         @keydown.esc="open = false"
       />

@@ -64,7 +64,7 @@ function book(journey: Journey, offer: ClassOffer): void {
         <div class="mt-2 grid gap-2 sm:grid-cols-2 md:grid-cols-3">
           <template v-for="offer in offers" :key="offer.class">
             <button
-              v-if="offer.available >= draft.passengers.length && !request.has({ leg, offer })"
+              v-if="offer.available >= draft.seatsNeeded && !request.has({ leg, offer })"
               type="button"
               class="flex min-h-11 scroll-mb-32 flex-wrap items-center justify-between gap-x-3 rounded-[10px] border border-line px-3 text-start hover:border-rail"
               @click="book(journey, offer)"

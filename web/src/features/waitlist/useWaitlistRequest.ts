@@ -1,8 +1,10 @@
-import { computed, reactive, ref, shallowRef } from 'vue'
+import { computed, reactive } from 'vue'
 import type { NewWaiting } from '@/api/types'
 import type { BookingLeg } from '@/features/booking/useBookingLegs'
+import { journeyKey } from '@/features/journey/journeyFilter'
 import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
+import { tabRef } from '@/stores/tabState'
 import { openCutOffs, type CutOff } from './cutOffs'
 import { optionKey, withinLimits, type WaitlistOption } from './waitlistOptions'
 
@@ -27,10 +29,16 @@ export interface WaitlistRequest {
 export function useWaitlistRequest(first: () => BookingLeg | undefined): WaitlistRequest {
   const draft = useDraftStore()
   const store = useSettingsStore()
-  const alternatives = shallowRef<WaitlistOption[]>([])
-  const preferredCutOff = ref<CutOff['code']>('6h')
-  const standing = ref(false)
-  const addedTrains = ref(false)
+  // Alternatives belong to the train that they were added to.
+  const stored = tabRef('checkout.waitlist.alternatives', () => ({ train: '', options: [] as WaitlistOption[] }))
+  const train = (): string => (draft.chosen ? journeyKey(draft.chosen.journey) : '')
+  const alternatives = computed({
+    get: () => (stored.value.train === train() ? stored.value.options : []),
+    set: (next) => (stored.value = { train: train(), options: next }),
+  })
+  const preferredCutOff = tabRef<CutOff['code']>('checkout.waitlist.cutOff', () => '6h')
+  const standing = tabRef('checkout.waitlist.standing', () => false)
+  const addedTrains = tabRef('checkout.waitlist.addedTrains', () => false)
 
   const options = computed(() => {
     const { leg, offer } = first() ?? {}

@@ -11,6 +11,7 @@ import { sampleWatchJob } from '@/test-samples'
 import WatchForm from './WatchForm.vue'
 
 beforeEach(() => {
+  sessionStorage.clear()
   setActivePinia(createPinia())
   const settings = { place_classes: [{ class: 'second', zh: '二等座', en: 'Second class' }], first_date: '2026-12-17', last_date: '2026-12-31', today: '2026-12-17' }
   useSettingsStore().settings = settings as unknown as Settings

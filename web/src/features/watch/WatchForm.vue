@@ -1,23 +1,23 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, nextTick, ref, toRefs, useTemplateRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
-import type { NewPassenger, NewWatchJob, WatchJob } from '@/api/types'
+import type { NewWatchJob, WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
-import { passengerBody, passengerErrors } from '@/features/passenger/passengerRules'
+import { passengerBody, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
 import DateField from '@/features/search/DateField.vue'
 import { addDays } from '@/i18n/format'
-import { blankPassenger } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import MoreWishes from './MoreWishes.vue'
+import { useWatchDraftStore } from './watchDraft'
 import WaysField from './WaysField.vue'
-import { crossesMidnight, daysFrom, noMoreWishes, numbersIn, wishesToo, type WishedWay } from './watchWish'
+import { crossesMidnight, daysFrom, numbersIn, wishesToo } from './watchWish'
 
 const emit = defineEmits<{ added: [WatchJob]; cancel: [] }>()
 
@@ -25,24 +25,12 @@ const store = useSettingsStore()
 const className = useClassName()
 const key = useIdempotencyKey()
 
-const ways = ref<WishedWay[]>([{}])
-const firstDay = ref(store.clampDate(undefined))
-const lastDay = ref(store.clampDate(undefined))
-const classes = ref<string[]>([])
-const leavesFrom = ref('00:00')
-const leavesUntil = ref('23:59')
-const services = ref('')
-const onlyTell = ref(false)
-// What else will do.
-const relay = ref(false)
-const longer = ref(false)
-const changes = ref(false)
-const waitlist = ref(false)
-const group = ref('')
-const more = ref(noMoreWishes())
-const passengers = ref<NewPassenger[]>([blankPassenger()])
+const form = useTemplateRef<HTMLElement>('form')
+const { ways, firstDay, lastDay, classes, leavesFrom, leavesUntil, services, onlyTell, relay, longer, changes, waitlist, group, more, passengers } =
+  toRefs(useWatchDraftStore().form)
 const tried = ref(false)
 watch(firstDay, (day) => (lastDay.value = day > lastDay.value ? day : lastDay.value))
+watch(() => store.clampDate(undefined), (today) => (firstDay.value ||= today), { immediate: true })
 
 // Days that are not on sale yet, too: the job begins when they are.
 const kDaysAhead = 60
@@ -80,10 +68,17 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
   key.done()
   emit('added', job)
 })
+const passengerProblem = computed(() => (passengerField(problem.value?.field) ? problem.value : undefined))
+
+async function submit(): Promise<void> {
+  await add()
+  await nextTick()
+  form.value?.querySelector<HTMLElement>('[aria-invalid=true], [data-form-error]')?.focus()
+}
 </script>
 
 <template>
-  <form class="space-y-5" novalidate @submit.prevent="add()">
+  <form ref="form" class="space-y-5" novalidate @submit.prevent="submit">
     <section class="card space-y-4 p-4 sm:p-6">
       <WaysField v-model="ways" :tried="tried" />
       <div class="grid gap-3 sm:grid-cols-2">
@@ -114,7 +109,7 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
             {{ className(known) }}
           </label>
         </div>
-        <p v-if="tried && !classes.length" role="alert" class="text-sm text-danger">{{ $t('watch.classMissing') }}</p>
+        <p v-if="tried && !classes.length" role="alert" tabindex="-1" data-form-error class="text-sm text-danger">{{ $t('watch.classMissing') }}</p>
       </fieldset>
       <UiTextField v-model="services" :label="$t('watch.services')" :hint="$t('watch.servicesHint')" autocomplete="off" :maxlength="400" />
       <div>
@@ -143,8 +138,8 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
         <UiTextField v-model="group" :label="$t('watch.group')" :hint="$t('watch.groupHint')" autocomplete="off" :maxlength="40" />
       </MoreWishes>
     </section>
-    <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" />
-    <UiProblem :problem="problem" />
+    <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" :problem="passengerProblem" />
+    <UiProblem v-if="!passengerProblem" :problem="problem" />
     <div class="flex gap-3">
       <UiButton type="submit" variant="primary" :pending="pending" class="min-h-12 grow text-lg">{{ $t('watch.begin') }}</UiButton>
       <UiButton @click="emit('cancel')">{{ $t('common.cancel') }}</UiButton>

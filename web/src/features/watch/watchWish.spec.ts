@@ -9,8 +9,13 @@ it('counts days over the end of a year', () => {
 
 it('reads train numbers as people type them', () => {
   expect(numbersIn(' g1，K9、 G2;')).toEqual(['G1', 'K9', 'G2'])
-  expect(numbersIn('ｇ＊；ICE 123 K1 / K4')).toEqual(['G*', 'ICE123', 'K1/K4'])
+  expect(numbersIn('ｇ＊；ICE 123 K1 / K4')).toEqual(['G*', 'ICE 123', 'K1/K4'])
   expect(numbersIn('')).toEqual([])
+})
+
+it('keeps a train name with spaces whole', () => {
+  const names = ['Night Riviera', 'RE1 4711', 'S1 Flughafen München']
+  expect(numbersIn(names.join(', '))).toEqual(names)
 })
 
 it('leaves out what nobody wished', () => {

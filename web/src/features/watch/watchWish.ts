@@ -8,12 +8,12 @@ export function daysFrom(first: string, last: string): string[] {
   return out
 }
 
-// "g1, K9 G2" typed in any way: G1, K9, G2. A space within "ICE 123" or "K1 / K4" separates nothing.
-export const numbersIn = (typed: string) =>
-  typed.normalize('NFKC').toUpperCase()
-    .replace(/\s*\/\s*/g, '/')
-    .replace(/([A-Z])\s+(?=[\d*])/g, '$1')
-    .split(/[\s,、;]+/).filter((number) => number)
+// The trains in a list. Spaces separate only train numbers, as in "G1 K9": "RE1 4711" and "Night Riviera" are one train each.
+export const numbersIn = (typed: string): string[] =>
+  typed.normalize('NFKC').split(/[,、;]/).map((entry) => entry.trim()).filter(Boolean).flatMap((entry) => {
+    const parts = entry.toUpperCase().replace(/\s*\/\s*/g, '/').replace(/([\d*?#次])\s+(?=[A-Z])/g, '$1,').split(',')
+    return parts.every((part) => /^[A-Z]*\s*[\d*?#]+(\/[A-Z]*\d+)*次?$/.test(part)) ? parts : entry
+  })
 
 // Whether a window of "HH:MM" times ends on the next day.
 export const crossesMidnight = (from: string, until: string) => until !== '' && until < from

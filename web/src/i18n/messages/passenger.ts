@@ -13,6 +13,8 @@ export const zh = {
   heading: '乘车人',
   known: '选择常用乘车人',
   knownNone: '暂无常用乘车人',
+  lapNeedsAdult: '每位成人只能携带一名不占座的婴幼儿，请添加成人或改选儿童票',
+  lapNotAllowed: '候补和抢票不支持不占座的婴幼儿，请改选儿童票或移除该乘车人',
   limit: '每个订单最多 {count} 位乘车人',
   name: '姓名',
   nameHint: '姓名须与乘车时出示的证件一致',
@@ -33,7 +35,7 @@ export const zh = {
   numberTaiwan: '请填写 8 位数字，其后最多 4 位字母或数字',
   remove: '移除乘车人 {n}',
   type: '票种',
-  types: { adult: '成人', child: '儿童', disabled: '残疾军人', student: '学生' },
+  types: { adult: '成人', child: '儿童', disabled: '残疾军人', infant: '婴幼儿（不占座）', student: '学生' },
 }
 
 export const en: typeof zh = {
@@ -51,6 +53,8 @@ export const en: typeof zh = {
   heading: 'Passengers',
   known: 'Choose saved passengers',
   knownNone: 'You have no saved passengers yet',
+  lapNeedsAdult: 'Each lap infant needs an adult. Add an adult, or choose Child to book a seat',
+  lapNotAllowed: 'Waitlists and watch jobs cannot include a lap infant. Choose Child to book a seat, or remove this passenger',
   limit: 'You can book for up to {count} passengers at a time',
   name: 'Full name',
   nameHint: 'Enter each name as it appears on the ID you’ll travel with',
@@ -71,5 +75,5 @@ export const en: typeof zh = {
   numberTaiwan: 'Enter 8 digits, followed by up to 4 letters or digits',
   remove: 'Remove passenger {n}',
   type: 'Passenger type',
-  types: { adult: 'Adult', child: 'Child', disabled: 'Disabled veteran', student: 'Student' },
+  types: { adult: 'Adult', child: 'Child', disabled: 'Disabled veteran', infant: 'Infant on lap', student: 'Student' },
 }

@@ -1,0 +1,13 @@
+import type { NewPassenger, PassengerType } from '@/api/types'
+
+// A passenger type as the shop shows it. To the API, an infant is a child with `on_lap`.
+export type PassengerKind = PassengerType | 'infant'
+
+export const kindOf = ({ type, on_lap }: NewPassenger): PassengerKind => (on_lap ? 'infant' : type)
+
+export const withKind = ({ name, document_type, document_number }: NewPassenger, kind: PassengerKind): NewPassenger => ({
+  name, document_type, document_number, ...(kind === 'infant' ? { type: 'child', on_lap: true } : { type: kind }),
+})
+
+// What a search can tell apart: students and disabled veterans are adults there.
+export const ageGroupOf = (who: NewPassenger): PassengerKind => (who.type === 'child' ? kindOf(who) : 'adult')

@@ -1,0 +1,27 @@
+<script setup lang="ts">
+// Opens the watch form for a sold-out train, with the passengers of the booking form. `kinds` is the party of a search.
+import { useRouter } from 'vue-router'
+import type { ClassOffer, Leg } from '@/api/types'
+import type { PassengerKind } from '@/features/passenger/passengerKind'
+import { useDraftStore } from '@/stores/draft'
+import { useWatchDraftStore } from './watchDraft'
+
+const { leg, offers, kinds } = defineProps<{ leg: Leg; offers: readonly ClassOffer[]; kinds?: PassengerKind[] }>()
+
+const router = useRouter()
+const draft = useDraftStore()
+const watchDraft = useWatchDraftStore()
+
+function open(): void {
+  if (kinds) draft.setParty(kinds)
+  watchDraft.openFor(leg, offers, [...draft.passengers])
+  void router.push({ name: 'watch' })
+}
+</script>
+
+<template>
+  <p class="flex flex-wrap items-center gap-x-3 text-sm">
+    <button type="button" class="min-h-11 font-medium text-rail underline underline-offset-4" @click="open">{{ $t('watch.offer') }}</button>
+    <span class="text-muted">{{ $t('watch.offerHint') }}</span>
+  </p>
+</template>
