@@ -1,4 +1,4 @@
-import type { BoardingTicket, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, Booking, BookingJourney, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
@@ -27,8 +27,24 @@ export const sampleTicket = (n: number, changes: Partial<Ticket> = {}): Ticket =
 })
 
 export const sampleOrder = (changes: Partial<Order> = {}): Order => ({
-  order_id: 'abc', reference: 'K7QM2XPD', status: 'TICKETED', created_at: '2026-12-17T18:00:00+08:00', hold_expires_at: null, refunded: yuan(0),
+  order_id: 'abc', reference: 'K7QM2XPD', booking_id: 'abc', booking_reference: 'K7QM2XPD',
+  status: 'TICKETED', created_at: '2026-12-17T18:00:00+08:00', hold_expires_at: null, refunded: yuan(0),
   total: yuan(553), due: null, replaces: null, legs: [sampleOrderLeg()], tickets: [sampleTicket(1)], waits_for: null, ...changes,
+})
+
+export const sampleJourneyLeg = (changes: Partial<JourneyLeg> = {}): JourneyLeg => ({
+  ...sampleOrderLeg(), class: 'second', class_name: '二等座', class_name_en: 'Second class', state: 'valid', ticket_ids: ['abc-1'], ...changes,
+})
+
+// One train, with a passenger for each ticket.
+export const sampleJourney = (changes: Partial<BookingJourney> = {}, tickets = [sampleTicket(1)]): BookingJourney => ({
+  journey_id: 'abc-1', from, to, status: 'confirmed', legs: [sampleJourneyLeg({ ticket_ids: tickets.map(({ ticket_id }) => ticket_id) })],
+  passengers: tickets.map(({ passenger, place, ticket_id }) => ({ ...passenger, on_lap: place === 'lap', ticket_ids: [ticket_id] })), ...changes,
+})
+
+export const sampleBooking = (changes: Partial<Booking> = {}, tickets = [sampleTicket(1)]): Booking => ({
+  booking_id: 'abc', reference: 'K7QM2XPD', orders: [sampleOrder({ tickets })], journeys: [sampleJourney({}, tickets)],
+  money: { paid: yuan(553), refunded: yuan(0), fees: yuan(0), discount: yuan(0), history: [] }, ...changes,
 })
 
 export const sampleNotice = (number: number, changes: Partial<Notice> = {}): Notice => ({

@@ -1,12 +1,7 @@
 // A guest buys on a GTFS feed with names alone, then opens the link from the email on other devices.
 import assert from 'node:assert/strict'
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { Inbox } from '../../../test/drill/guest-mail.mjs'
-import { run } from '../../../test/drill/server.mjs'
 import { readBarcode } from '../barcode.mjs'
-import { apiClient, demoPassword } from '../console/harness.mjs'
-import { startServer as startEmptyServer } from '../console/server.mjs'
+import { startGtfsServer } from './gtfs-server.mjs'
 import { chooseTrain, searchFor } from './search.steps.mjs'
 import { dateIn } from './trips.steps.mjs'
 
@@ -14,34 +9,7 @@ export const variants = ['en-phone', 'zh-desktop']
 
 const email = 'alex.smith@example.org'
 
-const feed = {
-  agency: ['agency_id,agency_name,agency_url,agency_timezone', 'coast,Coast Rail,https://example.org,Europe/London'],
-  stops: ['stop_id,stop_name,stop_lat,stop_lon', 'HAR,Harbour,50.70,-3.50', 'MOO,Moorside,50.60,-3.90', 'CLI,Cliff End,50.40,-4.10'],
-  routes: ['route_id,agency_id,route_short_name,route_type', 'main,coast,Coast,2'],
-  calendar: ['service_id,monday,tuesday,wednesday,thursday,friday,saturday,sunday,start_date,end_date', `daily,1,1,1,1,1,1,1,20200101,${new Date().getFullYear() + 1}1231`],
-  trips: ['route_id,service_id,trip_id,trip_short_name', 'main,daily,am,101', 'main,daily,pm,103'],
-  stop_times: [
-    'trip_id,arrival_time,departure_time,stop_id,stop_sequence',
-    ...[['am', '09'], ['pm', '15']].flatMap(([trip, hour]) => ['HAR', 'MOO', 'CLI'].map((stop, i) => `${trip},${hour}:${2 * i}0:00,${hour}:${2 * i}0:00,${stop},${i + 1}`)),
-  ],
-  fare_attributes: ['fare_id,price,currency_type,payment_method,transfers', 'single,12.50,GBP,1,0'],
-  fare_rules: ['fare_id,route_id', 'single,main'],
-}
-
-export async function startServer() {
-  const inbox = await new Inbox().start()
-  const server = await startEmptyServer({ empty: true, flags: inbox.flags() })
-  const { data } = server.program
-  const folder = join(data, '..', 'gtfs')
-  mkdirSync(folder)
-  for (const [name, rows] of Object.entries(feed)) writeFileSync(join(folder, `${name}.txt`), rows.join('\n'))
-  await apiClient(server.url)('POST', '/accounts', { username: 'owner', password: demoPassword, email: 'owner@example.org' })
-  for (const command of [['import', 'gtfs', folder], ['staff', 'appoint', 'owner']]) {
-    const { code, out, err } = run(...command, '--data', data)
-    if (code !== 0) await server.stop().then(() => assert.fail(out + err))
-  }
-  return { ...server, inbox }
-}
+export const startServer = () => startGtfsServer({ 101: { HAR: '09:00', MOO: '09:20', CLI: '09:40' }, 103: { HAR: '15:00', MOO: '15:20', CLI: '15:40' } })
 
 const barcodes = ({ page, t }) => page.getByRole('img', { name: t('ticket.code', { name: 'Alex Smith' }) })
 

@@ -105,9 +105,12 @@ export default async function ({ open, step, t, language }) {
     if (mustPay) await payButton.click()
     await seeStatus('TICKETED')
     await seeBarcodes(people.length)
-    await page.getByRole('link', { name: t('change.old') }).click()
+    await visible(page.getByText(t('order.confirmed.CHANGED')))
+    const [change, first] = (await api('GET', '/orders')).orders
+    await person.goto(`/orders/${change.order_id}`)
+    await visible(page.getByText(first.reference))
+    await page.getByText(t('ticket.ended', { count: people.length })).click()
     await seeStatus('CHANGED')
-    await page.goBack()
     await seeBarcodes(people.length)
   })
 
@@ -121,6 +124,15 @@ export default async function ({ open, step, t, language }) {
     }
     await seeStatus('REFUNDED')
     await barcodes.waitFor({ state: 'detached' })
+  })
+
+  await step('has one past trip, with its credit notes', async () => {
+    await person.goto('/orders?show=past')
+    await page.locator('main a[href^="/orders/"]').click()
+    await button(t('invoice.heading')).click()
+    const note = dialog.getByRole('listitem').filter({ hasText: t('invoice.credit_note') }).first()
+    for (const name of ['PDF', 'XML']) await Promise.all([page.waitForEvent('download'), note.getByRole('button', { name }).click()])
+    await inspect('credit-notes')
   })
 
   await step('books a journey with changes as one order', async () => {

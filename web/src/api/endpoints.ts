@@ -1,11 +1,11 @@
 import { get, getBlob, getText, patch, post, put, remove, url } from './client'
 import type { Query } from './contract'
 import type {
-  EmailWish, FactorEnrolment, Farewell, InvoiceBuyer, Journey, JourneyQuery, LetterProof, Me, NewAccount, NewChange, NewNotificationChannel, NewOrder,
+  BookingChange, EmailWish, FactorEnrolment, Farewell, InvoiceBuyer, Journey, JourneyQuery, LetterProof, Me, NewAccount, NewNotificationChannel, NewOrder,
   NewPassenger, NewSession, NewWaiting, NewWatchJob, Order, Payment, PaymentMethod, ProviderReturn,
 } from './types'
 
-export type OrderFile = 'tickets.pdf' | 'journey.ics' | 'invoice.pdf' | 'invoice.xml'
+export type BookingFile = 'tickets.pdf' | 'calendar.ics'
 
 export const api = {
   settings: () => get('/settings'),
@@ -60,13 +60,18 @@ export const api = {
     post('/device-sign-ins/{id}/answer', { path: { id }, body: { accept, number } }),
 
   quoteOrder: (order: NewOrder, signal?: AbortSignal) => post('/order-quotes', { body: order, signal }),
+  recentOrders: async () => (await get('/orders', { query: { limit: 50 } })).orders,
   createOrder: (order: NewOrder, key: string) => post('/orders', { body: order, key }),
   joinWaitlist: (waiting: NewWaiting, key: string) => post('/waitlist', { body: waiting, key }),
   addWatchJob: (job: NewWatchJob, key: string) => post('/watch-jobs', { body: job, key }),
   watchJobs: () => get('/watch-jobs').then(({ watch_jobs }) => watch_jobs),
   stopWatchJob: (id: string) => remove('/watch-jobs/{id}', { path: { id } }),
-  trips: (when: 'upcoming' | 'past', limit: number, cursor?: string) =>
-    get('/trips', { query: { when, limit, cursor } }),
+  bookings: (when: 'upcoming' | 'past', limit: number, cursor?: string) =>
+    get('/bookings', { query: { when, limit, cursor } }),
+  // A `reference` may be the id of any order of the booking.
+  booking: (reference: string) => get('/bookings/{reference}', { path: { reference } }),
+  alternatives: (reference: string, journey_id: string, signal?: AbortSignal) =>
+    get('/bookings/{reference}/journeys/{journey_id}/alternatives', { path: { reference, journey_id }, signal }),
   order: (id: string) => get('/orders/{id}', { path: { id } }),
   // With money that is there: the order is paid then.
   pay: (id: string, key: string, method: PaymentMethod = 'sandbox') => post('/orders/{id}/payments', { path: { id }, body: { method }, key }) as Promise<Order>,
@@ -75,19 +80,21 @@ export const api = {
     post('/orders/{id}/payments', { path: { id }, body: { method, device }, key }) as Promise<Payment>,
   payment: (id: string) => get('/payments/{id}', { path: { id } }),
   cancel: (id: string, key: string) => post('/orders/{id}/cancel', { path: { id }, body: {}, key }),
-  refundQuote: (id: string, ticketIds: string[]) =>
-    post('/orders/{id}/refund-quotes', { path: { id }, body: { ticket_ids: ticketIds } }),
-  refund: (id: string, ticketIds: string[], quote: string, key: string) =>
-    post('/orders/{id}/refunds', { path: { id }, body: { ticket_ids: ticketIds, quote }, key }),
-  changeQuote: (id: string, change: NewChange) => post('/orders/{id}/change-quotes', { path: { id }, body: change }),
-  change: (id: string, change: NewChange, quote: string, key: string) =>
-    post('/orders/{id}/changes', { path: { id }, body: { ...change, quote }, key }),
+  refundQuote: (reference: string, ticketIds: string[]) =>
+    post('/bookings/{reference}/refund-quotes', { path: { reference }, body: { ticket_ids: ticketIds } }),
+  refund: (reference: string, ticketIds: string[], quote: string, key: string) =>
+    post('/bookings/{reference}/refunds', { path: { reference }, body: { ticket_ids: ticketIds, quote }, key }),
+  changeQuote: (reference: string, change: BookingChange) => post('/bookings/{reference}/change-quotes', { path: { reference }, body: change }),
+  change: (reference: string, change: BookingChange, quote: string, key: string) =>
+    post('/bookings/{reference}/changes', { path: { reference }, body: { ...change, quote }, key }),
   // What a gate reads.
   ticketCode: (id: string, n: number) => getText('/orders/{id}/tickets/{n}/aztec.svg', { path: { id, n } }),
-  orderFile: (id: string, file: OrderFile, lang?: string) => getBlob(`/orders/{id}/${file}`, { path: { id }, query: { lang } }),
+  bookingFile: (reference: string, file: BookingFile, lang: string) => getBlob(`/bookings/{reference}/${file}`, { path: { reference }, query: { lang } }),
   statement: (month?: string) => get('/statement', { query: { month } }),
-  makeOutInvoice: (id: string, buyer: InvoiceBuyer) => put('/orders/{id}/invoice', { path: { id }, body: buyer }),
-  invoices: (id: string) => get('/orders/{id}/invoice', { path: { id } }),
+  makeOutInvoice: (reference: string, buyer: InvoiceBuyer) => put('/bookings/{reference}/invoices', { path: { reference }, body: buyer }),
+  invoices: (reference: string) => get('/bookings/{reference}/invoices', { path: { reference } }),
+  invoicesPdf: (reference: string, number?: string) => getBlob('/bookings/{reference}/invoices.pdf', { path: { reference }, query: { number } }),
+  invoiceXml: (id: string, number: string) => getBlob('/orders/{id}/invoice.xml', { path: { id }, query: { number } }),
 
   notificationChannels: () => get('/me/notification-channels'),
   addNotificationChannel: (channel: NewNotificationChannel) => post('/me/notification-channels', { body: channel }),

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import OrderDetails from '@/features/order/OrderDetails.vue'
+import BookingDetails from '@/features/order/BookingDetails.vue'
 
 defineProps<{ id: string }>()
 </script>
 
 <template>
-  <OrderDetails :id="id" :key="id" />
+  <BookingDetails :id="id" :key="id" />
 </template>

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { useLoad } from '@/composables/useLoad'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { currentOrder, openGuestOrders } from './openGuestOrders'
+import { openGuestOrders } from './openGuestOrders'
 import ResendLinkForm from './ResendLinkForm.vue'
 
 // The page that an emailed link opens. The token is in the fragment, which browsers do not send.
@@ -15,8 +15,8 @@ const { data: isEmpty, problem, load } = useLoad(async () => {
   const link = new URLSearchParams(route.hash.slice(1))
   const token = link.get('token')
   const orders = token ? await openGuestOrders(token) : []
-  const order = orders.find(({ order_id }) => order_id === link.get('order')) ?? currentOrder(orders)
-  if (order) await router.replace({ name: 'order', params: { id: order.order_id } })
+  const order = orders.find(({ order_id }) => order_id === link.get('order')) ?? orders[0]
+  if (order) await router.replace({ name: 'order', params: { id: order.booking_id } })
   return !order
 })
 watch(() => route.hash, () => route.name === 'guest-link' && void load(), { immediate: true })

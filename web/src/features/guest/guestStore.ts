@@ -3,10 +3,13 @@ import { defineStore } from 'pinia'
 import { connectGuest } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import { useSessionStore } from '@/stores/session'
+import { clearTabState, tabRef } from '@/stores/tabState'
 
 export interface GuestAccess {
   token: string
   expiresAt: string
+  // Only with the token of a checkout, which can correct it.
+  email?: string
 }
 
 // The guest under which this browser places orders.
@@ -22,7 +25,7 @@ interface Stored {
 
 const storageKey = 'chepiao.guest'
 const isAhead = (time: string): boolean => Date.parse(time) > serverNow()
-const orderIn = (path: string): string | undefined => /^\/orders\/([^/]+)/.exec(path)?.[1]
+const orderIn = (path: string): string | undefined => /^\/(?:orders|bookings)\/([^/]+)/.exec(path)?.[1]
 
 // The guest tokens of this browser, by the order that each opens. They are kept apart from the session, so a
 // signed-in user can open a guest's link and stay signed in.
@@ -34,7 +37,7 @@ export const useGuestStore = defineStore('guest', () => {
   const tokens = computed(() => [...new Set(Object.values(stored.value.orders).map(({ token }) => token))])
 
   // The email field of the booking page.
-  const email = ref(checkout.value?.email ?? '')
+  const email = tabRef('checkout.email', () => checkout.value?.email ?? '')
   const emailError = ref<'emailMissing' | 'emailInvalid'>()
 
   function write(next: Stored): void {
@@ -45,13 +48,31 @@ export const useGuestStore = defineStore('guest', () => {
 
   const canOpen = (orderId: string): boolean => Object.hasOwn(stored.value.orders, orderId)
   const tokenOf = (orderId: string | undefined): string | undefined => (orderId ? stored.value.orders[orderId]?.token : undefined)
-  const emailOf = (orderId: string): string | undefined => (tokenOf(orderId) === checkout.value?.token ? checkout.value?.email : undefined)
+  const emailOf = (orderId: string): string | undefined => (tokenOf(orderId) === checkout.value?.token ? checkout.value?.email : stored.value.orders[orderId]?.email)
   // For going on in another browser before there is an email.
   const linkTo = (orderId: string): string | undefined => (canOpen(orderId) ? `${location.origin}/booking#token=${tokenOf(orderId)}&order=${orderId}` : undefined)
   const setCheckout = (next: GuestCheckout | undefined): void => write({ ...stored.value, checkout: next })
 
-  function addOrders(ids: string[], { token, expiresAt }: GuestAccess): void {
-    write({ ...stored.value, orders: { ...stored.value.orders, ...Object.fromEntries(ids.map((id) => [id, { token, expiresAt }])) } })
+  // A link does not replace the token of the checkout, which can do more.
+  function addOrders(ids: string[], access: GuestAccess): void {
+    const { token, expiresAt, email: address } = [access, ...ids.map((id) => stored.value.orders[id])].find((each) => each?.email) ?? access
+    write({ ...stored.value, orders: { ...stored.value.orders, ...Object.fromEntries(ids.map((id) => [id, { token, expiresAt, email: address }])) } })
+  }
+
+  // What opens one order of a booking opens all, also those that the operator or another device has added.
+  function shareAccess(ids: string[]): void {
+    const access = ids.map((id) => stored.value.orders[id]).find(Boolean)
+    if (access && !ids.every(canOpen)) addOrders(ids, access)
+  }
+
+  // The address belongs to the guest, so it changes for all their orders, and for the next.
+  function setEmail(orderId: string, address: string): void {
+    const access = stored.value.orders[orderId]
+    if (!access) return
+    addOrders(orderIds.value.filter((id) => tokenOf(id) === access.token), { ...access, email: address })
+    if (checkout.value?.token !== access.token) return
+    setCheckout({ ...checkout.value, email: address })
+    email.value = address
   }
 
   function removeToken(token: string): void {
@@ -60,14 +81,14 @@ export const useGuestStore = defineStore('guest', () => {
 
   function forgetAll(): void {
     write({ orders: {} })
-    email.value = ''
+    clearTabState()
   }
 
   connectGuest({
     tokenFor(method, path) {
       if (method === 'POST' && ['/orders', '/order-quotes'].includes(path)) return session.signedIn ? undefined : checkout.value?.token
-      // A payment is followed on the page of its order.
-      return tokenOf(orderIn(path.startsWith('/payments/') ? location.pathname : path))
+      // A payment is followed, and an address corrected, on the page of its booking.
+      return tokenOf(orderIn(path.startsWith('/payments/') || path === '/guest-email' ? location.pathname : path))
     },
     created(token, orderId) {
       const access = [checkout.value, ...Object.values(stored.value.orders)].find((each) => each?.token === token)
@@ -80,7 +101,7 @@ export const useGuestStore = defineStore('guest', () => {
     if (event.key === storageKey) stored.value = read()
   })
 
-  return { checkout, orderIds, tokens, email, emailError, canOpen, emailOf, linkTo, setCheckout, addOrders, removeToken, forgetAll }
+  return { checkout, orderIds, tokens, email, emailError, canOpen, emailOf, linkTo, setCheckout, addOrders, shareAccess, setEmail, removeToken, forgetAll }
 })
 
 function read(): Stored {

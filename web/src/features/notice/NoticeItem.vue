@@ -24,7 +24,6 @@ const details = computed(() => {
   const delay = notice.delay_minutes ? t('notice.late', { delay: duration(notice.delay_minutes) }) : t('notice.onTime')
   return [notice.kind === 'delayed' && delay, notice.fee_free && t('leg.feeFree')].filter(Boolean).join(' ')
 })
-const link = 'inline-flex min-h-11 items-center text-rail underline underline-offset-4'
 </script>
 
 <template>
@@ -36,11 +35,8 @@ const link = 'inline-flex min-h-11 items-center text-rail underline underline-of
       {{ notice.returned.amount ? $t('notice.returned', { amount: money(notice.returned) }) : '' }}
       <span class="text-sm whitespace-nowrap text-muted">{{ instantText(notice.at, store.settings?.zone) }}</span>
     </p>
-    <div class="flex flex-wrap items-center gap-x-5 text-sm">
-      <RouterLink :to="{ name: 'order', params: { id: notice.order_id } }" :class="link">{{ order }}</RouterLink>
-      <RouterLink v-if="notice.new_order_id" :to="{ name: 'order', params: { id: notice.new_order_id } }" :class="link">
-        {{ $t('notice.newOrder') }}
-      </RouterLink>
-    </div>
+    <RouterLink :to="{ name: 'order', params: { id: notice.order_id } }" class="inline-flex min-h-11 items-center text-sm text-rail underline underline-offset-4">
+      {{ order }}
+    </RouterLink>
   </li>
 </template>

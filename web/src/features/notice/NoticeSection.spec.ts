@@ -22,13 +22,13 @@ async function shown(notices: Notice[], next_cursor: number | null = null) {
 const orders = (view: Awaited<ReturnType<typeof shown>>) =>
   view.findAllComponents(RouterLinkStub).map((link) => (link.props('to') as { params: { id: string } }).params.id)
 
-it('says what happened, what came back, and leads to both orders', async () => {
+it('says what happened, what came back, and leads to the booking', async () => {
   useOrderStore().byId.set('abc', sampleOrder())
   const view = await shown([sampleNotice(1, { kind: 'moved', new_order_id: 'def', returned: yuan(20) })])
   expect(view.text()).toContain('moved you to another one')
   expect(view.text()).toContain('Refund: ¥20')
   expect(view.text()).toContain('G101 Beijing South → Shanghai Hongqiao')
-  expect(orders(view)).toEqual(['abc', 'def'])
+  expect(orders(view)).toEqual(['abc'])
 })
 
 it('speaks of no money when none came back', async () => {

@@ -1,6 +1,6 @@
 // Keeps the saved trips in step with the server and with who is signed in.
 import { api } from '@/api/endpoints'
-import type { Order } from '@/api/types'
+import type { Booking } from '@/api/types'
 import { coalesced } from '@/features/trip/coalesced'
 import { useSessionStore } from '@/stores/session'
 import { clearSavedTrips, readSavedTrips, saveTrips, type SavedTrips } from './savedTrips'
@@ -17,11 +17,11 @@ export const syncAccountTrips = coalesced(async (): Promise<void> => {
   const session = useSessionStore()
   const owner = session.username
   await clearOtherAccount()
-  const page = owner ? await api.trips('upcoming', savedTripsMax).catch(() => undefined) : undefined
+  const page = owner ? await api.bookings('upcoming', savedTripsMax).catch(() => undefined) : undefined
   if (!owner || !page) return
-  if (page.orders.length) installApp()
+  if (page.bookings.length) installApp()
   const savedAt = new Date().toISOString()
-  await saveTrips('account', { owner, savedAt, trips: page.orders.map((order) => ({ order, savedAt })) }, () => session.username === owner)
+  await saveTrips('account', { owner, savedAt, trips: page.bookings.map((booking) => ({ booking, savedAt })) }, () => session.username === owner)
 })
 
 export async function clearOtherAccount(): Promise<void> {
@@ -34,19 +34,20 @@ export async function accountTrips(): Promise<SavedTrips | undefined> {
   return saved?.owner === useSessionStore().username ? saved : undefined
 }
 
-// Guests have no list, so each order is saved when its page is opened.
-export async function saveGuestOrder(order: Order, canOpen: (orderId: string) => boolean): Promise<void> {
+// Guests have no list, so each booking is saved when its page is opened.
+export async function saveGuestBooking(booking: Booking, canOpen: (orderId: string) => boolean): Promise<void> {
   const savedAt = new Date().toISOString()
-  const others = (await readSavedTrips('guest'))?.trips.filter(({ order: { order_id } }) => order_id !== order.order_id && canOpen(order_id)) ?? []
-  const trips = [...(order.status === 'TICKETED' ? [{ order, savedAt }] : []), ...others].slice(0, savedTripsMax)
+  const ids = booking.orders.map(({ order_id }) => order_id)
+  const others = (await readSavedTrips('guest'))?.trips.filter(({ booking: { booking_id: id } }) => !ids.includes(id) && canOpen(id)) ?? []
+  const trips = [...(booking.orders.some(({ status }) => status === 'TICKETED') ? [{ booking, savedAt }] : []), ...others].slice(0, savedTripsMax)
   if (trips.length) installApp()
-  await saveTrips('guest', { owner: '', savedAt, trips }, () => canOpen(order.order_id))
+  await saveTrips('guest', { owner: '', savedAt, trips }, () => canOpen(booking.booking_id))
 }
 
 // Removes the guest orders that this browser can no longer open.
 export async function pruneGuestOrders(canOpen: (orderId: string) => boolean): Promise<void> {
   const saved = await readSavedTrips('guest')
-  const trips = saved?.trips.filter(({ order }) => canOpen(order.order_id)) ?? []
+  const trips = saved?.trips.filter(({ booking }) => canOpen(booking.booking_id)) ?? []
   if (!trips.length) await clearSavedTrips('guest')
   else if (saved && trips.length < saved.trips.length) await saveTrips('guest', { owner: '', savedAt: saved.savedAt, trips }, () => true)
 }

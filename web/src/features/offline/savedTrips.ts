@@ -1,15 +1,17 @@
-// Orders and their barcodes in IndexedDB, so that tickets open without a network.
+// Bookings and their barcodes in IndexedDB, so that tickets open without a network.
 import { del, get, update } from 'idb-keyval'
-import type { Order, Ticket } from '@/api/types'
+import type { Booking, Order, Ticket } from '@/api/types'
+import { allTickets } from '@/features/itinerary/bookingTickets'
 import { fetchBarcode } from '@/features/ticket/fetchBarcode'
+import { journeysOfOrder } from '@/features/trip/directions'
 import { userCache } from '@/stores/userCache'
 
-// The signed-in account's upcoming trips, or the orders that a guest has opened.
+// The signed-in account's upcoming trips, or the bookings that a guest has opened.
 export type Holder = 'account' | 'guest'
 
 export interface SavedTrips {
   owner: string
-  trips: { order: Order; savedAt: string }[]
+  trips: { booking: Booking; savedAt: string }[]
   savedAt: string
   // By barcodeKey().
   barcodes: Record<string, string>
@@ -22,7 +24,7 @@ export const barcodeKey = (ticket: Ticket): string =>
   [ticket.ticket_id, ticket.departure_id, ticket.coach, ticket.seat, ticket.expected_departs_at, ticket.expected_arrives_at].join(' ')
 
 const validTickets = ({ trips }: Pick<SavedTrips, 'trips'>): Ticket[] =>
-  trips.flatMap(({ order }) => order.tickets.filter(({ status }) => status === 'TICKETED'))
+  trips.flatMap(({ booking }) => allTickets(booking).filter(({ status }) => status === 'TICKETED'))
 
 // A browser may refuse IndexedDB, or be out of space. Tickets then need the network.
 async function attempt<Result>(action: () => Promise<Result>): Promise<Result | undefined> {
@@ -33,7 +35,25 @@ async function attempt<Result>(action: () => Promise<Result>): Promise<Result | 
   }
 }
 
-export const readSavedTrips = (holder: Holder): Promise<SavedTrips | undefined> => attempt(() => get<SavedTrips>(storageKey(holder), userCache))
+// Earlier releases saved orders. Their tickets must still open if the network is gone after an upgrade.
+type StoredTrips = Omit<SavedTrips, 'trips'> & { trips: (SavedTrips['trips'][number] | { order: Order; savedAt: string })[] }
+
+function asBooking(order: Order): Booking {
+  const { order_id: id, reference, total, refunded } = order
+  const zero = { ...total, amount: 0 }
+  return {
+    booking_id: id,
+    reference,
+    orders: [{ ...order, booking_id: id, booking_reference: reference }],
+    journeys: journeysOfOrder(order),
+    money: { paid: total, refunded, fees: zero, discount: zero, history: [] },
+  }
+}
+
+export async function readSavedTrips(holder: Holder): Promise<SavedTrips | undefined> {
+  const stored = await attempt(() => get<StoredTrips>(storageKey(holder), userCache))
+  return stored && { ...stored, trips: stored.trips.map((trip) => ('order' in trip ? { booking: asBooking(trip.order), savedAt: trip.savedAt } : trip)) }
+}
 
 export const clearSavedTrips = (holder: Holder): Promise<void> => attempt(() => del(storageKey(holder), userCache))
 

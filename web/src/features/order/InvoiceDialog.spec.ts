@@ -1,27 +1,22 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
-import { ApiError, networkProblem } from '@/api/problem'
-import type { Invoices } from '@/api/types'
+import { yuan } from '@/test-samples'
 import InvoiceDialog from './InvoiceDialog.vue'
 import { saveFile } from './saveFile'
 
 vi.mock('./saveFile')
 
-const all = {
-  invoices: [
-    { number: '2026-000012', kind: 'invoice', buyer: 'A Ltd', tax_number: '91X' },
-    { number: '2026-000013', kind: 'credit_note', buyer: 'A Ltd', tax_number: '91X' },
-  ],
-} as Invoices
+type Invoices = Awaited<ReturnType<typeof api.invoices>>
+
+const invoice = { number: '2026-000012', kind: 'invoice', buyer: 'A Ltd', tax_number: '91X', date: '2026-12-17', corrects: null, total: yuan(553), tax: yuan(0), order_id: 'abc' } as const
+const all: Invoices = { invoices: [invoice], can_request: true }
 const content = new Blob(['%PDF'])
 
-async function opened(known?: Invoices) {
-  const earlier = vi.spyOn(api, 'invoices')
-  if (known) earlier.mockResolvedValue(known)
-  else earlier.mockRejectedValue(new ApiError(networkProblem))
-  vi.spyOn(api, 'orderFile').mockResolvedValue(content)
-  const view = mount(InvoiceDialog, { props: { orderId: 'abc' } })
+async function opened(known: Invoices = { invoices: [], can_request: true }) {
+  vi.spyOn(api, 'invoices').mockResolvedValue(known)
+  vi.spyOn(api, 'invoicesPdf').mockResolvedValue(content)
+  const view = mount(InvoiceDialog, { props: { bookingId: 'abc', reference: 'K7QM2XPD' } })
   await flushPromises()
   return view
 }
@@ -43,4 +38,11 @@ it('makes the invoice out to whoever was typed and saves it', async () => {
 it('knows the buyer of before', async () => {
   const view = await opened(all)
   expect(view.findAll('input').map(({ element }) => element.value)).toEqual(['A Ltd', '91X'])
+})
+
+it('still has the credit note when nothing is left to invoice', async () => {
+  const view = await opened({ invoices: [invoice, { ...invoice, number: '2026-000013', kind: 'credit_note' }], can_request: false })
+  expect(view.find('form').exists()).toBe(false)
+  await view.find('[aria-label="2026-000013 PDF"]').trigger('click')
+  expect(api.invoicesPdf).toHaveBeenLastCalledWith('abc', '2026-000013')
 })

@@ -1,46 +1,71 @@
 <script setup lang="ts">
+// The invoices and credit notes of a booking, and the form that requests an invoice.
 import { reactive } from 'vue'
 import { api } from '@/api/endpoints'
-import type { Invoices } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useLoad } from '@/composables/useLoad'
+import { dayText, money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
+import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { saveFile } from './saveFile'
 
-const { orderId } = defineProps<{ orderId: string }>()
+const { bookingId, reference } = defineProps<{ bookingId: string; reference: string }>()
 const emit = defineEmits<{ close: [] }>()
 
+const formats = ['pdf', 'xml'] as const
 const form = reactive({ name: '', taxNumber: '' })
-const last = ({ invoices }: Invoices) => invoices.filter(({ kind }) => kind === 'invoice').at(-1)
 
-// The invoice that there is already says to whom.
-const { run: recall } = useAsyncAction(async () => {
-  const known = last(await api.invoices(orderId))
-  if (known && !form.name) Object.assign(form, { name: known.buyer, taxNumber: known.tax_number })
+const { data: issued, problem, load } = useLoad(async () => {
+  const answer = await api.invoices(bookingId)
+  const last = answer.invoices.filter(({ kind }) => kind === 'invoice').at(-1)
+  if (last) Object.assign(form, { name: last.buyer, taxNumber: last.tax_number })
+  return answer
 })
-void recall()
+void load()
 
-const { run: save, pending, problem } = useAsyncAction(async (as: 'pdf' | 'xml') => {
+const download = useAsyncAction(async (orderId: string, number: string, format: (typeof formats)[number]) =>
+  saveFile(await (format === 'pdf' ? api.invoicesPdf(bookingId, number) : api.invoiceXml(orderId, number)), `${number}.${format}`),
+)
+
+const request = useAsyncAction(async () => {
   const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
-  const made = last(await api.makeOutInvoice(orderId, { name: form.name.trim(), ...(taxNumber && { tax_number: taxNumber }) }))
-  saveFile(await api.orderFile(orderId, `invoice.${as}`), `${made?.number}.${as}`)
-  if (as === 'pdf') emit('close')
+  issued.value = await api.makeOutInvoice(bookingId, { name: form.name.trim(), ...(taxNumber && { tax_number: taxNumber }) })
+  const [first, second] = issued.value.invoices
+  saveFile(await api.invoicesPdf(bookingId), second ? `${reference}-invoices.pdf` : `${first?.number}.pdf`)
+  emit('close')
 })
 </script>
 
 <template>
   <UiDialog :heading="$t('invoice.heading')" @close="$emit('close')">
-    <form class="space-y-4" @submit.prevent="save('pdf')">
-      <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" />
-      <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" />
-      <p class="text-sm text-muted">{{ $t('invoice.text') }}</p>
-      <UiProblem :problem="problem" />
-      <div class="flex flex-wrap justify-end gap-3">
-        <UiButton variant="quiet" :disabled="!form.name.trim() || pending" @click="save('xml')">{{ $t('invoice.data') }}</UiButton>
-        <UiButton type="submit" variant="primary" :disabled="!form.name.trim()" :pending="pending">{{ $t('invoice.save') }}</UiButton>
-      </div>
-    </form>
+    <UiProblem v-if="problem" :problem="problem" :retry="load" />
+    <UiLoading v-else-if="!issued" :label="$t('common.loading')" :rows="1" />
+    <div v-else class="space-y-4">
+      <ul v-if="issued.invoices.length" class="divide-y divide-line border-y border-line">
+        <li v-for="{ number, kind, date, total, order_id } in issued.invoices" :key="number" class="flex items-center py-2">
+          <p class="grow">
+            {{ $t(`invoice.${kind}`) }} <span class="whitespace-nowrap">{{ number }}</span>
+            <span class="block text-sm text-muted">{{ dayText(date) }} · {{ money(total) }}</span>
+          </p>
+          <UiButton v-for="format in formats" :key="format" variant="quiet" class="px-2!" :aria-label="`${number} ${format.toUpperCase()}`" @click="download.run(order_id, number, format)">
+            {{ format.toUpperCase() }}
+          </UiButton>
+        </li>
+      </ul>
+      <p v-else-if="!issued.can_request">{{ $t('invoice.none') }}</p>
+      <UiProblem :problem="download.problem.value" />
+      <form v-if="issued.can_request" class="space-y-4" @submit.prevent="request.run()">
+        <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" />
+        <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" />
+        <p class="text-sm text-muted">{{ $t('invoice.text') }}</p>
+        <UiProblem :problem="request.problem.value" />
+        <div class="text-end">
+          <UiButton type="submit" variant="primary" :disabled="!form.name.trim()" :pending="request.pending.value">{{ $t('invoice.save') }}</UiButton>
+        </div>
+      </form>
+    </div>
   </UiDialog>
 </template>

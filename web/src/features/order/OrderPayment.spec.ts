@@ -8,7 +8,7 @@ import { useSettingsStore } from '@/stores/settings'
 import OrderPayment from './OrderPayment.vue'
 
 const order = (changes: Partial<Order> = {}): Order => ({
-  order_id: 'abc', reference: 'K7QM2XPD', status: 'RESERVED', created_at: '2026-11-21T18:00:00+08:00',
+  order_id: 'abc', booking_id: 'abc', booking_reference: 'K7QM2XPD', reference: 'K7QM2XPD', status: 'RESERVED', created_at: '2026-11-21T18:00:00+08:00',
   hold_expires_at: new Date(Date.now() + 600_000).toISOString(), refunded: { amount: 0, currency: 'CNY' },
   total: { amount: 110_700, currency: 'CNY' }, due: null, replaces: null, legs: [], tickets: [], waits_for: null, ...changes,
 })

@@ -18,6 +18,7 @@ const emit = defineEmits<{ stale: []; begun: [payment: Payment] }>()
 
 const { pay, cancel } = useOrderActions(() => order.order_id)
 const begin = useProviderPayment(() => order.order_id)
+const subject = computed(() => (order.replaces ? 'change' : 'order'))
 const asking = ref(false)
 
 const settings = useSettingsStore()
@@ -61,7 +62,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
         <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="!method || needsOtherBrowser(method)" @click="payNow()">
           {{ due.amount ? $t('order.pay', { amount: money(due) }) : $t('order.getTickets') }}
         </UiButton>
-        <UiButton class="max-sm:grow" :disabled="paying" @click="asking = true">{{ $t('order.cancel') }}</UiButton>
+        <UiButton class="max-sm:grow" :disabled="paying" @click="asking = true">{{ $t(`${subject}.cancel`) }}</UiButton>
       </div>
     </div>
     <OpenInBrowser v-if="method && needsOtherBrowser(method)" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
@@ -72,12 +73,12 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <p v-if="due.amount && settings.settings && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
       {{ $t(method ? 'order.balanceOnly' : 'order.counterOnly') }}
     </p>
-    <UiDialog v-if="asking" :heading="$t('order.cancelHeading')" @close="asking = false">
-      <p class="mb-5">{{ $t(order.replaces ? 'change.cancelConfirm' : 'order.cancelConfirm') }}</p>
+    <UiDialog v-if="asking" :heading="$t(`${subject}.cancelHeading`)" @close="asking = false">
+      <p class="mb-5">{{ $t(`${subject}.cancelConfirm`) }}</p>
       <UiProblem :problem="cancel.problem.value" class="mb-4" />
       <div class="flex justify-end gap-3">
-        <UiButton @click="asking = false">{{ $t('order.keep') }}</UiButton>
-        <UiButton variant="danger" :pending="cancel.pending.value" @click="cancelNow">{{ $t('order.cancel') }}</UiButton>
+        <UiButton @click="asking = false">{{ $t(`${subject}.keep`) }}</UiButton>
+        <UiButton variant="danger" :pending="cancel.pending.value" @click="cancelNow">{{ $t(`${subject}.cancel`) }}</UiButton>
       </div>
     </UiDialog>
   </section>

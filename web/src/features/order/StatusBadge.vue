@@ -1,21 +1,19 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import type { Order, OrderStatus } from '@/api/types'
-import { remainderOf } from '@/features/trip/remainder'
+import type { BookingSummary } from '@/features/trip/bookingSummary'
 
-const { order } = defineProps<{ order: Order }>()
+defineProps<{ status: BookingSummary['status'] }>()
 
-const looks: Partial<Record<OrderStatus, string>> = {
+const looks: Partial<Record<BookingSummary['status'], string>> = {
   INIT: 'bg-warn-soft text-warn',
   RESERVED: 'bg-warn-soft text-warn',
   PAID: 'bg-warn-soft text-warn',
   TICKETED: 'bg-rail-soft text-rail-deep',
+  partlyRefunded: 'bg-rail-soft text-rail-deep',
 }
-const textKey = computed(() => `order.status.${remainderOf(order)?.cause ?? order.status}`)
 </script>
 
 <template>
-  <span class="inline-block rounded-full px-3 py-1 text-sm font-medium whitespace-nowrap" :class="looks[order.status] ?? 'bg-line/60 text-ink'">
-    {{ $t(textKey) }}
+  <span class="inline-block rounded-full px-3 py-1 text-sm font-medium whitespace-nowrap" :class="looks[status] ?? 'bg-line/60 text-ink'">
+    {{ $t(`order.status.${status}`) }}
   </span>
 </template>

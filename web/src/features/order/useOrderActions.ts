@@ -1,4 +1,4 @@
-import type { NewChange, Order, PaymentMethod } from '@/api/types'
+import type { BookingChange, Order, PaymentMethod } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { useOrderStore } from '@/stores/orders'
@@ -20,6 +20,6 @@ export function useOrderActions(id: () => string) {
     pay: keyed((key, method?: PaymentMethod) => orders.pay(id(), key, method)),
     cancel: keyed((key) => orders.cancel(id(), key)),
     refund: keyed((key, ticketIds: string[], quote: string) => orders.refund(id(), ticketIds, quote, key)),
-    change: keyed((key, change: NewChange, quote: string) => orders.change(id(), change, quote, key)),
+    change: keyed((key, change: BookingChange, quote: string) => orders.change(id(), change, quote, key)),
   }
 }

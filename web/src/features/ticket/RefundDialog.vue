@@ -1,34 +1,30 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
-import type { Problem } from '@/api/problem'
 import type { Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { useOrderActions } from '@/features/order/useOrderActions'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import TicketChoice from './TicketChoice.vue'
 
-const { orderId, tickets, preselected, problem } = defineProps<{
-  orderId: string
-  tickets: readonly Ticket[]
-  preselected: readonly string[]
-  pending: boolean
-  problem: Problem | undefined
-}>()
-defineEmits<{ confirm: [ticketIds: string[], quote: string]; close: [] }>()
+const { bookingId, preselected } = defineProps<{ bookingId: string; tickets: readonly Ticket[]; preselected: readonly string[] }>()
+const emit = defineEmits<{ close: [] }>()
 
+const { run: refund, pending, problem } = useOrderActions(() => bookingId).refund
 const chosen = ref([...preselected])
-const cost = useLoad(async () => (chosen.value.length ? api.refundQuote(orderId, chosen.value) : undefined))
+const cost = useLoad(async () => (chosen.value.length ? api.refundQuote(bookingId, chosen.value) : undefined))
 const { data: quote, problem: noQuote, pending: asking } = cost
 
 // What it costs changes with the tickets and with time.
 watch(chosen, () => void cost.load(), { immediate: true })
-watch(
-  () => problem,
-  (now) => now?.code.startsWith('quote_') && void cost.load(),
-)
+watch(problem, (now) => now?.code.startsWith('quote_') && void cost.load())
+
+async function confirm(): Promise<void> {
+  if (quote.value && (await refund(chosen.value, quote.value.quote))) emit('close')
+}
 </script>
 
 <template>
@@ -46,7 +42,7 @@ watch(
         variant="danger"
         :disabled="!chosen.length || !quote || !!noQuote || asking"
         :pending="pending"
-        @click="quote && $emit('confirm', chosen, quote.quote)"
+        @click="confirm"
       >
         {{ $t('ticket.refundConfirm') }}
       </UiButton>

@@ -73,7 +73,7 @@ const days = computed(() =>
           </p>
         </div>
         <p class="ms-auto text-end">
-          <span class="block text-sm text-muted">{{ $t(`passenger.types.${ticket.passenger.type}`) }}</span>
+          <span class="block text-sm text-muted">{{ $t(`passenger.types.${ticket.place === 'lap' ? 'infant' : ticket.passenger.type}`) }}</span>
           <span class="text-xl font-semibold" :class="{ 'line-through': over }">{{ money(ticket.price) }}</span>
         </p>
       </div>

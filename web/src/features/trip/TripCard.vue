@@ -1,39 +1,55 @@
 <script setup lang="ts">
+// One booking in a list.
 import { computed } from 'vue'
-import type { Order } from '@/api/types'
+import type { Booking, JourneyLeg } from '@/api/types'
+import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
+import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { isUnpaid } from '@/features/order/orderLegs'
 import StatusBadge from '@/features/order/StatusBadge.vue'
+import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
-import { directionsOf } from './directions'
-import { remainderOf } from './remainder'
-import TripLeg from './TripLeg.vue'
+import { firstOrder, knownJourneys, summaryOf } from './bookingSummary'
+import { directionOf } from './directions'
 import TripTimes from './TripTimes.vue'
 
-const { order } = defineProps<{ order: Order; upcoming: boolean }>()
+const { booking } = defineProps<{ booking: Booking; upcoming: boolean }>()
 
-const remainder = computed(() => remainderOf(order))
-const wishes = computed(() => (order.legs.length ? [] : (order.waits_for?.wishes ?? [])))
-const names = computed(() => {
-  const tickets = order.tickets.filter(({ status }) => !remainder.value || status === 'TICKETED')
-  return [...new Set(tickets.map(({ passenger }) => passenger.name))].join(' · ')
-})
+const placeText = usePlaceText()
+const summary = computed(() => summaryOf(booking))
+const journeys = computed(() => knownJourneys(booking))
+const unpaid = computed(() => booking.orders.find(isUnpaid))
+const isBroken = computed(() => booking.journeys.some(({ status }) => status === 'broken' || status === 'cancelled'))
+const wishes = computed(() => (journeys.value.length ? [] : (firstOrder(booking).waits_for?.wishes ?? [])))
+const names = computed(() => [...new Set(ticketsOf(booking, journeys.value.flatMap(ticketIdsOf)).map(({ passenger }) => passenger.name))].join(' · '))
+const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).filter(isLive).map(placeText).join(' · ')
 </script>
 
 <template>
   <RouterLink
-    :to="{ name: 'order', params: { id: order.order_id } }"
+    :to="{ name: 'order', params: { id: booking.booking_id } }"
     class="card block overflow-hidden transition-colors hover:border-rail"
-    :class="{ 'border-stripe': isUnpaid(order) || order.status === 'PAID' }"
+    :class="{ 'border-stripe': unpaid || summary.status === 'PAID' }"
   >
-    <p v-if="order.hold_expires_at" class="flex justify-between gap-3 bg-stripe px-4 py-2 font-semibold text-on-stripe sm:px-5">
-      {{ $t('trip.payBy', { amount: money(order.due ?? order.total), time: clockTime(order.hold_expires_at) }) }}
+    <p v-if="unpaid?.hold_expires_at" class="flex justify-between gap-3 bg-stripe px-4 py-2 font-semibold text-on-stripe sm:px-5">
+      {{ $t(unpaid.replaces ? 'trip.payChangeBy' : 'trip.payBy', { amount: money(unpaid.due ?? unpaid.total), time: clockTime(unpaid.hold_expires_at) }) }}
       <span aria-hidden="true">›</span>
     </p>
-    <p v-else-if="order.status === 'PAID'" class="bg-warn-soft px-4 py-2 font-semibold text-warn sm:px-5">{{ $t('trip.waiting') }}</p>
-    <div class="space-y-4 p-4 sm:px-5">
-      <template v-for="{ name, legs } in directionsOf(order.legs)" :key="name ?? ''">
-        <TripLeg v-for="leg in legs" :key="leg.leg" :order="order" :leg="leg" :label="name && $t(`trip.${name}`)" :upcoming="upcoming" />
-      </template>
+    <p v-else-if="summary.status === 'PAID'" class="bg-warn-soft px-4 py-2 font-semibold text-warn sm:px-5">{{ $t('trip.waiting') }}</p>
+    <p v-else-if="upcoming && isBroken" class="flex justify-between gap-3 bg-danger-soft px-4 py-2 font-semibold text-danger sm:px-5">
+      {{ $t('trip.broken') }}
+      <span aria-hidden="true">›</span>
+    </p>
+    <div class="divide-y divide-line px-4 *:py-4 sm:px-5">
+      <JourneyItinerary
+        v-for="(journey, index) in journeys"
+        :key="journey.journey_id"
+        v-slot="{ leg }"
+        :journey="journey"
+        :label="directionOf(journeys, index) && $t(`trip.${directionOf(journeys, index)}`)"
+        :upcoming="upcoming"
+      >
+        <span v-if="upcoming" class="text-muted">{{ seatsOn(leg) }}</span>
+      </JourneyItinerary>
       <div v-if="wishes[0]">
         <TripTimes :ride="wishes[0]" />
         <p v-if="wishes.length > 1" class="mt-1 text-sm text-muted">{{ $t('trip.otherChoices', { count: wishes.length - 1 }, wishes.length - 1) }}</p>
@@ -42,13 +58,13 @@ const names = computed(() => {
     <div class="flex items-end justify-between gap-3 border-t border-dashed border-line-strong px-4 py-3 sm:px-5">
       <div class="min-w-0 text-sm text-muted">
         <p class="wrap-anywhere">{{ names }}</p>
-        <p v-if="remainder">{{ $t('trip.ticketsLeft', { left: remainder.left, total: remainder.total }) }}</p>
-        <p v-if="order.refunded.amount">{{ $t('order.refunded', { amount: money(order.refunded) }) }}</p>
-        <p>{{ $t('trip.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ order.reference }}</span></p>
+        <p v-if="summary.remainder">{{ $t('trip.ticketsLeft', summary.remainder) }}</p>
+        <p v-if="booking.money.refunded.amount">{{ $t('order.refunded', { amount: money(booking.money.refunded) }) }}</p>
+        <p>{{ $t('trip.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ booking.reference }}</span></p>
       </div>
       <div class="shrink-0 text-end">
-        <StatusBadge :order="order" />
-        <p class="mt-1 font-semibold">{{ money(remainder?.value ?? order.total) }}</p>
+        <StatusBadge :status="summary.status" />
+        <p class="mt-1 font-semibold">{{ money(summary.price) }}</p>
       </div>
     </div>
   </RouterLink>

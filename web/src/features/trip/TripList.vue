@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { api } from '@/api/endpoints'
-import type { Order } from '@/api/types'
+import type { Booking } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import OfflineNotice from '@/features/offline/OfflineNotice.vue'
 import { accountTrips } from '@/features/offline/offlineSync'
@@ -22,7 +22,7 @@ const pageSizeMax = 100
 const store = useOrderStore()
 const notices = useNoticeStore()
 const ids = ref<string[]>()
-const orders = computed(() => ids.value?.flatMap((id) => store.byId.get(id) ?? []))
+const bookings = computed(() => ids.value?.flatMap((id) => store.bookingOf(id) ?? []))
 const hasMore = ref(false)
 let wanted = pageSize
 
@@ -30,23 +30,20 @@ let wanted = pageSize
 async function load(): Promise<void> {
   void notices.refresh()
   const keep = store.beginRead()
-  const loaded: Order[] = []
+  const loaded: Booking[] = []
   let cursor: string | undefined
   do {
-    const page = await api.trips(when, Math.min(wanted - loaded.length, pageSizeMax), cursor)
-    loaded.push(...page.orders)
+    const page = await api.bookings(when, Math.min(wanted - loaded.length, pageSizeMax), cursor)
+    loaded.push(...page.bookings)
     cursor = page.next_cursor ?? undefined
   } while (cursor && loaded.length < wanted)
-  ids.value = [...new Set(loaded.map((order) => keep(order).order_id))]
+  ids.value = [...new Set(loaded.map((booking) => keep(booking).booking_id))]
   hasMore.value = cursor !== undefined
 }
 
 async function restore(): Promise<string | undefined> {
   const saved = when === 'upcoming' ? await accountTrips() : undefined
-  if (saved && !ids.value) {
-    for (const { order } of saved.trips) store.byId.set(order.order_id, order)
-    ids.value = saved.trips.map(({ order }) => order.order_id)
-  }
+  if (saved) ids.value ??= saved.trips.map(({ booking }) => store.restore(booking).booking_id)
   return saved?.savedAt
 }
 
@@ -61,11 +58,11 @@ const more = useAsyncAction(() => {
   <div class="space-y-3">
     <OfflineNotice v-if="offlineSince" :saved-at="offlineSince" />
     <UiProblem :problem="problem" :retry="reload" />
-    <UiLoading v-if="!orders && !problem" :label="$t('common.loading')" />
-    <ul v-else-if="orders?.length" :aria-label="$t(`trip.tabs.${when}`)" class="space-y-3">
-      <li v-for="order in orders" :key="order.order_id"><TripCard :order="order" :upcoming="when === 'upcoming'" /></li>
+    <UiLoading v-if="!bookings && !problem" :label="$t('common.loading')" />
+    <ul v-else-if="bookings?.length" :aria-label="$t(`trip.tabs.${when}`)" class="space-y-3">
+      <li v-for="booking in bookings" :key="booking.booking_id"><TripCard :booking="booking" :upcoming="when === 'upcoming'" /></li>
     </ul>
-    <UiEmpty v-else-if="orders" :heading="$t(`trip.empty.${when}`)" :text="$t(`trip.emptyText.${when}`)">
+    <UiEmpty v-else-if="bookings" :heading="$t(`trip.empty.${when}`)" :text="$t(`trip.emptyText.${when}`)">
       <RouterLink to="/" class="mt-2 inline-flex min-h-11 items-center text-rail underline underline-offset-4">{{ $t('trip.book') }}</RouterLink>
     </UiEmpty>
     <div v-if="hasMore" class="pt-2 text-center">

@@ -1,16 +1,30 @@
-import type { OrderLeg } from '@/api/types'
+import type { BookingJourney, JourneyLeg, Order, OrderLeg } from '@/api/types'
 
-export interface Direction {
-  // Only on a return trip.
-  name?: 'outward' | 'return'
-  legs: OrderLeg[]
+// Which half of a return trip a journey is. A party that has split up can have several of each.
+export function directionOf(journeys: readonly BookingJourney[], index: number): 'outward' | 'return' | undefined {
+  const journey = journeys[index]
+  if (journeys.slice(0, index).some(({ from }) => from.code === journey?.to.code)) return 'return'
+  return journeys.slice(index + 1).some(({ to }) => to.code === journey?.from.code) ? 'outward' : undefined
 }
 
-// An order's legs as one journey, or as the two of a return trip, which turns around at its longest stay.
-export function directionsOf(legs: OrderLeg[]): Direction[] {
+// A return trip turns around at its longest stay.
+function splitAtTurn<Leg extends OrderLeg>(legs: Leg[]): Leg[][] {
   const stays = legs.slice(1).map((leg, before) => Date.parse(leg.departs_at ?? '') - Date.parse(legs[before]?.arrives_at ?? '') || 0)
   const turn = stays.indexOf(Math.max(...stays)) + 1
   const [outward, back] = [legs.slice(0, turn), legs.slice(turn)]
-  const isReturn = outward.some(({ from }) => from.code && back.some(({ to }) => to.code === from.code))
-  return isReturn ? [{ name: 'outward', legs: outward }, { name: 'return', legs: back }] : [{ legs }]
+  return outward.some(({ from }) => from.code && back.some(({ to }) => to.code === from.code)) ? [outward, back] : [legs]
+}
+
+// The trains of an order for which the server has given no journeys. Only for display: they name no passengers.
+export function journeysOfOrder(order: Order): BookingJourney[] {
+  const all = order.legs.flatMap((leg): JourneyLeg | [] => {
+    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg)
+    if (!tickets[0]) return []
+    const { class: code, class_name, class_name_en } = tickets[0]
+    return { ...leg, class: code, class_name, class_name_en, state: 'valid', ticket_ids: tickets.map(({ ticket_id }) => ticket_id) }
+  })
+  return splitAtTurn(all).flatMap((legs): BookingJourney | [] => {
+    const [first, last] = [legs[0], legs.at(-1)]
+    return first && last ? { journey_id: first.ticket_ids[0] ?? '', from: first.from, to: last.to, status: 'confirmed', passengers: [], legs } : []
+  })
 }

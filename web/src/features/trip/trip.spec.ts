@@ -5,9 +5,10 @@ import { effectScope } from 'vue'
 import { api } from '@/api/endpoints'
 import { readEvents } from '@/api/eventStream'
 import { useSessionStore } from '@/stores/session'
-import { sampleOrderLeg } from '@/test-samples'
+import { sampleBooking, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
+import { summaryOf } from './bookingSummary'
 import { coalesced } from './coalesced'
-import { directionsOf } from './directions'
+import { journeysOfOrder } from './directions'
 import { useTripChanges } from './useTripChanges'
 
 vi.mock('@/api/eventStream')
@@ -29,7 +30,18 @@ it.each([
   [['A B 8', 'B C 10', 'C A 30'], [2, 1]],
   [['A B 8', 'C D 30', 'D A 32'], [1, 2]],
 ])('splits %j into directions of %j legs', (rides, sizes) => {
-  expect(directionsOf(legs(...rides)).map((direction) => direction.legs.length)).toEqual(sizes)
+  const tickets = rides.map((_, index) => sampleTicket(index + 1, { leg: index + 1 }))
+  expect(journeysOfOrder(sampleOrder({ legs: legs(...rides), tickets })).map((direction) => direction.legs.length)).toEqual(sizes)
+})
+
+it.each([
+  ['RESERVED', { status: 'partlyRefunded', price: yuan(553), remainder: { left: 1, total: 2 } }],
+  ['TICKETED', { status: 'TICKETED', price: yuan(1106) }],
+] as const)('sums up a booking whose cancelled train has a replacement that is %s', (status, summary) => {
+  const first = sampleOrder({ tickets: [sampleTicket(1, { status: 'REFUNDED' }), sampleTicket(2)] })
+  const replaces = { order_id: 'abc', reference: first.reference, ticket_ids: ['abc-1'], fee: yuan(0) }
+  const change = sampleOrder({ order_id: 'def', status, replaces, tickets: [sampleTicket(1, { ticket_id: 'def-1', status })] })
+  expect(summaryOf(sampleBooking({ orders: [first, change] }))).toEqual(summary)
 })
 
 it('runs a task once more for all calls during a run', async () => {

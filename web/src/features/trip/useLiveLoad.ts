@@ -1,4 +1,4 @@
-import { ref, shallowRef, type Ref } from 'vue'
+import { getCurrentScope, ref, shallowRef, type Ref } from 'vue'
 import { asProblem, type Problem } from '@/api/problem'
 import { syncAccountTrips } from '@/features/offline/offlineSync'
 import { useSettingsStore } from '@/stores/settings'
@@ -29,6 +29,7 @@ export function useLiveLoad({ load, restore, isGuest }: Source): LiveLoad {
   const settings = useSettingsStore()
   const problem = shallowRef<Problem>()
   const offlineSince = ref<string>()
+  const scope = getCurrentScope()
   let loadedAt: string | undefined
 
   async function showSavedCopy(): Promise<void> {
@@ -38,6 +39,8 @@ export function useLiveLoad({ load, restore, isGuest }: Source): LiveLoad {
   }
 
   const reload = coalesced(async () => {
+    // A list that was left would replace the open booking by one without its remedies.
+    if (scope?.active === false) return
     try {
       await load()
       loadedAt = new Date().toISOString()

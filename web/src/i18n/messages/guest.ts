@@ -8,6 +8,9 @@ export const zh = {
   emailInvalid: "请填写正确的邮箱地址，如 name{'@'}example.com",
   willEmail: '支付后，订单链接将发送至 {email}。',
   emailed: '订单链接将发送至 {email}，可在任何设备上打开。',
+  correct: '更正邮箱',
+  correctHint: '确认邮件将重新发送，发往原邮箱的链接随即失效',
+  correctSave: '保存邮箱',
   guestOrder: '这是免注册订单。在其他设备上，请通过确认邮件中的链接打开。',
   find: '查找订单',
   findPrompt: '未注册购票？查找订单',
@@ -27,7 +30,7 @@ export const zh = {
   invalidHeading: '链接无效',
   invalidText: '链接可能不完整。请重新点击邮件中的链接，或在下方申请重发。',
   expiredHeading: '链接已过期',
-  expiredText: '订单链接在行程结束 30 天后失效。如已改签，请使用最新邮件中的链接；如需其他帮助，请联系客服。',
+  expiredText: '订单链接在行程结束 30 天后失效。如需帮助，请联系客服。',
 }
 
 export const en: typeof zh = {
@@ -40,6 +43,9 @@ export const en: typeof zh = {
   emailInvalid: "Enter an email address like name{'@'}example.com",
   willEmail: 'After you pay, we’ll email a link to this booking to {email}.',
   emailed: 'We’re emailing a link to {email}. It opens this booking on any device.',
+  correct: 'Correct this address',
+  correctHint: 'We’ll send your confirmation again. Links sent to the old address will stop working',
+  correctSave: 'Save address',
   guestOrder: 'You booked as a guest. On another device, use the link in your confirmation email.',
   find: 'Find my booking',
   findPrompt: 'Booked as a guest? Find your booking',
@@ -59,5 +65,5 @@ export const en: typeof zh = {
   invalidHeading: 'This link doesn’t work',
   invalidText: 'Part of it may be missing. Open it again from your email, or get a new one below.',
   expiredHeading: 'This link has expired',
-  expiredText: 'Links work until 30 days after the journey. If you changed your tickets, use the link in your latest email. Otherwise, contact customer service.',
+  expiredText: 'Links work until 30 days after the journey. For help, contact customer service.',
 }

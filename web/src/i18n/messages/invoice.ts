@@ -1,7 +1,9 @@
 export const zh = {
-  data: '下载 XML',
-  heading: '开具发票',
+  credit_note: '红字发票',
+  heading: '发票',
+  invoice: '发票',
   name: '发票抬头',
+  none: '此订单没有可开票的金额。',
   save: '下载发票',
   taxNumber: '纳税人识别号',
   taxNumberHint: '选填',
@@ -9,9 +11,11 @@ export const zh = {
 }
 
 export const en: typeof zh = {
-  data: 'Download XML',
-  heading: 'Get an invoice',
+  credit_note: 'Credit note',
+  heading: 'Invoices',
+  invoice: 'Invoice',
   name: 'Name or company',
+  none: 'There is nothing to invoice for this booking.',
   save: 'Download invoice',
   taxNumber: 'Tax number',
   taxNumberHint: 'Optional',

@@ -5,16 +5,15 @@ export const zh = {
     changed: '时刻调整',
     delayed: '晚点',
     missed: '赶不上换乘',
+    unreachable: '无法衔接',
   },
   cancelled: '本次列车在该区间停运。',
   changed: '时刻已调整为 {now}，购票时为 {sold}。',
   delayed: '晚点约 {delay}，预计 {times}。',
   feeFree: '相关车票可免费退票或改签。',
   missed: '预计无法赶上本次列车。',
-  offer: '如需更充裕的换乘时间，可改乘 {train}，改签成功后才会保留座位。',
   platform: '上车站台：{platform}。',
   sold: '原定',
-  take: '改签到 {train}',
 }
 
 export const en: typeof zh = {
@@ -24,14 +23,13 @@ export const en: typeof zh = {
     changed: 'Timetable changed',
     delayed: 'Delayed',
     missed: 'Connection missed',
+    unreachable: 'Can’t be reached',
   },
   cancelled: 'This train is cancelled between these stations.',
   changed: 'This train now runs as {now}, instead of {sold}.',
   delayed: 'About {delay} late. Expected {times}.',
   feeFree: 'You can refund or change these tickets without a fee.',
   missed: 'You are likely to miss this connection.',
-  offer: 'Take {train} instead for more time to change. Seats are not reserved until you confirm.',
   platform: 'Departs from platform {platform}.',
   sold: 'Booked',
-  take: 'Change to {train}',
 }

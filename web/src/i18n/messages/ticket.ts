@@ -8,6 +8,7 @@ export const zh = {
   coachSeat: '{coach} 车 {seat}',
   code: '{name}的乘车二维码',
   codeFailed: '二维码加载失败，点击重试',
+  ended: '已失效的车票（{count}）',
   enlarge: '放大',
   places: {
     lap: '不占座',
@@ -43,6 +44,7 @@ export const en: typeof zh = {
   coachSeat: 'Coach {coach}, {seat}',
   code: 'Ticket barcode for {name}',
   codeFailed: 'Barcode didn’t load. Try again',
+  ended: 'Tickets no longer valid ({count})',
   enlarge: 'Enlarge',
   places: {
     lap: 'No seat (on lap)',

@@ -1,5 +1,6 @@
 export const zh = {
   book: '查询车票',
+  broken: '行程受阻，查看退改方案',
   date: '{day} {weekday}',
   empty: {
     past: '暂无历史行程',
@@ -17,6 +18,7 @@ export const zh = {
   otherChoices: '另有 {count} 个备选车次',
   outward: '去程',
   payBy: '请在 {time} 前支付 {amount}',
+  payChangeBy: '请在 {time} 前支付 {amount} 以完成改签',
   platform: '{platform} 站台',
   reference: '预订号',
   return: '返程',
@@ -33,6 +35,7 @@ export const zh = {
 
 export const en: typeof zh = {
   book: 'Find a train',
+  broken: 'Journey disrupted. See your options',
   date: '{weekday} {day}',
   empty: {
     past: 'No past trips',
@@ -50,6 +53,7 @@ export const en: typeof zh = {
   otherChoices: 'or {count} other train | or {count} other trains',
   outward: 'Outward',
   payBy: 'Pay {amount} by {time}',
+  payChangeBy: 'Pay {amount} by {time} to complete your change',
   platform: 'Platform {platform}',
   reference: 'Reference',
   return: 'Return',

@@ -3,8 +3,8 @@ import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
-import { sampleOrder, sampleOrderLeg, sampleTicket } from '@/test-samples'
-import OrderTickets from './OrderTickets.vue'
+import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleTicket } from '@/test-samples'
+import BookingTickets from './BookingTickets.vue'
 
 config.global.stubs['RouterLink'] = true
 
@@ -16,7 +16,7 @@ beforeEach(() => {
 it('refunds all tickets but those that were used at a gate', async () => {
   const quote = vi.spyOn(api, 'refundQuote').mockReturnValue(new Promise(() => {}))
   const tickets = [sampleTicket(1, { checked_in: true }), sampleTicket(2), sampleTicket(3)]
-  const view = mount(OrderTickets, { props: { order: sampleOrder({ tickets }) } })
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({}, tickets) } })
   await view.findAll('button').at(-1)!.trigger('click')
   await flushPromises()
   expect(view.findAll('dialog li').map((item) => item.text().slice(0, 11))).toEqual(['Passenger 2', 'Passenger 3'])
@@ -27,8 +27,8 @@ it('leads to the new time, and shows what was booked beside it', () => {
   const { departure_id, service, from, to } = sampleTicket(1)
   const schedule_change = { departure_id, service, from, to, departs_at: '2026-12-31T05:00:00+08:00', arrives_at: '2026-12-31T10:25:00+08:00' }
   const late = { schedule_change, expected_departs_at: '2026-12-31T05:20:00+08:00', expected_arrives_at: '2026-12-31T10:45:00+08:00' }
-  const legs = [sampleOrderLeg({ ...late, status: 'delayed', fee_free: true })]
-  const view = mount(OrderTickets, { props: { order: sampleOrder({ legs, tickets: [sampleTicket(1, late)] }) } })
+  const legs = [sampleJourneyLeg({ ...late, status: 'delayed', fee_free: true })]
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({ journeys: [sampleJourney({ legs })] }, [sampleTicket(1, late)]) } })
   expect(view.find('[role=status]').text()).toMatch(/05:00–10:25.*06:15–11:40.*20 min late.*without a fee/)
   expect(view.find('article').text()).toMatch(/05:20\s*Booked 06:15/)
 })
@@ -36,7 +36,7 @@ it('leads to the new time, and shows what was booked beside it', () => {
 it('says what to do when a refund would leave a child alone', async () => {
   const problem = { code: 'child_alone', status: 422, text: { zh: '儿童须与成人同行', en: 'A child travels with an adult' }, field: 'ticket_ids' }
   vi.spyOn(api, 'refundQuote').mockRejectedValue(new ApiError(problem))
-  const view = mount(OrderTickets, { props: { order: sampleOrder({ tickets: [sampleTicket(1), sampleTicket(2)] }) } })
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({}, [sampleTicket(1), sampleTicket(2)]) } })
   await view.findAll('button').at(-1)!.trigger('click')
   await flushPromises()
   expect(view.find('dialog [role=alert]').text()).toContain('Select the child’s ticket too')

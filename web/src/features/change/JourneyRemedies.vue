@@ -1,0 +1,62 @@
+<script setup lang="ts">
+// A disrupted journey: what happened, and the new routes and refunds that its passengers can have free of charge.
+import { computed, ref, shallowRef } from 'vue'
+import type { Booking, BookingJourney, Ticket } from '@/api/types'
+import { ticketsOf } from '@/features/itinerary/bookingTickets'
+import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
+import RefundDialog from '@/features/ticket/RefundDialog.vue'
+import { clockTime, dayOf, dayText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import UiButton from '@/ui/UiButton.vue'
+import AlternativeRoutes from './AlternativeRoutes.vue'
+
+const { journey } = defineProps<{ booking: Booking; journey: BookingJourney }>()
+
+const canTravel = computed(() => journey.status === 'disrupted')
+// Those who can still travel need their tickets first.
+const wantsOptions = ref(false)
+const refunding = shallowRef<Ticket[]>()
+const refunds = computed(() => {
+  const { refund, refund_with_return: withReturn } = journey.remedies ?? {}
+  return [
+    refund && { ...refund, label: 'remedy.refund' },
+    withReturn && { ...withReturn, label: refund ? 'remedy.refundWithReturn' : 'remedy.refundReturn' },
+  ].flatMap((offer) => offer ?? [])
+})
+</script>
+
+<template>
+  <section class="card overflow-hidden">
+    <div role="status" class="space-y-1 p-4 sm:px-5" :class="canTravel ? 'bg-warn-soft' : 'bg-danger-soft'">
+      <h2 class="text-lg font-semibold" :class="canTravel ? 'text-warn' : 'text-danger'">
+        {{ $t(canTravel ? 'remedy.disrupted' : 'remedy.broken', { to: placeName(journey.to) }) }}
+      </h2>
+      <DisruptionCauses :journey="journey" />
+      <p v-if="canTravel">{{ $t('remedy.stillValid') }}</p>
+      <UiButton v-if="canTravel" class="mt-2" :aria-expanded="wantsOptions" @click="wantsOptions = !wantsOptions">{{ $t('remedy.options') }}</UiButton>
+    </div>
+    <div v-if="!canTravel || wantsOptions" class="space-y-3 p-4 sm:px-5">
+      <div>
+        <h3 class="font-semibold">{{ $t('remedy.routes') }}</h3>
+        <p class="text-sm wrap-anywhere text-muted">{{ $t('remedy.party', { names: journey.passengers.map(({ name }) => name).join(' · ') }) }}</p>
+        <p v-if="journey.legs.some(({ state }) => state === 'lost')" class="text-sm text-muted">{{ $t('remedy.payAgain') }}</p>
+      </div>
+      <AlternativeRoutes :booking-id="booking.booking_id" :journey="journey" />
+      <RouterLink
+        :to="{ name: 'change', params: { id: booking.booking_id }, query: { journey: journey.journey_id } }"
+        class="inline-flex min-h-11 items-center text-rail underline underline-offset-4"
+      >
+        {{ $t('remedy.search') }}
+      </RouterLink>
+      <h3 v-if="refunds.length" class="border-t border-line pt-3 font-semibold">{{ $t('remedy.refunds') }}</h3>
+      <div v-for="{ label, amount, until, ticket_ids } in refunds" :key="label" class="flex flex-wrap items-center justify-between gap-2">
+        <p>
+          {{ $t('ticket.refundSum', { amount: money(amount) }) }}
+          <span class="block text-sm text-muted">{{ $t('remedy.until', { time: `${dayText(dayOf(until))} ${clockTime(until)}` }) }}</span>
+        </p>
+        <UiButton variant="danger" class="max-sm:w-full" @click="refunding = ticketsOf(booking, ticket_ids)">{{ $t(label) }}</UiButton>
+      </div>
+    </div>
+    <RefundDialog v-if="refunding" :booking-id="booking.booking_id" :tickets="refunding" :preselected="refunding.map(({ ticket_id }) => ticket_id)" @close="refunding = undefined" />
+  </section>
+</template>

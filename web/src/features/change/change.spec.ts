@@ -1,0 +1,85 @@
+import { config, flushPromises, mount, type VueWrapper } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it, vi } from 'vitest'
+import { api } from '@/api/endpoints'
+import { ApiError } from '@/api/problem'
+import type { Booking, Settings } from '@/api/types'
+import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleTicket, yuan } from '@/test-samples'
+import ChangeForm from './ChangeForm.vue'
+import ChangeSearch from './ChangeSearch.vue'
+import JourneyRemedies from './JourneyRemedies.vue'
+
+config.global.stubs = { RouterLink: { template: '<a><slot /></a>' }, ChangeSearch: true }
+
+const quote = { order_id: 'abc', quote: 'q', valid_until: '', fee: yuan(0), to_pay: yuan(0), to_return: yuan(0), tickets: [] }
+const refusal = (code: string) => new ApiError({ code, status: 409, text: { zh: code, en: code }, field: undefined })
+
+beforeEach(() => {
+  setActivePinia(createPinia())
+  vi.spyOn(api, 'changeQuote').mockResolvedValue(quote)
+})
+
+async function press(view: VueWrapper, text: string) {
+  await view.findAll('button').find((button) => button.text() === text)!.trigger('click')
+  await flushPromises()
+}
+
+async function review(booking: Booking, pressed?: string) {
+  const view = mount(ChangeForm, { props: { booking, journey: booking.journeys[0]!, pressed, settings: {} as Settings } })
+  view.findComponent(ChangeSearch).vm.$emit('choose', [{ ...sampleJourneyLeg(), classes: [] }])
+  await flushPromises()
+  return view
+}
+
+const quoted = () => vi.mocked(api.changeQuote).mock.lastCall?.[1]
+
+it('changes no tickets that were used at a gate', async () => {
+  await review(sampleBooking({}, [sampleTicket(1, { checked_in: true }), sampleTicket(2), sampleTicket(3)]))
+  expect(quoted()?.ticket_ids).toEqual(['abc-2', 'abc-3'])
+})
+
+it('offers to take everybody along when a child would be left alone', async () => {
+  vi.mocked(api.changeQuote).mockRejectedValueOnce(refusal('child_alone'))
+  const view = await review(sampleBooking({}, [sampleTicket(1), sampleTicket(2)]), 'abc-1')
+  expect(quoted()?.ticket_ids).toEqual(['abc-1'])
+  await press(view, 'Change for all passengers')
+  expect(quoted()?.ticket_ids).toEqual(['abc-1', 'abc-2'])
+  expect(view.text()).toContain('Nothing to pay')
+})
+
+it('leads to the return when the new train would arrive after it', async () => {
+  vi.mocked(api.changeQuote).mockRejectedValueOnce(refusal('return_before_outward'))
+  const outward = sampleJourney()
+  const back = sampleJourney({ journey_id: 'abc-2', from: outward.to, to: outward.from }, [sampleTicket(2)])
+  const view = await review(sampleBooking({ journeys: [outward, back] }, [sampleTicket(1), sampleTicket(2)]))
+  expect(view.find('dialog a').text()).toBe('Change the journey to Beijing South first')
+})
+
+it('shows a new price before it is charged', async () => {
+  const change = vi.spyOn(api, 'change').mockRejectedValue(refusal('quote_outdated'))
+  const view = await review(sampleBooking())
+  vi.mocked(api.changeQuote).mockResolvedValue({ ...quote, to_pay: yuan(20) })
+  await press(view, 'Confirm change')
+  expect(view.text()).toContain('¥20 to pay')
+  expect(change).toHaveBeenCalledOnce()
+})
+
+it.each([
+  ['Refund this journey', ['abc-2']],
+  ['Refund journey and return', ['abc-2', 'abc-3']],
+])('"%s" refunds the tickets of its offer in one request', async (label, ticketIds) => {
+  vi.spyOn(api, 'alternatives').mockResolvedValue({ alternatives: [] })
+  vi.spyOn(api, 'refundQuote').mockResolvedValue(quote)
+  const refund = vi.spyOn(api, 'refund').mockResolvedValue(sampleOrder())
+  const offer = (...ticket_ids: string[]) => ({ ticket_ids, amount: yuan(553 * ticket_ids.length), until: '2026-12-31T12:00:00+08:00' })
+  const journey = sampleJourney({
+    status: 'broken',
+    legs: [sampleJourneyLeg({ state: 'lost' }), sampleJourneyLeg({ leg: 2, service: 'G7', state: 'unreachable', ticket_ids: ['abc-2'] })],
+    remedies: { first_open_leg: 1, refund: offer('abc-2'), refund_with_return: offer('abc-2', 'abc-3') },
+  })
+  const view = mount(JourneyRemedies, { props: { journey, booking: sampleBooking({}, [1, 2, 3].map((n) => sampleTicket(n))) } })
+  await press(view, label)
+  expect(view.text()).toMatch(/G101 can’t take you.*won’t reach.*G7.*No route has enough seats.*¥553 back.*¥1,106 back/)
+  await press(view, 'Confirm refund')
+  expect(refund).toHaveBeenLastCalledWith('abc', ticketIds, 'q', expect.any(String))
+})

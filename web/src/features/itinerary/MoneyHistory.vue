@@ -1,0 +1,25 @@
+<script setup lang="ts">
+// The payments, refunds and fees of a booking, and what it has cost in the end.
+import type { Booking } from '@/api/types'
+import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
+
+defineProps<{ money: Booking['money'] }>()
+</script>
+
+<template>
+  <dl class="space-y-2 [&_dd]:whitespace-nowrap [&_dd]:tabular-nums [&>div]:flex [&>div]:justify-between [&>div]:gap-4">
+    <div v-for="({ what, at, method, total }, index) in money.history" :key="index" :class="{ 'text-muted': what === 'fee' }">
+      <dt>
+        {{ $t(what === 'fee' ? 'order.feeKept' : `statement.what.${what}`) }}
+        <span class="block text-sm text-muted">
+          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ $t(`statement.methods.${method}`) }}</template>
+        </span>
+      </dt>
+      <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText(total) }}</dd>
+    </div>
+    <div class="border-t border-line pt-2 font-semibold">
+      <dt>{{ $t(money.refunded.amount ? 'order.netTotal' : 'order.total') }}</dt>
+      <dd>{{ moneyText({ ...money.paid, amount: money.paid.amount - money.refunded.amount }) }}</dd>
+    </div>
+  </dl>
+</template>

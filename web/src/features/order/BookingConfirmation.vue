@@ -1,0 +1,32 @@
+<script setup lang="ts">
+// Announces tickets, a change or a place on the waitlist that the booking got while the page was open.
+import { nextTick, ref, useTemplateRef, watch } from 'vue'
+import type { Booking } from '@/api/types'
+import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
+import UiNotice from '@/ui/UiNotice.vue'
+
+const { booking } = defineProps<{ booking: Booking }>()
+
+// The change page sets `changed`. A reload must not announce it again.
+const reached = ref<'TICKETED' | 'CHANGED' | 'PAID' | undefined>(history.state?.changed ? 'CHANGED' : undefined)
+if (reached.value) history.replaceState({ ...history.state, changed: false }, '')
+const frame = useTemplateRef<HTMLElement>('frame')
+
+// A refund or a disruption takes the good news away.
+watch(
+  [() => ticketedOrders(booking).length, () => firstOrder(booking).status, () => booking.journeys.map(({ status }) => status).join()],
+  async ([count, status], [countBefore]) => {
+    if (count > countBefore) reached.value = countBefore ? 'CHANGED' : 'TICKETED'
+    else reached.value = status === 'PAID' ? status : undefined
+    await nextTick()
+    // The button that had the focus is gone.
+    if (document.activeElement === document.body) frame.value?.focus()
+  },
+)
+</script>
+
+<template>
+  <div v-if="reached" ref="frame" tabindex="-1" class="outline-none">
+    <UiNotice tone="good" class="font-semibold">{{ $t(`order.confirmed.${reached}`) }}</UiNotice>
+  </div>
+</template>

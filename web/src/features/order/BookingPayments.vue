@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Booking } from '@/api/types'
+import MoneyHistory from '@/features/itinerary/MoneyHistory.vue'
+import PromoDiscount from '@/features/promo/PromoDiscount.vue'
+import { firstOrder } from '@/features/trip/bookingSummary'
+import { clockTime, dayOf, dayText, money } from '@/i18n/format'
+
+const { booking } = defineProps<{ booking: Booking }>()
+
+const first = computed(() => firstOrder(booking))
+</script>
+
+<template>
+  <section class="card space-y-2 p-5" :aria-label="$t('order.summary')">
+    <h2 class="text-lg font-semibold">{{ $t('order.summary') }}</h2>
+    <PromoDiscount v-if="first.promo_code && first.discount" :code="first.promo_code" :discount="first.discount" />
+    <MoneyHistory v-if="booking.money.history.length" :money="booking.money" />
+    <dl class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2 [&>dd]:text-end [&>dt]:text-muted">
+      <template v-if="!booking.money.history.length">
+        <dt>{{ $t('order.total') }}</dt>
+        <dd class="font-semibold">{{ money(first.total) }}</dd>
+      </template>
+      <dt>{{ $t('order.created') }}</dt>
+      <dd>{{ dayText(dayOf(first.created_at), 'long') }} {{ clockTime(first.created_at) }}</dd>
+      <dt class="text-sm">{{ $t('order.number') }}</dt>
+      <dd class="text-sm break-all text-muted">{{ booking.booking_id }}</dd>
+    </dl>
+  </section>
+</template>

@@ -1,0 +1,64 @@
+<script setup lang="ts">
+// The tickets of a booking by journey and train, and then those that are no longer valid.
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { RouteLocationRaw } from 'vue-router'
+import type { Booking, BookingJourney } from '@/api/types'
+import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
+import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
+import { isUnused } from '@/features/ticket/isUnused'
+import RefundDialog from '@/features/ticket/RefundDialog.vue'
+import TicketCard from '@/features/ticket/TicketCard.vue'
+import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
+import { directionOf } from '@/features/trip/directions'
+import { placeName } from '@/i18n/placeName'
+import UiButton from '@/ui/UiButton.vue'
+import LegNews from './LegNews.vue'
+
+const { booking } = defineProps<{ booking: Booking }>()
+
+const { t } = useI18n()
+const refunding = ref<string[]>()
+const unusedOn = (journey: Pick<BookingJourney, 'legs'>) => ticketsOf(booking, ticketIdsOf(journey)).filter(isUnused)
+const refundable = computed(() => booking.journeys.flatMap(unusedOn))
+const ended = computed(() => [...new Set([firstOrder(booking), ...ticketedOrders(booking)])].flatMap(({ tickets }) => tickets.filter((ticket) => !isLive(ticket))))
+const changePage = (query: Record<string, string>): RouteLocationRaw => ({ name: 'change', params: { id: booking.booking_id }, query })
+
+function headingOf({ from, to }: BookingJourney, index: number): string {
+  const direction = directionOf(booking.journeys, index)
+  if (direction) return t(`trip.${direction}`)
+  return booking.journeys.length > 1 ? t('order.title', { from: placeName(from), to: placeName(to) }) : t('order.journey')
+}
+</script>
+
+<template>
+  <div class="space-y-4 empty:hidden">
+    <section v-for="(journey, index) in booking.journeys" :key="journey.journey_id" class="space-y-4">
+      <div class="mb-2 flex flex-wrap items-center justify-between gap-x-4">
+        <h2 class="text-lg font-semibold">{{ headingOf(journey, index) }}</h2>
+        <RouterLink v-if="unusedOn(journey).length > 1" :to="changePage({ journey: journey.journey_id })" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
+          {{ $t('change.journey') }}
+        </RouterLink>
+      </div>
+      <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
+      <template v-for="leg in journey.legs.filter(({ state }) => state !== 'lost')" :key="leg.leg">
+        <LegNews :leg="leg" :has-unused="unusedOn({ legs: [leg] }).length > 0" />
+        <TicketCard
+          v-for="ticket in ticketsOf(booking, leg.ticket_ids).filter(isLive)"
+          :key="ticket.ticket_id"
+          :ticket="ticket"
+          @change="$router.push(changePage({ ticket: ticket.ticket_id }))"
+          @refund="refunding = [ticket.ticket_id]"
+        />
+      </template>
+    </section>
+    <div v-if="refundable.length > 1" class="text-end">
+      <UiButton variant="danger" @click="refunding = refundable.map(({ ticket_id }) => ticket_id)">{{ $t('ticket.refundAll') }}</UiButton>
+    </div>
+    <details v-if="ended.length" :open="!booking.journeys.length">
+      <summary class="cursor-pointer py-2.5 font-medium text-rail">{{ $t('ticket.ended', { count: ended.length }) }}</summary>
+      <TicketCard v-for="ticket in ended" :key="ticket.ticket_id" :ticket="ticket" class="mt-3" />
+    </details>
+    <RefundDialog v-if="refunding" :booking-id="booking.booking_id" :tickets="refundable" :preselected="refunding" @close="refunding = undefined" />
+  </div>
+</template>

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+// What one order of a booking waits for: its payment, or seats. A change also shows the tickets that it holds.
+import { onMounted, shallowRef, useTemplateRef } from 'vue'
+import type { Order, Payment } from '@/api/types'
+import PaymentProgress from '@/features/payment/PaymentProgress.vue'
+import OrderTerms from '@/features/terms/OrderTerms.vue'
+import TicketCard from '@/features/ticket/TicketCard.vue'
+import WaitingCard from '@/features/waitlist/WaitingCard.vue'
+import { isUnpaid } from './orderLegs'
+import OrderPayment from './OrderPayment.vue'
+
+defineProps<{ order: Order }>()
+defineEmits<{ stale: [] }>()
+
+const payment = shallowRef<Payment>()
+const changeHeading = useTemplateRef<HTMLElement>('changeHeading')
+
+// The route may have been chosen far down the page.
+onMounted(() => changeHeading.value?.focus())
+</script>
+
+<template>
+  <h2 v-if="order.replaces && isUnpaid(order)" ref="changeHeading" tabindex="-1" class="text-lg font-semibold outline-none">{{ $t('change.unpaid') }}</h2>
+  <PaymentProgress :order-id="order.order_id" :begun="payment" :order-status="order.status" @settled="$emit('stale')" />
+  <template v-if="isUnpaid(order)">
+    <OrderPayment :order="order" @stale="$emit('stale')" @begun="payment = $event" />
+    <OrderTerms :order="order" />
+    <TicketCard v-for="ticket in order.replaces ? order.tickets : []" :key="ticket.ticket_id" :ticket="ticket" />
+  </template>
+  <WaitingCard v-if="order.waits_for && (order.status === 'INIT' || order.status === 'PAID')" :order="order" @stale="$emit('stale')" />
+</template>
