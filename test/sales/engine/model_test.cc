@@ -210,7 +210,11 @@ class contest {
     if (departed_or_overlapping) {
       return;
     }
-    ASSERT_EQ(held.has_value(), enough && names_free && !limited)
+    auto const& first = asked.legs.front();
+    auto const& last = asked.legs.back();
+    auto const goes_on_earlier = last.departure.service == first.departure.service &&
+                                 last.from == first.to && last.departure.day < first.departure.day;
+    ASSERT_EQ(held.has_value(), enough && names_free && !limited && !goes_on_earlier)
         << (held ? "held" : row_of(held.error().code).wire_code);
     if (!held) {
       return;
