@@ -84,7 +84,7 @@ result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& ask
   auto const ids = ticket_ids_in(tickets);
   auto const may_share_a_right = std::ranges::any_of(ids, [&](ticket_id id) {
     return may_have_connections(b, b.slot_of(id.order)) ||
-           b.is_fee_free(b.order(id.order), id.index);
+           now < fee_free_until(b, b.order(id.order), id.index);
   });
   auto const without_fee =
       may_share_a_right ? free_together(b, booking_plans(b, s, slot), tickets, now) : ticket_set{};
