@@ -202,8 +202,11 @@ TEST_F(watch_choices, a_connection_that_a_delay_breaks_gives_way_to_the_next_tra
   auto planned_before = with_change(1);
   planned_before.only_tell = true;
   add(1, planned_before);
-  ASSERT_TRUE(ask(200, delay_departure{.departure = {service_id{0}, kToday + 1},
-                                       .delays = {{stop_ref{}, std::chrono::hours{3}}}}));
+  auto delayed = std::promise<bool>{};
+  sales->submit_operation(delay_departure{.departure = {service_id{0}, kToday + 1},
+                                          .delays = {{stop_ref{}, std::chrono::hours{3}}}},
+                          [&](auto const& done) { delayed.set_value(done.has_value()); });
+  ASSERT_TRUE(delayed.get_future().get());
   ASSERT_TRUE(works_until([&] { return !letters.empty(); }));
   EXPECT_EQ(letters.front().then.value().departure.service, later);
   EXPECT_EQ(with_change(2).trips.at(0).then.departure.service, later);
