@@ -61,6 +61,14 @@ bool may_have_connections(book const& b, std::uint32_t slot) {
          (o.tickets > 0 && b.ticket(o, 0).leg != b.ticket(o, o.tickets - 1U).leg);
 }
 
+std::vector<std::uint32_t> ticket_slots(book const& b, ticket_set const& tickets) {
+  auto const ids = ticket_ids_in(tickets);
+  auto out = std::vector<std::uint32_t>(ids.size());
+  std::ranges::transform(ids, out.begin(),
+                         [&](ticket_id id) { return b.order(id.order).first_ticket + id.index; });
+  return out;
+}
+
 result<ticket_set> tickets_of_booking(book const& b,
                                       std::uint32_t slot,
                                       std::span<ticket_id const> tickets) {

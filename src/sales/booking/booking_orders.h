@@ -21,6 +21,8 @@ std::vector<travel_plan> booking_plans(book const&, sale const&, std::uint32_t s
 // False for the usual order of one leg without changes, which needs none of the above.
 bool may_have_connections(book const&, std::uint32_t slot);
 
+std::vector<std::uint32_t> ticket_slots(book const&, ticket_set const&);
+
 // Refusal: unknown_ticket, for one that is not of this booking.
 result<ticket_set> tickets_of_booking(book const&, std::uint32_t slot, std::span<ticket_id const>);
 

@@ -170,10 +170,7 @@ class change_planner {
 
   result<void> check_travellers() const {
     TRY(check_company(book_, sale_, request_.account, party_, plan_.places, plan_.replaces.order));
-    auto slots = std::vector<std::uint32_t>{};
-    std::ranges::transform(
-        ticket_ids_in(given_back_), std::back_inserter(slots),
-        [&](ticket_id id) { return book_.order(id.order).first_ticket + id.index; });
+    auto const slots = ticket_slots(book_, given_back_);
     TRY(check_passengers(book_, sale_, party_, plan_.places, {slots}));
     auto const route = expected_legs(sale_.rules.schedule, plan_.places);
     TRY(check_route_connects(sale_.rules, route));

@@ -5,6 +5,7 @@
 
 #include "sales/booking/booking_orders.h"
 #include "sales/booking/check_connections.h"
+#include "sales/booking/check_passengers.h"
 #include "sales/booking/next_train.h"
 #include "sales/command/expected_times.h"
 
@@ -112,11 +113,9 @@ class journey_damage {
                                   now_);
     if (!place) return std::nullopt;
     auto const route = expected_legs(sale_.rules.schedule, {&*place, 1});
+    auto const replaced = ticket_slots(book_, {train.tickets});
     auto const fits = std::ranges::all_of(train.plans, [&](travel_plan const* plan) {
-      auto const has_that_train = [&](party_journey const& journey) {
-        return std::ranges::count(journey.legs, place->id, &journey_leg::departure) > 0;
-      };
-      return std::ranges::none_of(*plan, has_that_train) &&
+      return check_passengers(book_, sale_, plan->front().passengers, {&*place, 1}, {replaced}) &&
              check_route_fits(sale_.rules, *plan, {train.tickets}, route,
                               leg_order::of_all_journeys)
                  .has_value();

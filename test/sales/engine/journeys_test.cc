@@ -164,6 +164,14 @@ TEST_F(journeys, free_every_train_after_a_missed_connection_and_reroute_them_at_
             leg("BC11").departure);
 }
 
+TEST_F(journeys, offer_no_train_that_clashes_with_the_scheduled_time_of_a_late_one) {
+  buy({"AB08", "BC09", "CD10"});
+  delay("CD10", 120);
+  delay("AB08", 30);
+  EXPECT_EQ(refusal_of(change({"BC09"}, {"BC10"})), refusal_code::journey_conflict);
+  EXPECT_FALSE(booking().journeys[0].legs[1].route.alternative);
+}
+
 TEST_F(journeys, free_the_return_only_with_the_outward_journey) {
   buy({"AB08", "BC09", "CB17", "BA18"});
   cancel("AB08");
