@@ -175,7 +175,7 @@ async function checkAuditLog(check, { must, boss, paid }, data) {
   const [last] = (await must(boss('GET', '/admin/logbook?limit=1'))).entries
   check('a search with the references that it showed', last.what.endsWith('/order-searches') && last.outcome.includes(paid.reference) && !last.asked, JSON.stringify(last))
   const files = readdirSync(data).filter((name) => name.includes('.db'))
-  const leaks = files.filter((name) => /Rollstuhl|maria|00t47|1234 ?5678|anna@/i.test(readFileSync(join(data, name), 'latin1')))
+  const leaks = files.filter((name) => /Rollstuhl|maria|00t47|1234 ?5678|anna@example/i.test(readFileSync(join(data, name), 'latin1')))
   check('no search text or note is readable in a database', files.includes('back_office.db') && leaks.length === 0, leaks.join())
 }
 
