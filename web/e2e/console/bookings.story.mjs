@@ -26,7 +26,7 @@ export default async function ({ open, step, t }) {
   async function payOut(scope) {
     await button(t('c.counter.payOut'), scope).click()
     await button(t('c.counter.payOut'), dialog.filter({ hasText: t('c.counter.payOutText') })).click()
-    await button(t('c.counter.payOut')).first().waitFor({ state: 'detached' })
+    await button(t('c.counter.payOut'), scope).first().waitFor({ state: 'detached' })
   }
 
   async function takeFirstRoute() {

@@ -91,7 +91,7 @@ function close() {
 
 <template>
   <UiDialog :heading="$t('c.counter.changeOf', { reference: booking.reference })" :wide="!result" @close="close">
-    <div v-if="result" class="space-y-5">
+    <div v-if="result" class="flex flex-col gap-5">
       <TicketLines :tickets="result.order.tickets" />
       <template v-if="result.order.status === 'RESERVED' && takesCash">
         <!-- The refund of a cancelled train pays for its replacement. -->

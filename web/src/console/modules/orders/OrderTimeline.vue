@@ -38,8 +38,8 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
           <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
           <p class="font-medium">
             {{ $t(`c.orders.timeline.kinds.${entry.kind}`) }}
-            <span v-if="entry.other_order && references.includes(entry.other_order.reference)" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
-            <RouterLink v-else-if="entry.other_order" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
+            <span v-if="entry.other_order && entry.kind === 'changed'" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
+            <RouterLink v-else-if="entry.other_order && !references.includes(entry.other_order.reference)" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
           <p v-if="details(entry)">{{ details(entry) }}</p>
           <p class="text-sm text-muted">
