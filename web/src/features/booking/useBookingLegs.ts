@@ -54,6 +54,7 @@ export function useBookingLegs(frozen: () => boolean, hold: () => Order | undefi
       return legsOf(journey).map((leg, legIndex) => ({
         journeyIndex, legIndex, leg, searched: legOffers(journey, legIndex), classCode: classes[legIndex] ?? '',
         offers: classesOf(journey, legIndex).map((offer) => ({ ...offer, available: offer.available + heldSeats(hold(), leg, offer.class).length })),
+        ownSeats: heldSeats(hold(), leg, classes[legIndex] ?? ''),
       }))
     }),
   )
@@ -70,8 +71,7 @@ export function useBookingLegs(frozen: () => boolean, hold: () => Order | undefi
       // Standing is preselected only for a class that said so when it was selected, not for one that sold out since.
       const [advertised] = fallbacksOf(searched.find((known) => known.class === each.classCode), passengers, all.length)
       const fallback = fallbacks.find((one) => one === (chosenFallbacks.value[key] ?? advertised)) ?? fallbacks.find((one) => one === 'waitlist')
-      const ownSeats = heldSeats(hold(), each.leg, each.classCode)
-      return { ...each, key, offer, ownSeats, tooFewSeats, fallbacks, fallback, seats: tooFewSeats ? [] : (seats.value[key] ?? []).slice(0, passengers) }
+      return { ...each, key, offer, tooFewSeats, fallbacks, fallback, seats: tooFewSeats ? [] : (seats.value[key] ?? []).slice(0, passengers) }
     }),
   )
 

@@ -271,6 +271,15 @@ it('resumes its own hold of the last seat, and forgets the form once that is pai
   expect(stored()).toBe('{}')
 })
 
+it('keeps the last seat on the form while its hold is replaced', async () => {
+  const { submit, legs } = await backFromPayment()
+  sendAvailability({ data: JSON.stringify({ ...sampleLeg(), classes: [{ class: 'second', available: 0 }] }) })
+  fillIn('Zhao Lei')
+  for (const call of ['cancel', 'order'] as const) vi.spyOn(api, call).mockResolvedValue({ ...unpaid, status: 'CANCELLED' })
+  await submit(unpaid)
+  expect([calls()[1]?.[0].passengers[0]?.name, legs.value[0]?.tooFewSeats]).toEqual(['Zhao Lei', false])
+})
+
 it('orders again when its hold has expired', async () => {
   const { submit } = await backFromPayment()
   vi.mocked(api.order).mockResolvedValue({ ...unpaid, status: 'EXPIRED' })

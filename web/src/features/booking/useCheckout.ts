@@ -47,7 +47,9 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   const buyer = useBuyer()
   const own = useOwnHold()
   const submission = useOrderSubmission(complete)
-  const booking = useBookingLegs(() => submission.active.value, () => own.hold.value)
+  // Seats that were just released still look taken until the next availability event.
+  const replacing = ref(false)
+  const booking = useBookingLegs(() => submission.active.value || replacing.value, () => own.hold.value)
   const waitlist = useWaitlistRequest(() => booking.legs.value.find(({ fallback }) => fallback === 'waitlist'))
   const promoCode = tabRef('checkout.promoCode', () => '')
   const showErrors = ref(false)
@@ -118,6 +120,7 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
     submittedFingerprint = fingerprint.value
     if (!body) return buyer.checkEmail()
     if (!(await prepareBuyer(request !== undefined))) return
+    replacing.value = replaced !== undefined
     if (replaced) await own.cancel(replaced)
     const wasResumable = resumable.value !== undefined
     const earlier = await own.refresh()
@@ -126,6 +129,7 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
     if (draft.chosen) await send(body, request)
   })
 
+  watch(action.pending, (now) => now || (replacing.value = false))
   watch(submission.problem, (refusal) => {
     if (refusal?.field === 'promo_code') pricing.promoProblem.value = refusal.code
   })
