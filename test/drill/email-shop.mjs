@@ -7,10 +7,11 @@ import { Inbox } from './guest-mail.mjs'
 import { Operator } from './operator.mjs'
 import { RealtimeFeed } from './realtime-feed.mjs'
 
-// K9 has one seat.
+// K9 and K29 have one seat.
 export const trains = {
   K1: ['HAR', '07:00', 'MIL', '09:05'], K3: ['HAR', '11:00', 'MIL', '13:05'], K9: ['HAR', '21:00', 'MIL', '23:05'],
   K11: ['MIL', '09:35', 'PEA', '10:20'], K13: ['MIL', '13:35', 'PEA', '14:20'], K20: ['PEA', '19:00', 'HAR', '22:00'],
+  K29: ['PEA', '05:00', 'HAR', '08:00'],
 }
 export const color = '#7a1f5c'
 export const logo = readFileSync(new URL('../../web/public/icons/icon_192.png', import.meta.url))
@@ -21,7 +22,7 @@ function network(runs) {
     'network.toml': 'name = "Hill Railway"\ncurrency = "CNY"\nzone = "Asia/Shanghai"\n',
     'stations.csv': 'code,name,name_en\nHAR,海港,Harbour\nMIL,磨坊,Mill\nPEA,山顶,Peak\n',
     'formations.toml': 'extends = "built-in"\n[[coach]]\ntype = "CAB"\nblocks = [{ class = "second", letters = "A", rows = 1 }]\n[[formation]]\nname = "cab"\ncoaches = ["CAB"]\n',
-    'services.csv': rows('key,numbers,kind,formation,days', ([key]) => `${key},${key},G,${key === 'K9' ? 'cab' : 'CR400AF'},daily`),
+    'services.csv': rows('key,numbers,kind,formation,days', ([key]) => `${key},${key},G,${key.endsWith('9') ? 'cab' : 'CR400AF'},daily`),
     'stops.csv': rows('key,sequence,station,arrive,depart,km', ([key, [from, leaves, to, arrives]]) => `${key},1,${from},,${leaves},0\n${key},2,${to},${arrives},,100`),
     'fares.csv': 'kind,from,to,class,amount\nG,HAR,MIL,second,30000\nG,HAR,MIL,first,48000\nG,MIL,PEA,second,9000\nG,PEA,HAR,second,39000\n',
     'passengers.csv': 'type,percent\nadult,100\nchild,50\n',

@@ -77,7 +77,7 @@ async function delays(shop) {
   await Promise.all([onward.buy(legs), home.buy(legs), direct.buy([legs[0]])])
   await shop.announce(legs[0], 'delay', { minutes: 35 })
   const rerouted = await takeNewRoute(shop, onward, await onward.read(), 0)
-  shop.check('its tickets are attached', ticketsIn(rerouted).includes('K13'))
+  shop.check('its confirmation has the tickets, and asks for no second choice', ticketsIn(rerouted).includes('K13') && amountIn(rerouted, shop.pick('New route', '改乘')) === undefined)
   await takeRefund(shop, await home.read(), 78_000, 'refund_with_return')
   const short = await direct.read()
   shop.check('a short delay has the expected time, and promises nothing', short.text.includes('07:35') && !short.text.includes(shop.pick('without a fee', '不收手续费')), short.text)
@@ -155,7 +155,10 @@ async function watchJobs(shop) {
 async function newTimetable(shop) {
   const buyer = await shop.guest('retimed')
   await buyer.buy(await shop.route(10, 'K1', 'K11'))
-  shop.publish({ ...trains, K1: trains.K1.slice(0, 3).concat('09:45') })
+  const watcher = await shop.member('stopped')
+  await watcher.call('POST', 'watch-jobs', { dates: [day(10)], ways: [{ from: 'PEA', to: 'HAR' }], services: ['K29'], classes: ['second'], passengers: [watcher.adult, watcher.child] })
+  shop.publish({ ...trains, K1: trains.K1.slice(0, 3).concat('09:45'), K29: ['MIL', '21:00', 'PEA', '22:00'] })
+  shop.same('a watch job that loses its train links to the list of jobs', (await watcher.read()).url.pathname, '/watch')
   const email = await buyer.read()
   shop.says('a new timetable has both times, and the connection that it breaks', email, '09:05', '09:45', shop.pick('no longer reach K11', '赶不上 K11'))
   await takeRefund(shop, email, 39_000)
@@ -164,9 +167,7 @@ async function newTimetable(shop) {
 async function inLanguage(check, folder, language) {
   const shop = await EmailShop.open(check, folder, language)
   try {
-    await purchaseAndRefund(shop)
-    await Promise.all([change, delays, cancellations, waitlist, watchJobs].map((story) => story(shop)))
-    await newTimetable(shop)
+    for (const story of [purchaseAndRefund, change, delays, cancellations, waitlist, watchJobs, newTimetable]) await story(shop)
   } finally {
     await shop.stop()
     shop.feed.stop()
@@ -175,6 +176,6 @@ async function inLanguage(check, folder, language) {
 
 export async function drill(check) {
   const folder = newFolder('emails')
-  for (const language of ['en', 'zh']) await inLanguage(check, folder, language)
+  await Promise.all(['en', 'zh'].map((language) => inLanguage(check, folder, language)))
   removeFolder(folder)
 }

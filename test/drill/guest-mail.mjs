@@ -27,8 +27,8 @@ export class Inbox extends MailServer {
   // Waits for the address's n-th email, counted from 1.
   async email(address, n) {
     for (const until = Date.now() + 60_000; Date.now() < until; await sleep(50)) {
-      const found = this.emailsTo(address)[n - 1]
-      if (found) return found
+      const found = this.delivered.filter(({ to }) => to === address)[n - 1]
+      if (found) return decode(found.text)
     }
     throw new Error(`email ${n} to ${address} did not arrive`)
   }

@@ -36,9 +36,10 @@ constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
 constexpr auto kPauseAfterFailure = milliseconds{1000};
-// Emails leave in order, so a backlog of tickets to render holds up the news of a disruption. After
-// this time, the emails up to that news go without the PDF, which their link leads to.
-constexpr auto kDisruptionWaitMax = seconds{4};
+// Emails leave in order, and a PDF costs far more than the rest of an email. If the news of a
+// disruption, or a long queue, has waited this long, emails go without it: their link leads to it.
+constexpr auto kRenderingWaitMax = seconds{4};
+constexpr auto kLongQueuePercent = std::size_t{1};  // of waiting_max
 
 using on_written = std::move_only_function<void(result<void>)>;
 
@@ -78,7 +79,7 @@ struct outgoing_email {
   letter about;
   mail_head head;
   bool is_first_attempt = true;
-  instant tickets_deadline = instant::max();  // see kDisruptionWaitMax
+  instant tickets_deadline = instant::max();  // see kRenderingWaitMax
   carrier::on_receipt done = {};
 };
 
@@ -141,7 +142,7 @@ struct outbox::impl {
   letter_rows reader;
   std::mutex stop_mutex;
   api::worker_pool renderer{
-      {.threads = 1, .queue_max = options.under_way_max, .name = "attachments", .niceness = 10}};
+      {.threads = 1, .queue_max = options.under_way_max, .name = "attachments", .niceness = 5}};
 };
 
 std::optional<refusal_id> outbox::impl::why_full(bool is_urgent_letter) const {
@@ -291,8 +292,10 @@ delivery outbox::impl::route(letter_row const& row, std::string_view content) {
 }
 
 void outbox::impl::dispatch(std::uint64_t id, outgoing_email email) {
-  if (id <= last_disruption) {
-    email.tickets_deadline = disruption_waits_since + kDisruptionWaitMax;
+  if (queue.stats().waiting * 100 > options.waiting_max * kLongQueuePercent) {
+    email.tickets_deadline = email.head.at + kRenderingWaitMax;
+  } else if (id <= last_disruption) {
+    email.tickets_deadline = disruption_waits_since + kRenderingWaitMax;
   }
   if (id >= last_disruption && !is_urgent(email.about.kind)) {
     last_disruption = 0;
@@ -308,7 +311,8 @@ void outbox::impl::dispatch(std::uint64_t id, outgoing_email email) {
 
 void outbox::impl::render_and_send(outgoing_email& email) {
   if (time.now() > email.tickets_deadline && email.about.facts.erase(kWithTicketsFact) > 0) {
-    log_repeating_error("emails are sent without the ticket PDF, to get a disruption's news out");
+    log_repeating_error(
+        "emails are sent without the ticket PDF, because others wait for their turn");
   }
   auto files = std::vector<mail_attachment>{};
   try {

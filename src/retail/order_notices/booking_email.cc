@@ -33,11 +33,11 @@ bool brings_tickets(order_news const& news) {
 
 outbound::email_content compose(draft email, std::string const& link) {
   add_news(email);
-  auto const has_options = add_options(email);
+  auto const must_choose = add_options(email);
   email.content.blocks.push_back(
       {.style = block_style::button,
        .text = email.update.news.front().job ? email.say("立即支付", "Pay now")
-               : has_options                 ? email.say("选择处理方式", "Choose what to do")
+               : must_choose                 ? email.say("选择处理方式", "Choose what to do")
                                              : email.say("查看订单", "View your booking"),
        .detail = link});
   add_void_tickets(email);

@@ -51,7 +51,7 @@ struct draft {
 
 // The greeting, the subject and what happened.
 void add_news(draft&);
-// What is wrong with each journey, and its remedies. True if there are any.
+// What is wrong with each journey, and its remedies. True if the buyer has to choose one.
 bool add_options(draft&);
 // The current journeys, or what a waitlist request is for.
 void add_itinerary(draft&);

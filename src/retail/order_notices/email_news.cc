@@ -190,15 +190,15 @@ std::vector<ticket_route> trains_in(booking_update const& update, letter_kind ki
 // The figure that the reader looks for first.
 std::string key_fact(draft const& d, letter_kind kind, leg_status const& status) {
   if (kind == letter_kind::platform_changed && !status.departure_platform.empty()) {
-    return d.say("：{} 站台", ": platform {}", status.departure_platform);
+    return d.say(" · {} 站台", " · Platform {}", status.departure_platform);
   }
   if (kind != letter_kind::train_delayed) {
     return {};
   }
   auto const delay = std::max(status.departure_delay, status.arrival_delay);
   return delay > seconds{0}
-             ? d.say("：晚点约{}", ": about {} late", outbound::local_duration(delay, d.in))
-             : d.say("：已恢复正点", ": on time again");
+             ? d.say(" · 晚点约{}", " · About {} late", outbound::local_duration(delay, d.in))
+             : d.say(" · 已恢复正点", " · On time again");
 }
 
 }  // namespace

@@ -29,8 +29,8 @@ std::string new_route_offer(draft const& d, std::span<journey_leg const> open) {
     }
   }
   return d.say("改乘{}至{}有余票的其他车次，席别不变，不收手续费。",
-               "Take other trains with free seats from {} to {}, in the same class and without a "
-               "fee. ",
+               "Take other trains from {} to {} in the same class, without a fee, while seats are "
+               "available. ",
                d.station(open.front().route.current().from),
                d.station(open.back().route.current().to)) +
          (refunded == minor_units{} ? d.say("无需补差价。", "There is nothing more to pay.")
@@ -54,7 +54,7 @@ email_block options_card(draft const& d,
   auto const open = std::span{journey.legs}.subspan(offers.first_open_leg);
   auto const& start = open.front().route.current().from;
   auto out = email_block{.style = block_style::card,
-                         .text = d.say("{}可以选择", "Options for {}", party_names(d, journey)),
+                         .text = d.say("可选方案（{}）", "Options for {}", party_names(d, journey)),
                          .rows = {{d.say("改乘", "New route"), new_route_offer(d, open)}}};
   if (auto const& offer = offers.refund) {
     out.rows.push_back(
@@ -77,7 +77,9 @@ email_block options_card(draft const& d,
 }  // namespace
 
 bool add_options(draft& d) {
-  auto has_options = false;
+  auto const has_just_chosen = d.update.kind() == letter_kind::order_ticketed ||
+                               d.update.kind() == letter_kind::order_refunded;
+  auto must_choose = false;
   auto has_refund = false;
   for (auto const& journey : d.update.booking.journeys) {
     if (auto const trains = unreachable_trains(d, journey); !trains.empty()) {
@@ -86,17 +88,24 @@ bool add_options(draft& d) {
                   "been refunded.",
                   trains));
     }
-    if (auto const& offers = journey.remedies;
-        offers && offers->first_open_leg < journey.legs.size()) {
-      d.content.blocks.push_back(options_card(d, journey, *offers));
-      has_options = true;
-      has_refund = has_refund || offers->refund || offers->refund_with_return;
+    auto const& offers = journey.remedies;
+    auto const is_broken = journey.first_broken_leg().has_value();
+    if (!offers || offers->first_open_leg >= journey.legs.size() ||
+        (has_just_chosen && (!is_broken || journey.is_lost()))) {
+      continue;
     }
+    if (!is_broken) {
+      d.add(d.say("您可以凭现有车票乘车。如果行程不再合适，也可以改乘或退票：",
+                  "You can travel with your current tickets. If the journey no longer suits you:"));
+    }
+    d.content.blocks.push_back(options_card(d, journey, *offers));
+    must_choose = must_choose || is_broken;
+    has_refund = has_refund || offers->refund || offers->refund_with_return;
   }
   if (has_refund && returned_by(d.update) == minor_units{}) {
     d.add(refund_route(d), block_style::note);
   }
-  return has_options;
+  return must_choose;
 }
 
 }  // namespace chepiao::booking_mail

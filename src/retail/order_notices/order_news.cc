@@ -86,6 +86,8 @@ class reader_of_news {
       }
     }
   }
+  void operator()(departure_cancelled const& e) { departure_ = e.departure; }
+  void operator()(departure_shortened const& e) { departure_ = e.departure; }
   void operator()(departure_status_set const& e) { departure_ = e.departure; }
   void operator()(payment_received const& e) {
     if (!e.pays_for) {

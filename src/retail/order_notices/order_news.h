@@ -21,7 +21,7 @@ struct order_news {
   minor_units amount{};                       // what goes back
   minor_units fee{};
   std::optional<watch_id> job = {};            // that ordered it, if there is such a job
-  std::optional<departure_id> departure = {};  // whose new status it follows from
+  std::optional<departure_id> departure = {};  // whose status or cancellation it follows from
   bool is_disrupted = false;                   // of waitlist_ended: its train is cancelled
   bool is_copy = false;                        // nothing happened: somebody asked for the email
 

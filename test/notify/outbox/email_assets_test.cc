@@ -35,11 +35,12 @@ struct email_attachments : testing::Test {
   chepiao::test::temporary_folder folder;
   chepiao::test::manual_clock time;
   test::patient_carrier way;
-  outbox box{folder.path(),
-             {.from = {"Rail", "tickets@rail.example"}, .waits_for_assets = true},
-             test::plain_seal(),
-             way,
-             time};
+  outbox box{
+      folder.path(),
+      {.from = {"Rail", "tickets@rail.example"}, .waiting_max = 300, .waits_for_assets = true},
+      test::plain_seal(),
+      way,
+      time};
 };
 
 TEST_F(email_attachments, are_added_to_what_was_queued_before_the_server_was_ready) {
@@ -66,7 +67,7 @@ TEST_F(email_attachments, do_not_delay_an_urgent_email) {
   EXPECT_EQ(next().about.kind, letter_kind::order_ticketed);
 }
 
-TEST_F(email_attachments, lack_the_tickets_only_while_those_hold_up_a_disruption) {
+TEST_F(email_attachments, lack_the_tickets_while_those_hold_up_a_disruption) {
   auto cancellation = test::some_letter(letter_kind::train_cancelled);
   cancellation.to = confirmation.to;
   post(confirmation);
@@ -78,6 +79,18 @@ TEST_F(email_attachments, lack_the_tickets_only_while_those_hold_up_a_disruption
   EXPECT_TRUE(hurried.contains("trip.ics") && !hurried.contains("trip.pdf"));
   EXPECT_EQ(next().about.kind, letter_kind::train_cancelled);
   EXPECT_TRUE(next().message.contains("trip.pdf"));
+}
+
+TEST_F(email_attachments, lack_the_tickets_while_the_queue_is_long) {
+  for (auto i = 0; i < 4; ++i) {
+    post(confirmation);
+  }
+  time.advance(seconds{5});
+  box.use_assets({.files = files_for});
+  EXPECT_FALSE(next().message.contains("trip.pdf"));
+  for (auto i = 0; i < 3; ++i) {
+    EXPECT_TRUE(next().message.contains("trip.pdf"));
+  }
 }
 
 TEST_F(email_attachments, that_fail_twice_are_left_out) {

@@ -404,6 +404,20 @@ TEST_F(letters_about_orders, tell_who_waited_what_came_of_it) {
   EXPECT_TRUE(email_says(ended[0], "Your refund is ¥15.00"));
 }
 
+TEST_F(letters_about_orders, name_the_waitlisted_train_that_is_cancelled) {
+  auto request = order_waitlisted{};
+  request.order = order_number(1);
+  request.account = kAlice;
+  for (auto const service : {0U, 1U}) {
+    request.wishes.push_back(
+        {.departure = {service_id{service}, test::kToday}, .to = stop_index{1}, .prices = {}});
+  }
+  happens({request, payment_captured{request.order, {}, minor_units{1'500}}});
+  auto const all = told_of({departure_cancelled{request.wishes[1].departure, {}},
+                            order_affected{request.order, order_change::not_running, {}, {}}});
+  EXPECT_TRUE(outbound::text_of(all.at(0), "Rail").subject.contains("G2 Bton – Cton"));
+}
+
 // Paid when the order was over: there is no silence about money.
 TEST_F(letters_about_orders, say_that_late_money_goes_back) {
   buy(1, kAlice);
