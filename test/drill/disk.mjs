@@ -191,6 +191,8 @@ async function noRoom(check, sale) {
   const refused = await third()
   check('without room, orders are refused as storage_full with Retry-After', refused.status === 503 && refused.body?.code === 'storage_full' && refused.headers['retry-after'] !== undefined, refused.text)
   check('reads go on', (await client.call('GET', `/api/v1/orders/${held.body.order_id}`, { token: sale.tokens[0] })).status === 200)
+  const booking = await client.call('GET', `/api/v1/bookings/${held.body.reference}`, { token: sale.tokens[0] })
+  check('and a booking is read from the store', booking.body?.journeys?.length === 1, booking.text)
   unlinkSync(full)
   check('with room, what waited is sold', (await waits).status === 201)
   check('and it sells on without a restart', (await tries(false)) && (await third()).status === 201)

@@ -32,12 +32,10 @@ std::size_t first_open_leg_of(party_journey const& journey, instant now) {
   return open == journey.legs.end() ? 0 : static_cast<std::size_t>(open - journey.legs.begin());
 }
 
-// A change replaces consecutive legs, so only trains at either end can be kept. Nothing if the
-// route is the booked one.
-std::optional<alternative_route> keeping_booked_legs(std::span<journey_leg const> booked,
-                                                     std::vector<journey_leg> legs) {
-  if (std::ranges::equal(booked, legs, can_keep_for)) return std::nullopt;
-  auto fresh = std::span{legs};
+// Puts the booked legs that can stay into the route, and returns the others. A change replaces
+// consecutive legs, so only trains at either end can stay.
+std::span<journey_leg const> keep_booked_legs(std::span<journey_leg const> booked,
+                                              std::span<journey_leg> fresh) {
   auto const try_keep = [&](journey_leg const& old, journey_leg& planned) {
     if (booked.size() == 1 || fresh.size() == 1 || !can_keep_for(old, planned)) return false;
     planned = old;
@@ -53,11 +51,19 @@ std::optional<alternative_route> keeping_booked_legs(std::span<journey_leg const
     booked = booked.first(booked.size() - 1);
     fresh = fresh.first(fresh.size() - 1);
   }
-  auto out = alternative_route{.legs = std::move(legs), .replaced = {}};
-  for (auto const& leg : booked) {
-    out.replaced.insert(out.replaced.end(), leg.tickets.begin(), leg.tickets.end());
+  return booked;
+}
+
+// The class in which the engine keeps the fare of a free change.
+place_class_id comparable_class(std::span<journey_leg const> replaced, journey_leg const& fresh) {
+  for (auto const& old : replaced) {
+    if (old.origin() == fresh.origin() && old.destination() == fresh.destination())
+      return old.place_class;
   }
-  return out;
+  auto const duration = [](journey_leg const& leg) {
+    return leg.route.sold.to.at - leg.route.sold.from.at;
+  };
+  return std::ranges::max_element(replaced, {}, duration)->place_class;
 }
 
 class alternative_search {
@@ -143,7 +149,6 @@ class alternative_search {
     auto const booked = std::span{journey_.legs}.subspan(open_);
     auto const before = booked.first(first - open_);
     auto legs = std::vector<journey_leg>{before.begin(), before.end()};
-    auto wanted = journey_.legs[first].place_class;
     for (auto i = std::size_t{0}; i < offer.legs.size(); ++i) {
       auto const& ride = offer.way.legs[i];
       auto& leg = legs.emplace_back();
@@ -153,16 +158,27 @@ class alternative_search {
       leg.route.sold =
           leg_of(context_.schedule, *offer.legs[i].run, ride.departure.day, ride.from, ride.to);
       leg.route.status = offer.legs[i].status.leg;
-      auto const same_start = std::ranges::find(booked, leg.origin(), &journey_leg::origin);
-      if (same_start != booked.end()) wanted = same_start->place_class;
-      leg.place_class = class_on(offer.legs[i], wanted);
+    }
+    // Rather than wait that long on the way, the party can start later.
+    if (!before.empty() &&
+        expected_departure(legs[before.size()].route) - expected_arrival(before.back().route) >
+            context_.version.plan.rules().wait_max) {
+      return;
     }
     auto const is_repeat = std::ranges::any_of(found_, [&](alternative_route const& each) {
       return std::ranges::equal(each.legs, legs, is_same_ride);
     });
-    if (is_repeat) return;
-    if (auto route = keeping_booked_legs(booked, std::move(legs))) {
-      found_.push_back(*std::move(route));
+    if (is_repeat || std::ranges::equal(booked, legs, can_keep_for)) return;
+    auto const replaced = keep_booked_legs(booked, legs);
+    for (auto i = std::size_t{0}; i < offer.legs.size(); ++i) {
+      auto& leg = legs[before.size() + i];
+      if (leg.tickets.empty())
+        leg.place_class = class_on(offer.legs[i], comparable_class(replaced, leg));
+    }
+    auto& route = found_.emplace_back();
+    route.legs = std::move(legs);
+    for (auto const& leg : replaced) {
+      route.replaced.insert(route.replaced.end(), leg.tickets.begin(), leg.tickets.end());
     }
   }
 

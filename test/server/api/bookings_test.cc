@@ -100,6 +100,9 @@ TEST_F(bookings, offer_a_whole_new_route_for_a_missed_connection) {
     auto const quote = post(booking_path(order) + "/change-quotes", each.at("change").as_object());
     EXPECT_EQ(quote.at("to_pay"), each.at("to_pay"));
     EXPECT_EQ(at(each, "/fee/amount"), "0");
+    EXPECT_TRUE(at(each, "/legs/0/ticket_ids") == "[]" ||
+                at(each, "/legs/1/departs_at").starts_with("2026-11-23"))
+        << "a day's wait after the late train";
   }
   auto const& best = routes.at("alternatives").at(0);
   EXPECT_EQ(each_of(best, "/legs", "/service"), "G1 G12 G22");
@@ -124,7 +127,8 @@ TEST_F(bookings, offer_their_own_class_while_it_has_seats_and_no_full_train) {
   EXPECT_EQ(each_of(first_alternative(order), "/legs", "/class"), "second first");
   buy({ride("G12", 1, "first")});
   EXPECT_EQ(each_of(first_alternative(order), "/legs", "/class"), "second second");
-  buy({ride("G12")}, 9);
+  buy({ride("G12")}, 5);
+  buy({ride("G12")}, 4);
   EXPECT_EQ(each_of(first_alternative(order), "/legs", "/service"), "G1 G13");
 }
 
