@@ -123,6 +123,7 @@ export default async function ({ open, step, t, language }) {
       await dialog.waitFor({ state: 'detached' })
     }
     await seeStatus('REFUNDED')
+    await visible(page.getByText(t('order.confirmed.REFUNDED')))
     await barcodes.waitFor({ state: 'detached' })
   })
 

@@ -155,4 +155,21 @@ export default async function ({ open, step, t, server }) {
     assert.equal(await cards.count(), 1)
     await other.inspect('one-card')
   })
+
+  await step('changes to another day and destination, and gives up the return when that train is cancelled', async () => {
+    await page.getByRole('link', { name: t('change.journey') }).first().click()
+    await page.locator(`[data-date="${await dateIn(buyer.api, 4)}"]`).click()
+    await field(t('change.elsewhere')).check()
+    await page.getByRole('combobox', { name: t('change.destination') }).fill('Moor')
+    await page.getByRole('option', { name: 'Moorside' }).click()
+    await chooseTrain(buyer, { train: '101' })
+    await button(t('change.confirm')).click()
+    await seeTickets(buyer, ['101', '202', '102'])
+    await dispatch('101', 'cancel', {})
+    await button(t('remedy.refundReturn')).click()
+    await see('ticket.refundFee', { amount: '£0' })
+    await button(t('ticket.refundConfirm')).click()
+    await visible(page.getByText(t('order.netTotal')).locator('..').getByText('£0', { exact: true }))
+    await buyer.picture('refunded')
+  })
 }

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-// The routes that the whole party of a disrupted journey can take instead.
+// The routes that the whole party of a disrupted journey can take instead. The slot offers ways around a refusal.
 import { computed, ref, shallowRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Alternative, BookingJourney } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { refusalText } from '@/features/itinerary/refusalText'
 import RouteOption from '@/features/itinerary/RouteOption.vue'
-import { locale } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -38,7 +38,8 @@ function goBack(): void {
         <UiButton :variant="index ? 'plain' : 'primary'" @click="picked = route">{{ $t('remedy.take') }}</UiButton>
       </RouteOption>
       <UiButton v-if="found.alternatives.length > shownCount" class="w-full" @click="shownCount = Infinity">{{ $t('remedy.moreRoutes') }}</UiButton>
-      <p v-if="!found.alternatives.length">{{ found.refusal?.[locale === 'zh' ? 'detail_zh' : 'detail'] ?? $t('remedy.noRoutes') }}</p>
+      <p v-if="!found.alternatives.length">{{ found.refusal ? refusalText(found.refusal, journey) : $t('remedy.noRoutes') }}</p>
+      <slot :refusal="found.refusal?.code" />
     </template>
     <ChangeDialog
       v-if="picked"

@@ -2,13 +2,14 @@
 // A change of one journey: which trains, for whom, and to what. It starts with the ticket `pressed`, or else with all.
 import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney, Order, Settings } from '@/api/types'
+import { isBroken } from '@/features/itinerary/bookingTickets'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import ChangeDialog from './ChangeDialog.vue'
-import { changeableLegs, passengersOn } from './changeScope'
+import { changeableLegs, laterJourneys, passengersOn } from './changeScope'
 import ChangeSearch from './ChangeSearch.vue'
 import type { NewLeg } from './newRoute'
 
@@ -25,6 +26,11 @@ const party = computed(() => candidates.value.filter(({ index }) => chosen.value
 const seatCount = computed(() => party.value.filter(({ on_lap }) => !on_lap).length)
 const picked = shallowRef<NewLeg[]>()
 const otherJourneys = booking.journeys.filter((other) => other.from.code !== journey.from.code && changeableLegs(booking, other).length)
+const later = laterJourneys(booking, journey)
+const missesReturn = computed(() => later.some((next) => Date.parse(next.legs[0]?.expected_departs_at ?? '') <= Date.parse(picked.value?.at(-1)?.expected_arrives_at ?? '')))
+const leavesReturnBehind = computed(
+  () => legs.value.at(-1)?.leg === journey.legs.length && picked.value?.at(-1)?.to.code !== journey.to.code && later.some(({ from }) => from.code === journey.to.code),
+)
 
 function changeWholeJourney(): void {
   picked.value = undefined
@@ -82,12 +88,16 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     >
       {{ $t('change.everybody') }}
     </UiButton>
-    <template v-else-if="refusal === 'return_before_outward'">
+    <template v-else-if="refusal === 'return_before_outward' || (refusal === 'journey_conflict' && missesReturn)">
+      <p v-if="missesReturn && isBroken(journey)">{{ $t('change.returnFirst') }}</p>
       <RouterLink v-for="other in otherJourneys" :key="other.journey_id" :to="{ query: { journey: other.journey_id } }" :class="link">
         {{ $t('change.otherFirst', { to: placeName(other.to) }) }}
       </RouterLink>
     </template>
     <RouterLink v-else-if="refusal === 'change_pending'" :to="{ name: 'order', params: { id: booking.booking_id } }" :class="link">{{ $t('change.viewUnpaid') }}</RouterLink>
-    <p v-else-if="!refusal && !journey.remedies" class="text-sm text-muted">{{ $t('change.once') }}</p>
+    <template v-else-if="!refusal">
+      <UiNotice v-if="leavesReturnBehind" tone="warn">{{ $t('change.returnStays', { from: placeName(journey.to) }) }}</UiNotice>
+      <p class="text-sm text-muted">{{ $t('change.once') }}</p>
+    </template>
   </ChangeDialog>
 </template>

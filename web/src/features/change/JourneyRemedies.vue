@@ -4,15 +4,21 @@ import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { ticketsOf } from '@/features/itinerary/bookingTickets'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
+import { asItRuns } from '@/features/ticket/asItRuns'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import AlternativeRoutes from './AlternativeRoutes.vue'
+import { laterJourneys } from './changeScope'
 
-const { journey } = defineProps<{ booking: Booking; journey: BookingJourney }>()
+const { booking, journey } = defineProps<{ booking: Booking; journey: BookingJourney }>()
 
 const canTravel = computed(() => journey.status === 'disrupted')
+const rebookedLegs = computed(() => {
+  const newTickets = booking.orders.flatMap(({ replaces, tickets }) => (replaces ? tickets : []))
+  return canTravel.value ? journey.legs.filter(({ ticket_ids }) => newTickets.some(({ ticket_id }) => ticket_ids.includes(ticket_id))) : []
+})
 // Those who can still travel need their tickets first.
 const wantsOptions = ref(false)
 const refunding = shallowRef<Ticket[]>()
@@ -32,6 +38,9 @@ const refunds = computed(() => {
         {{ $t(canTravel ? 'remedy.disrupted' : 'remedy.broken', { to: placeName(journey.to) }) }}
       </h2>
       <DisruptionCauses :journey="journey" />
+      <p v-for="leg in rebookedLegs" :key="leg.leg">
+        {{ $t('change.rebooked', { train: asItRuns(leg).service, from: placeName(leg.from), time: clockTime(leg.expected_departs_at ?? '') }) }}
+      </p>
       <p v-if="canTravel">{{ $t('remedy.stillValid') }}</p>
       <UiButton v-if="canTravel" class="mt-2" :aria-expanded="wantsOptions" @click="wantsOptions = !wantsOptions">{{ $t('remedy.options') }}</UiButton>
     </div>
@@ -41,7 +50,16 @@ const refunds = computed(() => {
         <p class="text-sm wrap-anywhere text-muted">{{ $t('remedy.party', { names: journey.passengers.map(({ name }) => name).join(' · ') }) }}</p>
         <p v-if="journey.legs.some(({ state }) => state === 'lost')" class="text-sm text-muted">{{ $t('remedy.payAgain') }}</p>
       </div>
-      <AlternativeRoutes :booking-id="booking.booking_id" :journey="journey" />
+      <AlternativeRoutes v-slot="{ refusal }" :booking-id="booking.booking_id" :journey="journey">
+        <RouterLink
+          v-for="later in refusal === 'return_before_outward' ? laterJourneys(booking, journey) : []"
+          :key="later.journey_id"
+          :to="{ name: 'change', params: { id: booking.booking_id }, query: { journey: later.journey_id } }"
+          class="flex min-h-11 items-center font-medium text-rail underline underline-offset-4"
+        >
+          {{ $t('change.otherFirst', { to: placeName(later.to) }) }}
+        </RouterLink>
+      </AlternativeRoutes>
       <RouterLink
         :to="{ name: 'change', params: { id: booking.booking_id }, query: { journey: journey.journey_id } }"
         class="inline-flex min-h-11 items-center text-rail underline underline-offset-4"

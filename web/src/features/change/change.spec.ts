@@ -47,8 +47,8 @@ it('offers to take everybody along when a child would be left alone', async () =
   expect(view.text()).toContain('Nothing to pay')
 })
 
-it('leads to the return when the new train would arrive after it', async () => {
-  vi.mocked(api.changeQuote).mockRejectedValueOnce(refusal('return_before_outward'))
+it.each(['return_before_outward', 'journey_conflict'])('leads to the return when the new train would arrive after it: %s', async (code) => {
+  vi.mocked(api.changeQuote).mockRejectedValueOnce(refusal(code))
   const outward = sampleJourney()
   const back = sampleJourney({ journey_id: 'abc-2', from: outward.to, to: outward.from }, [sampleTicket(2)])
   const view = await review(sampleBooking({ journeys: [outward, back] }, [sampleTicket(1), sampleTicket(2)]))
@@ -82,4 +82,24 @@ it.each([
   expect(view.text()).toMatch(/G101 can’t take you.*won’t reach.*G7.*No route has enough seats.*¥553 back.*¥1,106 back/)
   await press(view, 'Confirm refund')
   expect(refund).toHaveBeenLastCalledWith('abc', ticketIds, 'q', expect.any(String))
+})
+
+function brokenReturnTrip(to = sampleJourney().to) {
+  const refund_with_return = { ticket_ids: ['abc-1', 'abc-2'], amount: yuan(1106), until: '2026-12-31T12:00:00+08:00' }
+  const journey = sampleJourney({ to, status: 'broken', legs: [sampleJourneyLeg({ state: 'not_running' })], remedies: { first_open_leg: 1, refund_with_return } })
+  const back = sampleJourney({ journey_id: 'abc-2', from: to, to: journey.from }, [sampleTicket(2)])
+  return { journey, booking: sampleBooking({ journeys: [journey, back] }, [sampleTicket(1), sampleTicket(2)]) }
+}
+
+it('leads to a free change of the return when every new route arrives too late for it', async () => {
+  vi.spyOn(api, 'alternatives').mockResolvedValue({ alternatives: [], refusal: { code: 'return_before_outward', detail: '', detail_zh: '' } })
+  const view = mount(JourneyRemedies, { props: brokenReturnTrip() })
+  await flushPromises()
+  expect(view.text()).toContain('Move the return first, free of charge')
+  expect(view.get('a').text()).toBe('Change the journey to Beijing South first')
+})
+
+it('warns that the return keeps its station, and that a free change counts too', async () => {
+  const view = await review(brokenReturnTrip({ ...sampleJourney().to, code: 'OLD', name_en: 'Oldtown' }).booking)
+  expect(view.text()).toMatch(/return still leaves from Oldtown.*only once/)
 })

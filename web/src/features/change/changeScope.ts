@@ -21,3 +21,9 @@ export function passengersOn(journey: BookingJourney, legs: JourneyLeg[]): (Book
     .map((passenger, index) => ({ ...passenger, index, ticket_ids: passenger.ticket_ids.filter((id) => tickets.includes(id)) }))
     .filter((passenger) => legs.every(({ ticket_ids }) => ticket_ids.some((id) => passenger.ticket_ids.includes(id))))
 }
+
+// The journeys that the booking has after this one, as far as they can still be changed.
+export const laterJourneys = (booking: Booking, journey: BookingJourney): BookingJourney[] =>
+  booking.journeys
+    .slice(booking.journeys.findIndex(({ journey_id }) => journey_id === journey.journey_id) + 1)
+    .filter((other) => other.from.code !== journey.from.code && changeableLegs(booking, other).length)

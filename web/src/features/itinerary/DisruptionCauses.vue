@@ -21,7 +21,9 @@ function causesOf(leg: JourneyLeg, before: JourneyLeg | undefined): string[] {
     arrives: clockTime(before?.expected_arrives_at ?? ''),
     departs: clockTime(leg.expected_departs_at ?? ''),
   }
-  const causes = [leg.schedule_change && 'retimed', leg.status === 'delayed' && 'delayed', leg.state !== 'valid' && leg.state]
+  // A journey's first train is missed because of the journey before it.
+  const state = leg.state === 'missed' && !before ? 'missedFirst' : leg.state
+  const causes = [leg.schedule_change && 'retimed', leg.status === 'delayed' && 'delayed', state !== 'valid' && state]
   return causes.flatMap((cause) => (cause ? t(`remedy.causes.${cause}`, values) : []))
 }
 

@@ -11,3 +11,5 @@ export function ticketsOf(booking: Booking, ids: readonly string[]): Ticket[] {
 export const ticketIdsOf = ({ legs }: Pick<BookingJourney, 'legs'>): string[] => legs.flatMap(({ ticket_ids }) => ticket_ids)
 
 export const isLive = ({ status }: Ticket): boolean => status === 'TICKETED' || status === 'RESERVED'
+
+export const isBroken = ({ legs }: BookingJourney): boolean => legs.some(({ state }) => state !== 'valid')

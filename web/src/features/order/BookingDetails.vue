@@ -50,8 +50,8 @@ const expiryText = computed(() => {
       <JourneyRemedies v-for="journey in disrupted" :key="journey.journey_id" :booking="booking" :journey="journey" />
       <GuestEmailNote v-if="isGuest" :booking="booking" />
       <OrderCheckout v-for="order in booking.orders" :key="order.order_id" :order="order" @stale="reload" />
-      <BookingTickets :booking="booking" />
       <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />
+      <BookingTickets :booking="booking" />
       <BookingPayments :booking="booking" />
     </template>
   </div>

@@ -21,7 +21,7 @@ const { run: save, pending, problem } = useAsyncAction(async (file: BookingFile)
 
 <template>
   <div>
-    <div class="-ms-4 flex flex-wrap">
+    <div class="-mx-2 flex flex-wrap *:px-2! sm:gap-x-4">
       <UiButton v-if="hasTickets" variant="quiet" :disabled="pending" @click="save('tickets.pdf')">{{ $t('order.pdf') }}</UiButton>
       <UiButton v-if="hasTickets" variant="quiet" :disabled="pending" @click="save('calendar.ics')">{{ $t('order.calendar') }}</UiButton>
       <UiButton variant="quiet" @click="invoicing = true">{{ $t('invoice.heading') }}</UiButton>

@@ -14,7 +14,13 @@ const first = computed(() => firstOrder(booking))
 <template>
   <section class="card space-y-2 p-5" :aria-label="$t('order.summary')">
     <h2 class="text-lg font-semibold">{{ $t('order.summary') }}</h2>
-    <PromoDiscount v-if="first.promo_code && first.discount" :code="first.promo_code" :discount="first.discount" />
+    <div v-if="first.promo_code && first.discount" class="space-y-1 border-b border-line pb-2">
+      <p class="flex justify-between gap-3 text-sm text-muted">
+        {{ $t('order.beforeDiscount') }}
+        <span>{{ money({ ...first.total, amount: first.total.amount + first.discount.amount }) }}</span>
+      </p>
+      <PromoDiscount :code="first.promo_code" :discount="first.discount" />
+    </div>
     <MoneyHistory v-if="booking.money.history.length" :money="booking.money" />
     <dl class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2 [&>dd]:text-end [&>dt]:text-muted">
       <template v-if="!booking.money.history.length">

@@ -19,7 +19,7 @@ export const ticketedOrders = ({ orders }: Booking): Order[] =>
 const latestOrder = (booking: Booking): Order => ticketedOrders(booking).at(-1) ?? firstOrder(booking)
 
 // A booking that was refunded or never paid has no journeys, and is known by the last that it had.
-export const knownJourneys = (booking: Booking): BookingJourney[] => (booking.journeys.length ? booking.journeys : journeysOfOrder(latestOrder(booking)))
+export const knownJourneys = (booking: Booking): BookingJourney[] => (booking.journeys.length ? booking.journeys : journeysOfOrder(...ticketedOrders(booking).slice(0, -1), latestOrder(booking)))
 
 export function summaryOf(booking: Booking): BookingSummary {
   const { status, total } = latestOrder(booking)

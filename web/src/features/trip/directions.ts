@@ -15,14 +15,25 @@ function splitAtTurn<Leg extends OrderLeg>(legs: Leg[]): Leg[][] {
   return outward.some(({ from }) => from.code && back.some(({ to }) => to.code === from.code)) ? [outward, back] : [legs]
 }
 
-// The trains of an order for which the server has given no journeys. Only for display: they name no passengers.
-export function journeysOfOrder(order: Order): BookingJourney[] {
-  const all = order.legs.flatMap((leg): JourneyLeg | [] => {
-    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg)
+function remainingLegs(order: Order, replaced: string[]): JourneyLeg[] {
+  return order.legs.flatMap((leg): JourneyLeg | [] => {
+    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg && !replaced.includes(ticket.ticket_id))
     if (!tickets[0]) return []
     const { class: code, class_name, class_name_en } = tickets[0]
     return { ...leg, class: code, class_name, class_name_en, state: 'valid', ticket_ids: tickets.map(({ ticket_id }) => ticket_id) }
   })
+}
+
+// The trains of an order and its changes, for which the server has given no journeys. Only for display: they name no passengers.
+export function journeysOfOrder(...orders: Order[]): BookingJourney[] {
+  const replaced = orders.flatMap(({ replaces }) => replaces?.ticket_ids ?? [])
+  const all: JourneyLeg[] = []
+  for (const leg of orders.flatMap((order) => remainingLegs(order, replaced))) {
+    const same = all.find(({ departure_id, from }) => departure_id === leg.departure_id && from.code === leg.from.code)
+    if (same) same.ticket_ids.push(...leg.ticket_ids)
+    else all.push({ ...leg, leg: all.length + 1 })
+  }
+  all.sort((a, b) => Date.parse(a.departs_at ?? '') - Date.parse(b.departs_at ?? '') || 0)
   return splitAtTurn(all).flatMap((legs): BookingJourney | [] => {
     const [first, last] = [legs[0], legs.at(-1)]
     return first && last ? { journey_id: first.ticket_ids[0] ?? '', from: first.from, to: last.to, status: 'confirmed', passengers: [], legs } : []

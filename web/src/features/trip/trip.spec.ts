@@ -6,7 +6,7 @@ import { api } from '@/api/endpoints'
 import { readEvents } from '@/api/eventStream'
 import { useSessionStore } from '@/stores/session'
 import { sampleBooking, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
-import { summaryOf } from './bookingSummary'
+import { knownJourneys, summaryOf } from './bookingSummary'
 import { coalesced } from './coalesced'
 import { journeysOfOrder } from './directions'
 import { useTripChanges } from './useTripChanges'
@@ -70,4 +70,13 @@ it('polls while it has no stream, and rests in a hidden tab', async () => {
   await vi.advanceTimersByTimeAsync(30_000)
   expect(readEvents).not.toHaveBeenCalled()
   scope.stop()
+})
+
+it('knows a refunded booking by its whole trip, not by its last change', () => {
+  const out = sampleOrderLeg()
+  const back = sampleOrderLeg({ leg: 2, from: out.to, to: out.from, departs_at: '2027-01-05T08:00:00+08:00' })
+  const first = sampleOrder({ status: 'REFUNDED', legs: [out, back], tickets: [sampleTicket(1), sampleTicket(2, { leg: 2 })] })
+  const replaces = { order_id: 'abc', reference: '', fee: yuan(0), ticket_ids: ['abc-2'] }
+  const change = sampleOrder({ status: 'REFUNDED', replaces, legs: [{ ...back, leg: 1 }], tickets: [sampleTicket(3)] })
+  expect(knownJourneys(sampleBooking({ orders: [first, change], journeys: [] })).map(({ journey_id }) => journey_id)).toEqual(['abc-1', 'abc-3'])
 })

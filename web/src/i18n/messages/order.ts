@@ -1,5 +1,6 @@
 export const zh = {
   balanceOnly: '暂不支持在线支付。请使用余额支付，或在支付时限内到售票窗口付款。',
+  beforeDiscount: '优惠前票价',
   calendar: '添加到日历',
   cancel: '取消订单',
   cancelConfirm: '取消后，为您保留的座位将立即释放。',
@@ -7,6 +8,7 @@ export const zh = {
   confirmed: {
     CHANGED: '改签成功，请凭新车票乘车。预订号不变。',
     PAID: '预付款已支付，正在为您候补。',
+    REFUNDED: '退款已受理，金额见下方订单信息。',
     TICKETED: '购票成功，祝您旅途愉快！',
   },
   counterOnly: '暂不支持在线支付。请在支付时限内到售票窗口付款。',
@@ -48,6 +50,7 @@ export const zh = {
 
 export const en: typeof zh = {
   balanceOnly: 'Online payment isn’t available. Pay from your balance, or at a ticket office before the time runs out.',
+  beforeDiscount: 'Price before discount',
   calendar: 'Add to calendar',
   cancel: 'Cancel booking',
   cancelConfirm: 'The seats we’re holding for you will be released.',
@@ -55,6 +58,7 @@ export const en: typeof zh = {
   confirmed: {
     CHANGED: 'Change confirmed. Your new tickets are below, under the same reference.',
     PAID: 'Deposit paid. You’re on the waitlist.',
+    REFUNDED: 'Refund confirmed. The amount is in the summary below.',
     TICKETED: 'Booking confirmed. Have a good trip!',
   },
   counterOnly: 'Online payment isn’t available. Pay at a ticket office before the time runs out.',

@@ -21,7 +21,7 @@ export const zh = {
   refunds: '不再出行？',
   routes: '改乘其他路线',
   search: '查询其他日期或到站',
-  stillValid: '车票仍然有效，也可以免费改签或退票。',
+  stillValid: '车票仍然有效。整段行程也可以免手续费改签或退票。',
   take: '选择此路线',
   until: '{time} 前免收退票费',
 }
@@ -49,7 +49,7 @@ export const en: typeof zh = {
   refunds: 'No longer travelling?',
   routes: 'Take another route',
   search: 'Search another day or destination',
-  stillValid: 'Your tickets are still valid. You can also change or refund them without a fee.',
+  stillValid: 'Your tickets are still valid. You can also change or refund the whole journey without a fee.',
   take: 'Take this route',
   until: 'No fee until {time}',
 }
