@@ -187,7 +187,11 @@ class model {
   struct left_behind {
     order_id order;
     std::uint64_t tickets = 0;
+    ticket_set others{};  // of the same party, in other orders
+
+    ticket_set party() const { return ticket_set_of({order, tickets}, others); }
   };
+  std::vector<held_ticket> tickets_in(ticket_set const&) const;
   std::optional<left_behind> next_left_behind() const;
   left_behind demand_left_behind() const;
   bool has_ticket(document_hash, departure_id) const;
@@ -198,7 +202,7 @@ class model {
                  order_reserved const&,
                  std::optional<leg_request> const& destination,
                  instant) const;
-  void demand_given_back(tickets_refunded const&, instant) const;
+  void demand_given_back(tickets_refunded const&, instant);
   void demand_policy(hold_seats const&, record const&) const;
   void demand_sold(held_ticket const&, order_reserved const&, instant at) const;
   void happen(departure_opened const&, instant);
@@ -314,6 +318,7 @@ class model {
   std::set<std::pair<order_id, departure_id>> lost_;  // until the departure is closed
   // What the record that is being folded still owes to moved, waiting and stranded orders.
   std::optional<order_id> owed_free_;
+  ticket_set owed_refunds_;
   std::set<order_id> owed_endings_;
   std::set<order_id> owed_notices_;
   std::set<order_id> owed_protection_;

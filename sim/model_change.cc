@@ -352,7 +352,9 @@ void model::happen(tickets_changed const& e, instant) {
   demand(e.credit == row.credit && count(e.returned) == left_over, "another amount came back");
   fresh.returned = e.returned;
   trips_.change(row.booking, row.parts(), e.order, fresh.tickets);
-  lose(order(row.order), {.tickets = row.tickets, .amount = 0, .changed = true});
+  for (auto const& part : row.parts()) {
+    lose(order(part.order), {.tickets = part.tickets, .amount = 0, .changed = true});
+  }
   cash_.fees += count(row.fee);
   cash_.returned += left_over;
   demand(changed_.insert(e.order).second, "order {} changed tickets twice", e.order);

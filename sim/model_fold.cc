@@ -284,7 +284,10 @@ void model::happen(order_cancelled const& e, instant at) {
   }
   if (serving_) {
     auto const next = demand_left_behind();
-    auto const* const change = change_of(next.order);
+    auto const* change = change_of(next.order);
+    for (auto const& part : next.others) {
+      change = change != nullptr ? change : change_of(part.order);
+    }
     auto const& first = orders_.at(next.order);
     auto const ends = first.status == order_status::reserved ? first.order
                       : change != nullptr                    ? change->order

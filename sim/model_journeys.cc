@@ -27,7 +27,8 @@ trip_register::ride_source model::rides() const {
     auto const& o = orders_.at(id.order);
     auto const& t = o.tickets.at(id.index);
     auto out = ride_on(t.departure, t.from, t.to);
-    out.awaits_move = !out.runs || t.place == ticket_place::none;
+    out.is_unseated = t.place == ticket_place::none;
+    out.awaits_move = !out.runs || out.is_unseated;
     out.is_freed = fee_free_.contains(id);
     out.is_marked_missed = missed_.contains(id);
     out.free_until = plain(o, id.index).free_until;

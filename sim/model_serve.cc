@@ -33,6 +33,14 @@ std::uint64_t children_left(order_view const& o, std::uint64_t behind) {
 
 }  // namespace
 
+std::vector<held_ticket> model::tickets_in(ticket_set const& set) const {
+  auto out = std::vector<held_ticket>{};
+  for (auto const id : ticket_ids_in(set)) {
+    out.push_back(orders_.at(id.order).tickets[id.index]);
+  }
+  return out;
+}
+
 std::optional<model::left_behind> model::next_left_behind() const {
   auto const departure = disrupted_.begin()->first;
   if (closed_.contains(departure)) {
@@ -40,6 +48,7 @@ std::optional<model::left_behind> model::next_left_behind() const {
   }
   auto first = std::optional<left_behind>{};
   auto bought = instant{};
+  auto all = ticket_set{};
   for (auto const& [id, o] : orders_) {
     auto mask = std::uint64_t{0};
     for (auto i = std::size_t{0}; is_live(o) && i < o.tickets.size(); ++i) {
@@ -54,9 +63,25 @@ std::optional<model::left_behind> model::next_left_behind() const {
       }
     }
     mask |= children_left(o, mask);
+    add_to(all, order_tickets{id, o.status == order_status::ticketed ? mask : 0});
     if (mask != 0 && (!first || o.created_at < bought)) {  // of one moment: by number
       first = left_behind{.order = id, .tickets = mask};
       bought = o.created_at;
+    }
+  }
+  if (!first || disrupted_.begin()->second.empty()) {
+    return first;
+  }
+  auto const ours = tickets_in(first->party());
+  auto const is_child = [](auto const& t) { return t.type == passenger_type::child; };
+  for (auto const& part : all) {
+    auto const theirs = tickets_in({part});
+    if (part.order != first->order &&
+        orders_.at(part.order).booking() == orders_.at(first->order).booking() &&
+        theirs[0].place_class == ours[0].place_class &&
+        ((theirs[0].from == ours[0].from && theirs[0].to == ours[0].to) ||
+         std::ranges::all_of(ours, is_child) || std::ranges::all_of(theirs, is_child))) {
+      first->others.push_back(part);
     }
   }
   return first;
@@ -64,6 +89,7 @@ std::optional<model::left_behind> model::next_left_behind() const {
 
 model::left_behind model::demand_left_behind() const {
   demand(!disrupted_.empty(), "somebody lost what is run");
+  demand(owed_refunds_.empty(), "only a part of a party was refunded");
   auto const next = next_left_behind();
   demand(next.has_value(), "somebody lost what is run as it was sold");
   return *next;
@@ -82,13 +108,7 @@ bool model::has_ticket(document_hash who, departure_id departure) const {
 }
 
 std::optional<leg_request> model::destination_of(left_behind const& behind, instant now) const {
-  auto const& o = orders_.at(behind.order);
-  auto party = std::vector<held_ticket>{};
-  for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
-    if (is_in(behind.tickets, i)) {
-      party.push_back(o.tickets[i]);
-    }
-  }
+  auto const party = tickets_in(behind.party());
   auto const& one = party.front();
   auto const apart = std::ranges::any_of(party, [&](auto const& t) {
     return t.from != one.from || t.to != one.to || t.place_class != one.place_class;
@@ -120,7 +140,9 @@ std::optional<leg_request> model::destination_of(left_behind const& behind, inst
                                           std::to_underlying(leg.to)),
                                seats) &&
         std::ranges::none_of(party, travels) &&
-        !route_refusal({behind.order, behind.tickets}, leg, true)) {
+        std::ranges::none_of(behind.party(), [&](order_tickets part) {
+          return route_refusal(part, leg, true).has_value();
+        })) {
       return leg;
     }
   }
@@ -151,14 +173,15 @@ void model::move_here(order_view& fresh,
   demand(e.replaces->fee == minor_units{} && e.replaces->difference_fee == minor_units{},
          "to be moved costs a fee");
   demand(leg.has_value(), "order {} was moved where it cannot be", next.order);
-  auto row = exchange_view{.order = next.order, .tickets = next.tickets, .booking = old.booking()};
+  auto row = exchange_view{.order = next.order,
+                           .tickets = next.tickets,
+                           .others = next.others,
+                           .booking = old.booking()};
   auto at = e.tickets.begin();
-  for (auto i = std::size_t{0}; i < old.tickets.size(); ++i) {
-    if (!is_in(next.tickets, i)) {
-      continue;
-    }
+  auto const party = tickets_in(next.party());
+  for (auto expected : party) {
     demand(at != e.tickets.end(), "not everybody was moved");
-    auto expected = old.tickets[i];
+    expected.leg = party.front().leg;
     expected.departure = leg->departure;
     expected.from = leg->from;
     expected.to = leg->to;
@@ -176,14 +199,19 @@ void model::move_here(order_view& fresh,
   for (auto const i : e.replaces->tickets) {
     given |= std::uint64_t{1} << i;
   }
-  demand(given == next.tickets, "other tickets were given for it");
+  demand(given == next.tickets && e.replaces->others == next.others,
+         "other tickets were given for it");
   demand(e.expires_at == now + limits_.hold_time, "moved with another deadline");
   fresh.replaces = row;
   fresh.due = {};
 }
 
-void model::demand_given_back(tickets_refunded const& e, instant now) const {
+void model::demand_given_back(tickets_refunded const& e, instant now) {
+  if (std::erase(owed_refunds_, order_tickets{e.order, ticket_mask(e.tickets)}) > 0) {
+    return;
+  }
   auto const next = demand_left_behind();
+  owed_refunds_ = next.others;
   demand(e.order == next.order, "order {} was refunded before order {}", e.order, next.order);
   demand(change_of(e.order) == nullptr, "order {} was refunded, and its change goes on", e.order);
   auto given = std::uint64_t{0};

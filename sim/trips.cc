@@ -47,7 +47,11 @@ std::vector<trip_leg> legs_held_by(document_hash passenger,
                                    order_id order,
                                    std::span<held_ticket const> tickets) {
   auto masks = std::map<std::uint8_t, std::uint64_t>{};
+  auto adults = masks;
   for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    if (tickets[i].type != passenger_type::child) {
+      adults[tickets[i].leg] |= std::uint64_t{1} << i;
+    }
     if (tickets[i].document == passenger) {
       masks[tickets[i].leg] |= std::uint64_t{1} << i;
     }
@@ -55,6 +59,7 @@ std::vector<trip_leg> legs_held_by(document_hash passenger,
   auto out = std::vector<trip_leg>{};
   for (auto const& [number, mask] : masks) {
     out.emplace_back().held = {order, mask};
+    out.back().escorts = (adults[number] & mask) == 0 ? adults[number] : 0;
   }
   return out;
 }
@@ -171,10 +176,13 @@ instant passenger_trip::free_with(std::size_t leg, ticket_set const& taken, inst
 }
 
 instant passenger_trip::free_change_until(ticket_set const& taken, instant now) const {
+  auto follows_a_break = false;
   auto until = instant::max();
   for (auto i = std::size_t{0}; i < legs.size(); ++i) {
     if (legs[i].is_among(taken)) {
-      until = std::min(until, free_with(i, taken, now));
+      until = std::min(until, follows_a_break ? open_until(i) : free_with(i, taken, now));
+    } else if (i + 1 == journey_end(i) && is_cut_off(i) && now < legs[i].closes) {
+      follows_a_break = true;
     }
   }
   return until;
@@ -203,7 +211,8 @@ std::optional<refusal_id> passenger_trip::misfit(ticket_set const& replaced,
       return meet && !is_late ? std::nullopt : std::optional{refusal_code::connection_broken};
     }
     auto const must_follow = is_move || comes_after(feeder, onward) ||
-                             legs[journey_end(a) - 1].to == legs[journey_begin(b)].from;
+                             legs[journey_end(a) - 1].to == legs[journey_begin(b)].from ||
+                             legs[journey_end(b) - 1].to == legs[journey_begin(a)].from;
     return must_follow && is_late ? std::optional{refusal_code::return_before_outward}
                                   : std::nullopt;
   };
@@ -283,24 +292,32 @@ void trip_register::refund(order_id booking,
                            tickets_refunded const& e,
                            ride_source const& ride_of) {
   auto const refunded = ticket_set{{e.order, ticket_mask(e.tickets)}};
+  auto& unseated = unseated_[e.order];
+  for (auto const i : e.tickets) {
+    unseated |= ride_of({e.order, i}).is_unseated ? std::uint64_t{1} << i : 0;
+  }
   for (auto& trip : trips_.at(booking)) {
     for (auto& leg : trip.legs) {
       if (leg.is_among(refunded)) {
         fill_ride(leg, ride_of);
         leg.is_lost = leg.awaits_move || e.cause == refund_cause::disruption;
+        leg.is_refunded = true;
       }
+      // Orders do not say why a child's ticket was refunded, so it counts as lost with an adult's
+      // seat even if the buyer gave it back.
+      leg.is_lost = leg.is_lost ||
+                    (leg.is_refunded && leg.held.order == e.order && (leg.escorts & unseated) != 0);
     }
-    std::erase_if(trip.legs,
-                  [&](trip_leg const& leg) { return leg.is_among(refunded) && !leg.is_lost; });
   }
 }
 
 booking_trips trip_register::of(order_id booking, ride_source const& ride_of) const {
   auto out = trips_.contains(booking) ? trips_.at(booking) : booking_trips{};
-  std::erase_if(out, [](passenger_trip const& trip) { return trip.legs.empty(); });
   for (auto& trip : out) {
+    std::erase_if(trip.legs, [](trip_leg const& leg) { return leg.is_refunded && !leg.is_lost; });
     std::ranges::for_each(trip.legs, [&](trip_leg& leg) { fill_ride(leg, ride_of); });
   }
+  std::erase_if(out, [](passenger_trip const& trip) { return trip.legs.empty(); });
   return out;
 }
 

@@ -26,6 +26,7 @@ struct ride {
   instant arrives{};
   bool runs = true;
   bool awaits_move = false;  // it has lost its place, and is about to be moved or refunded
+  bool is_unseated = false;  // by other coaches or a version
   bool is_freed = false;     // by an event, like the next
   bool is_marked_missed = false;
   instant free_until{};  // by its own right; 1970 without one
@@ -37,6 +38,8 @@ struct trip_leg : ride {
   order_tickets held{};
   std::size_t journey = 0;
   bool is_lost = false;
+  bool is_refunded = false;
+  std::uint64_t escorts = 0;  // of a child: the adults' tickets for this leg of the order
 
   bool is_among(ticket_set const& set) const {
     return (mask_in(set, held.order) & held.tickets) != 0;
@@ -63,7 +66,8 @@ struct passenger_trip {
   bool is_disrupted(std::size_t leg, instant now) const;
   // Until when the leg has no fee if all of `taken` are given back at once; 1970 if it has one.
   instant free_with(std::size_t leg, ticket_set const& taken, instant now) const;
-  // The earliest of those moments for the legs among `taken`.
+  // The earliest of those moments for the legs among `taken`. Those after a broken journey are
+  // free.
   instant free_change_until(ticket_set const& taken, instant now) const;
   // Why `route` cannot take the place of these tickets. A move keeps all journeys in order.
   std::optional<refusal_id> misfit(ticket_set const& replaced,
@@ -98,7 +102,8 @@ class trip_register {
   booking_trips of(order_id booking, ride_source const&) const;
 
  private:
-  std::map<order_id, booking_trips> trips_;  // their rides are filled in when they are read
+  std::map<order_id, booking_trips> trips_;     // their rides are filled in when they are read
+  std::map<order_id, std::uint64_t> unseated_;  // and refunded
 };
 
 }  // namespace chepiao::sim

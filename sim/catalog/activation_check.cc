@@ -179,6 +179,7 @@ class activation_checker {
   // Children and the other parts of a journey leave with a ticket that has lost its place.
   bool leaves_with_others(modelled_order const& order, modelled_ticket const& t) const {
     auto is_left_alone = t.held.type == passenger_type::child;
+    auto has_adult = false;  // a change may have taken them to another order
     for (auto const& other : order.tickets) {
       if (!other.is_live || other.held.leg != t.held.leg) {
         continue;
@@ -187,11 +188,12 @@ class activation_checker {
       if (!has_place && other.held.document == t.held.document) {
         return true;
       }
+      has_adult = has_adult || other.held.type != passenger_type::child;
       if (other.held.type != passenger_type::child && !leaves_with_own_parts(order, other)) {
         is_left_alone = false;
       }
     }
-    return is_left_alone;
+    return is_left_alone && has_adult;
   }
 
   bool leaves_with_own_parts(modelled_order const& order, modelled_ticket const& t) const {

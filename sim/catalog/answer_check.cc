@@ -42,6 +42,16 @@ bool is_refundable(sales_state const& sales, refund_tickets const& asked, instan
     return entry.second.replaces && mask_in(entry.second.replaces->parts(), asked.order) != 0;
   });
   auto const& tickets = sales.orders.at(asked.order).tickets;
+  // A change can leave a child in another order than its adult.
+  auto const needs_escort = [&](modelled_ticket const& t) {
+    return t.is_live && t.held.type == passenger_type::child &&
+           std::ranges::count(tickets, t.run, &modelled_ticket::run) > 0;
+  };
+  for (auto const other : sales.bookings.at(sales.orders.at(asked.order).booking)) {
+    if (other != asked.order && std::ranges::any_of(sales.orders.at(other).tickets, needs_escort)) {
+      return false;
+    }
+  }
   return asked.tickets.empty() && asked.booking_tickets.empty() && !is_changing &&
          std::ranges::any_of(tickets, &modelled_ticket::is_live) &&
          std::ranges::all_of(tickets, [&](modelled_ticket const& t) {

@@ -45,10 +45,14 @@ trip_register::ride_source sales_state::rides() const {
     out.runs = is_placed ? out.runs && run.carries(t.held.from, t.held.to)
                          : run.train.serves(out.from, out.to, std::to_underlying(run.runs_from),
                                             std::to_underlying(run.runs_to));
+    out.is_unseated = !is_placed;
     out.awaits_move = !has_place(t);
     out.is_freed = t.is_fee_free;
     out.is_marked_missed = t.is_missed;
     out.closes = run.is_closed ? instant{} : run.closes_at;
+    if (run.is_closed) {
+      return out;
+    }
     if (out.awaits_move || (t.is_fee_free && (t.is_missed || !out.runs))) {
       out.free_until = instant::max();
     } else if (t.is_fee_free) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "sim/demand.h"
@@ -43,13 +44,19 @@ change_terms change_terms_for(sales_state const& sales,
                               instant at) {
   auto const replaced = replaced_by(*e.replaces);
   auto old = std::vector<modelled_ticket const*>{};
-  auto classes = std::set<place_class_id>{};
+  auto old_legs = std::set<std::tuple<station_id, station_id, place_class_id>>{};
+  auto longest = milliseconds::min();
+  auto main_class = place_class_id{};
   auto worth = std::int64_t{0};
   auto credit = std::int64_t{0};
   for (auto const& leg : trip.legs) {
     for (auto const i : ticket_indices(leg.is_among(replaced) ? leg.held.tickets : 0)) {
       auto const& t = *old.emplace_back(&sales.ticket({leg.held.order, i}));
-      classes.insert(t.held.place_class);
+      old_legs.emplace(leg.from, leg.to, t.held.place_class);
+      if (leg.sold_arrives - leg.sold_departs > longest) {
+        longest = leg.sold_arrives - leg.sold_departs;
+        main_class = t.held.place_class;
+      }
       worth += count(t.held.price);
       credit += t.is_live ? count(t.held.price) : 0;
     }
@@ -59,14 +66,13 @@ change_terms change_terms_for(sales_state const& sales,
   }
   auto const& fresh = sales.orders.at(e.order).tickets;
   auto const is_no_upgrade = [&](modelled_ticket const& t) {
-    auto const is_offered = [&](place_class_id c) {
-      return sales.runs[t.run].coaches.coaches.at(std::to_underlying(c)).seats > 0;
-    };
+    auto const& main_coach = sales.runs[t.run].coaches.coaches.at(std::to_underlying(main_class));
     auto const leaves_lap = t.held.document == trip.passenger &&
                             old.front()->held.place == ticket_place::lap &&
                             t.held.place != ticket_place::lap;
     return !leaves_lap &&
-           (classes.contains(t.held.place_class) || std::ranges::none_of(classes, is_offered));
+           (t.held.place_class == main_class || main_coach.seats == 0 ||
+            old_legs.contains({t.sold.from.station.id, t.sold.to.station.id, t.held.place_class}));
   };
   auto const is_capped = fresh.front().sold.from.station.id == old.front()->sold.from.station.id &&
                          fresh.back().sold.to.station.id == old.back()->sold.to.station.id &&
@@ -102,8 +108,8 @@ void check_prices(model const& expected, order_reserved const& e, instant at) {
     fares += fare;
   }
   auto const discount = discount_due(sales, e, fares);
-  auto const given = count(e.promo.value_or(promo_use{}).discount);
-  demand(given == discount, "{} has a discount of {} instead of {}", e.order, given, discount);
+  auto may_be_capped = false;
+  auto must_be_capped = false;
   auto fee = std::int64_t{0};
   for (auto const& trip : sales.trips_of(e.order)) {
     auto due = std::int64_t{0};
@@ -118,11 +124,18 @@ void check_prices(model const& expected, order_reserved const& e, instant at) {
     }
     due -= discount > 0 ? due * discount / fares : 0;
     auto const terms = e.replaces ? change_terms_for(sales, e, trip, at) : change_terms{};
+    may_be_capped = may_be_capped || (terms.price_cap && due + rounding > *terms.price_cap);
+    must_be_capped = must_be_capped || (terms.price_cap && due - rounding > *terms.price_cap);
     due = std::min(due, terms.price_cap.value_or(due));
     demand(std::abs(price - due) <= rounding && price <= terms.price_cap.value_or(price),
            "a passenger of {} pays {} instead of {}", e.order, price, due);
     fee += terms.fee;
   }
+  // The old fare comes with the old discount.
+  auto const kept = e.replaces ? discount_share(sales, replaced_by(*e.replaces)) : 0;
+  auto const given = count(e.promo.value_or(promo_use{}).discount);
+  demand((given == discount && !must_be_capped) || (given == kept && may_be_capped),
+         "{} has a discount of {} instead of {}", e.order, given, must_be_capped ? kept : discount);
   auto const charged = e.replaces ? count(e.replaces->fee + e.replaces->difference_fee) : 0;
   demand(charged == fee, "the change {} has a fee of {} instead of {}", e.order, charged, fee);
 }

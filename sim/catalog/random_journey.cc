@@ -202,8 +202,10 @@ class journey_source {
   // Mostly all that is left of a journey, for the whole party.
   std::optional<chosen_legs> choose_legs() {
     auto const wants_remedy = random_.percent(50);
+    auto const may_be_changing = random_.percent(20);
     auto const* const order = pick_order(sales_, random_, [&](modelled_order const& o) {
       return o.is_paid && (o.is_notified || !wants_remedy) &&
+             (may_be_changing || !sales_.totals_of(o.booking).is_changing) &&
              std::ranges::any_of(o.tickets, [&](modelled_ticket const& t) {
                return !sales_.runs[t.run].is_closed;
              });

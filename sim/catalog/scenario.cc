@@ -248,7 +248,7 @@ class scenario {
       server_->run_timers();
     }
     auto const roll = random_.below(100);
-    if (has_journeys_ && random_.percent(70)) {
+    if (has_journeys_ && random_.percent(80)) {
       auto const draw = roll < 75 ? draw_journey_sale : draw_disruption;
       roll < 95 ? ask(draw(model_, server_->now(), random_)) : pass_time();
     } else if (roll < 68 || (is_first_release_ && roll >= 74)) {

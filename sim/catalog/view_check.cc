@@ -72,9 +72,13 @@ void check_counts(sales_state const& sales, modelled_run const& run, free_counts
 
 // In all that journeys and money are derived from.
 bool is_same_order(order_view const& a, order_view const& b) {
+  // The store keeps no credit for a change that ended unpaid.
+  auto const is_abandoned =
+      a.status == order_status::cancelled || a.status == order_status::expired;
   return a.status == b.status && a.refunded == b.refunded && a.changed == b.changed &&
-         a.due == b.due && a.returned == b.returned && a.replaces == b.replaces &&
-         a.promo == b.promo && a.routes == b.routes &&
+         a.returned == b.returned && a.booking() == b.booking() &&
+         (is_abandoned || (a.due == b.due && a.replaces == b.replaces)) && a.promo == b.promo &&
+         a.routes == b.routes &&
          std::ranges::equal(a.tickets, b.tickets, {}, &held_ticket::place, &held_ticket::place);
 }
 
