@@ -9,6 +9,8 @@ export type PriceDetails = Pick<OrderQuote, 'tickets' | 'total' | 'promo_code' |
 const overlap = (held: OrderLeg, leg: Leg): boolean =>
   Date.parse(held.departs_at ?? '') < Date.parse(leg.arrives_at) && Date.parse(leg.departs_at) < Date.parse(held.arrives_at ?? '')
 
+export const overlapsHold = (hold: Order, legs: readonly { leg: Leg }[]): boolean => legs.some(({ leg }) => hold.legs.some((held) => overlap(held, leg)))
+
 export const isUnpaid = ({ status }: Order): boolean => status === 'RESERVED' || status === 'INIT'
 
 export const heldSeats = (hold: Order | undefined, leg: Leg, classCode: string): SeatChoice[] =>
@@ -25,8 +27,8 @@ export function heldPrice({ tickets, total, promo_code, discount }: Order, passe
 // Whether `hold` explains why an order for `legs` was refused.
 export function causesRefusal(hold: Order, { code, field }: Problem, legs: readonly { leg: Leg; classCode: string; seats: SeatChoice[] }[]): boolean {
   if (code === 'unpaid_order_exists') return true
+  if (code === 'ticket_exists' || code === 'journey_conflict') return overlapsHold(hold, legs)
   return legs.some(({ leg, classCode, seats }, index) => {
-    if (code === 'ticket_exists' || code === 'journey_conflict') return hold.legs.some((held) => overlap(held, leg))
     if (!field?.startsWith(`legs[${index}]`)) return false
     return heldSeats(hold, leg, classCode).some((own) => code === 'sold_out' || (code === 'seat_taken' && seats.some((seat) => sameSeat(seat, own))))
   })

@@ -296,3 +296,20 @@ it.each([[1, true], [2, false]])('after %i of 3 cancellations, offers to replace
   await submit()
   expect(conflict.value).toEqual({ order: unpaid, canReplace })
 })
+
+it('offers to replace the hold that was made under a mistyped address', async () => {
+  expireSession()
+  useSettingsStore().settings = { guest_checkout: true } as Settings
+  const guest = useGuestStore()
+  guest.addOrders([unpaid.order_id], { token: 'old', expiresAt: '2099-01-01T00:00:00Z', email: 'li@exmaple.org' })
+  guest.email = 'li@example.org'
+  useDraftStore().placed = { orderId: unpaid.order_id, fingerprint: '', isCurrent: true }
+  vi.spyOn(guestApi, 'begin').mockResolvedValue({ token: 'new', expires_at: '2099-01-01T00:00:00Z', ordering_ends_at: '2099-01-01T00:00:00Z' })
+  vi.spyOn(api, 'order').mockResolvedValue(unpaid)
+  const cancel = vi.spyOn(api, 'cancel').mockResolvedValue({ ...unpaid, status: 'CANCELLED' })
+  const { submit, conflict } = await filledIn()
+  await submit()
+  expect([calls().length, conflict.value]).toEqual([0, { order: unpaid, canReplace: true }])
+  await submit(unpaid)
+  expect([cancel.mock.calls.length, calls().length]).toEqual([1, 1])
+})

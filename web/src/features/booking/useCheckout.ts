@@ -7,7 +7,7 @@ import { passengerBody, passengerErrors, type PassengerErrors } from '@/features
 import { useWaitlistRequest, type WaitlistRequest } from '@/features/waitlist/useWaitlistRequest'
 import { useDraftStore } from '@/stores/draft'
 import { tabRef } from '@/stores/tabState'
-import { heldPrice, isUnpaid, type PriceDetails } from './ownHold'
+import { heldPrice, isUnpaid, overlapsHold, type PriceDetails } from './ownHold'
 import { problemPlace, type ProblemPlace } from './problemPlace'
 import { useBookingLegs, type BookingLeg } from './useBookingLegs'
 import { useOrderQuote, type OrderPricing } from './useOrderQuote'
@@ -126,7 +126,10 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
     const earlier = await own.refresh()
     // It may have been paid on another device while this page was open.
     if (earlier && (isUnpaid(earlier) ? isUnchanged.value : wasResumable && earlier.status === 'TICKETED')) return resume(earlier)
-    if (draft.chosen) await send(body, request)
+    // Under another address the server sees another buyer, and would hold the same trip twice.
+    const isHeldAlready = !replaced && earlier && isUnpaid(earlier) && !buyer.owns(earlier.order_id) && overlapsHold(earlier, booking.legs.value)
+    if (isHeldAlready) own.conflict.value = { order: earlier, canReplace: true }
+    else if (draft.chosen) await send(body, request)
   })
 
   watch(action.pending, (now) => now || (replacing.value = false))

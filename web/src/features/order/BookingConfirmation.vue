@@ -2,6 +2,7 @@
 // Announces tickets, a change, a refund or a place on the waitlist that the booking got while the page was open.
 import { nextTick, ref, useTemplateRef, watch } from 'vue'
 import type { Booking } from '@/api/types'
+import { isBroken } from '@/features/itinerary/bookingTickets'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import UiNotice from '@/ui/UiNotice.vue'
 
@@ -28,6 +29,6 @@ watch(
 
 <template>
   <div v-if="reached" ref="frame" tabindex="-1" class="outline-none">
-    <UiNotice tone="good" class="font-semibold">{{ $t(`order.confirmed.${reached}`) }}</UiNotice>
+    <UiNotice tone="good" class="font-semibold">{{ $t(`order.confirmed.${reached === 'TICKETED' && booking.journeys.some(isBroken) ? 'BROKEN' : reached}`) }}</UiNotice>
   </div>
 </template>

@@ -3,8 +3,8 @@
 import { computed, nextTick, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import { until } from '@vueuse/core'
 import type { Alternative, BookingJourney, Station } from '@/api/types'
+import { refusalText } from '@/features/itinerary/refusalText'
 import RouteOption from '@/features/itinerary/RouteOption.vue'
-import { locale } from '@/i18n'
 import { dayText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useResource } from '../../composables/useResource'
@@ -70,6 +70,6 @@ defineExpose({ focusDate: () => root.value?.querySelector('input')?.focus() })
         />
       </RouteOption>
     </div>
-    <EmptyState v-else-if="routes" :heading="$t('c.counter.routes.none')" :text="found.data?.refusal?.[locale === 'zh' ? 'detail_zh' : 'detail'] ?? $t('c.counter.routes.noneText')" />
+    <EmptyState v-else-if="routes" :heading="$t('c.counter.routes.none')" :text="found.data?.refusal ? refusalText(found.data.refusal, journey) : $t('c.counter.routes.noneText')" />
   </div>
 </template>

@@ -93,6 +93,7 @@ export default {
   handOver: 'Hand over in cash',
   handOverAmount: 'Hand over {amount} in cash.',
   resumed: 'This is the result of an earlier request. If you already handed over the cash, do not do so again.',
+  alsoDue: 'This booking also has {amount} due back in cash. Record that with “Pay out”.',
   stillDue: '{amount} is still due back in cash. The customer can collect it at a counter.',
   needsShift: 'Open a shift before you handle cash',
   done: 'Done',

@@ -91,6 +91,7 @@ export default {
   handOver: '请退给旅客现金',
   handOverAmount: '请退给旅客现金 {amount}。',
   resumed: '这是此前一次操作的结果。如果现金已经交给旅客，请勿再退。',
+  alsoDue: '该订单另有 {amount} 现金待退，请一并办理退款。',
   stillDue: '还有 {amount} 现金待退，旅客可到窗口领取。',
   needsShift: '收付现金前请先开班',
   done: '完成',

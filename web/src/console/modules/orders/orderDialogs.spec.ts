@@ -1,10 +1,13 @@
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { ApiError, networkProblem } from '@/api/problem'
-import { sampleOrder, sampleTicket } from '@/test-samples'
+import { sampleOrder, sampleTicket, yuan } from '@/test-samples'
+import { counterApi } from '../counter/api'
 import { ordersApi } from './api'
 import TakeCashDialog from './TakeCashDialog.vue'
 import WaiverDialog from './WaiverDialog.vue'
+
+vi.mock('@/stores/access', () => ({ useAccessStore: () => ({ may: () => true }) }))
 
 const waiver = (tickets = [sampleTicket(1), sampleTicket(2)]) => mount(WaiverDialog, { props: { order: sampleOrder({ tickets }) } })
 
@@ -56,4 +59,12 @@ it('warns when a child would stay without an adult', async () => {
   expect(view.text()).not.toContain('without an adult')
   await view.findAll('input')[1]?.setValue(false)
   expect(view.text()).toContain('without an adult')
+})
+
+it('names the cash that is due back before more is taken', async () => {
+  vi.spyOn(counterApi, 'cash').mockResolvedValue({ due: yuan(60) } as Awaited<ReturnType<typeof counterApi.cash>>)
+  const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['old-1'] }
+  const view = mount(TakeCashDialog, { props: { order: sampleOrder({ status: 'RESERVED', replaces }) } })
+  await flushPromises()
+  expect(view.text()).toContain('¥60 due back')
 })
