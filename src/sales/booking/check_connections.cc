@@ -119,7 +119,8 @@ result<void> check_route_fits(selling_rules const& rules,
   if (first.leg == nullptr) return {};
   auto const is_ordered = [&](planned_leg a, planned_leg b) {
     return order == leg_order::of_all_journeys ||
-           starts_where_ends(rules.schedule, a.journey->legs.back(), b.journey->legs.front());
+           starts_where_ends(rules.schedule, a.journey->legs.back(), b.journey->legs.front()) ||
+           starts_where_ends(rules.schedule, b.journey->legs.back(), a.journey->legs.front());
   };
   if (before.leg != nullptr) {
     TRY(check_route_end(

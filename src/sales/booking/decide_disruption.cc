@@ -55,6 +55,34 @@ std::vector<std::uint32_t> affected_orders(book const& b, departure_row const& r
   return slots;
 }
 
+// The affected tickets of this order, then those of its booking that share their fate: a change can
+// leave a party in several orders. They have the same class, and the same stops or no adult.
+ticket_set affected_party(book const& b, order_tickets own, departure_row const& row) {
+  auto const first_of = [&](order_tickets part) { return b.ticket(ticket_ids_in({part}).front()); };
+  auto const has_adult = [&](order_tickets part) {
+    return std::ranges::any_of(ticket_ids_in({part}), [&](ticket_id id) {
+      return b.ticket(id).type != passenger_type::child;
+    });
+  };
+  auto others = ticket_set{};
+  for (auto const slot : booking_slots(b, b.slot_of(own.order))) {
+    auto const part = order_tickets{b.order(slot).id, affected(b, slot, row)};
+    if (part.order == own.order || part.tickets == 0 ||
+        b.order(slot).status != order_status::ticketed) {
+      continue;
+    }
+    auto const ours = first_of(own);
+    auto const theirs = first_of(part);
+    if (ours.place_class == theirs.place_class &&
+        ((ours.from == theirs.from && ours.to == theirs.to) || !has_adult(own) ||
+         !has_adult(part))) {
+      others.push_back(part);
+    }
+  }
+  std::ranges::sort(others, {}, &order_tickets::order);
+  return ticket_set_of(own, others);
+}
+
 // Nobody draws it, and nobody guesses it who does not know the old order's. Of the same order other
 // tickets may follow to the same departure when this one is over.
 order_id moved_id(order_id old, std::uint64_t tickets, departure_id to) {
@@ -87,15 +115,17 @@ std::optional<station_pair> stations_of(timetable const& schedule,
 }
 
 // Does the new leg still connect with the booking's earlier and later legs?
-bool fits_between_legs(
-    book const& b, sale const& s, std::uint32_t slot, std::uint64_t mask, leg_place const& place) {
-  if (!may_have_connections(b, slot)) {
+bool fits_between_legs(book const& b,
+                       sale const& s,
+                       ticket_set const& party,
+                       leg_place const& place) {
+  auto const slot = b.slot_of(party.front().order);
+  if (party.size() == 1 && !may_have_connections(b, slot)) {
     return true;
   }
   auto const route = expected_legs(s.rules.schedule, {&place, 1});
-  auto const replaced = ticket_set{{b.order(slot).id, mask}};
   return std::ranges::all_of(booking_plans(b, s, slot), [&](travel_plan const& plan) {
-    return check_route_fits(s.rules, plan, replaced, route, leg_order::of_all_journeys).has_value();
+    return check_route_fits(s.rules, plan, party, route, leg_order::of_all_journeys).has_value();
   });
 }
 
@@ -115,16 +145,14 @@ struct moved {
   std::vector<event> openings;
 };
 
-std::optional<moved> move_to(book const& b,
-                             sale const& s,
-                             std::uint32_t slot,
-                             std::uint64_t mask,
-                             departure_id other,
-                             instant now) {
-  auto const& o = b.order(slot);
-  auto const before = b.view(slot, o.status, b.refunded(slot));
+std::optional<moved> move_to(
+    book const& b, sale const& s, ticket_set const& party, departure_id other, instant now) {
+  auto const view_of = [&](order_id id) {
+    return b.view(b.slot_of(id), b.order(id).status, b.refunded(b.slot_of(id)));
+  };
+  auto const before = view_of(party.front().order);
   auto const& old = before.tickets;
-  auto const first = static_cast<std::size_t>(std::countr_zero(mask));
+  auto const first = static_cast<std::size_t>(std::countr_zero(party.front().tickets));
   auto const stations = stations_of(s.rules.schedule, before, first);
   auto const* const train = s.rules.schedule.find(other.service);
   auto const way = stations && train != nullptr ? stretch_between(*train, *stations) : std::nullopt;
@@ -135,21 +163,22 @@ std::optional<moved> move_to(book const& b,
   if (!place) {
     return std::nullopt;
   }
-  if (!fits_between_legs(b, s, slot, mask, *place)) {
+  if (!fits_between_legs(b, s, party, *place)) {
     return std::nullopt;
   }
   auto people = std::vector<held_ticket>{};
-  for (auto left = mask; left != 0; left &= left - 1) {
-    auto const index = static_cast<std::size_t>(std::countr_zero(left));
-    auto const& t = old[index];
+  for (auto const [id, index] : ticket_ids_in(party)) {
+    auto const order = view_of(id);
+    auto t = order.tickets[index];
+    t.leg = old[first].leg;
     // Who changed seats on the way, or went another one, is not moved as a party.
-    auto const own = stations_of(s.rules.schedule, before, index);
+    auto const own = stations_of(s.rules.schedule, order, index);
     auto const together = own && own->from == stations->from && own->to == stations->to &&
                           t.place_class == old[first].place_class;
     if (!together || travels_there(b, t.document, other)) {
       return std::nullopt;
     }
-    people.push_back(t);
+    people.push_back(std::move(t));
   }
   auto const seated = static_cast<std::size_t>(std::ranges::count_if(
       people, [](held_ticket const& t) { return t.place != ticket_place::lap; }));
@@ -189,19 +218,14 @@ std::optional<moved> move_to(book const& b,
 // The order for the moved tickets, in exchange for the old ones, worth the same.
 void add_move(book const& b,
               sale const& s,
-              std::uint32_t slot,
-              std::uint64_t mask,
+              ticket_set const& party,
               moved&& to,
               instant now,
               std::vector<event>& events) {
-  auto const& o = b.order(slot);
-  auto change = exchange{.order = o.id, .tickets = {}};
-  auto credit = minor_units{};
-  for (auto left = mask; left != 0; left &= left - 1) {
-    auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
-    change.tickets.push_back(index);
-    credit += b.ticket(o, index).price();
-  }
+  auto const& o = b.order(party.front().order);
+  auto const mask = party.front().tickets;
+  auto const others = ticket_set(party.begin() + 1, party.end());
+  auto change = exchange{.order = o.id, .tickets = ticket_indices(mask), .others = others};
   auto const id = moved_id(o.id, mask, to.tickets.front().departure);
   auto granted = order_affected{.order = id,
                                 .change = order_change::schedule_changed,
@@ -217,12 +241,13 @@ void add_move(book const& b,
                                      .expires_at = now + s.rules.limits.hold_time,
                                      .tickets = std::move(to.tickets),
                                      .replaces = std::move(change),
-                                     .promo = promo_share(b, {{o.id, mask}})});
+                                     .promo = promo_share(b, party)});
   events.emplace_back(tickets_changed{.order = id,
-                                      .credit = credit,
+                                      .credit = b.worth(party),
                                       .returned = {},
                                       .cause = refund_cause::disruption,
-                                      .old_order = o.id});
+                                      .old_order = o.id,
+                                      .others = others});
   events.emplace_back(order_ticketed{id});
   events.emplace_back(std::move(granted));  // the passengers did not choose this train
 }
@@ -253,35 +278,42 @@ class settlement {
       cancel(slot);
       return replacements.empty();
     }
-    auto const id = book_.order(slot).id;
-    if (book_.changes().is_changing(id)) {  // nothing can be changed for them any more
-      cancel(book_.changes().changing_to(id));
-      if (!replacements.empty()) {
-        return false;
+    auto const own = order_tickets{book_.order(slot).id, mask};
+    auto const party = replacements.empty() ? ticket_set{own} : affected_party(book_, own, row);
+    for (auto const& [id, tickets] : party) {
+      if (book_.changes().is_changing(id)) {  // nothing can be changed for them any more
+        cancel(book_.changes().changing_to(id));
+        if (!replacements.empty()) {
+          return false;
+        }
       }
     }
     for (auto const other : replacements) {
-      if (auto to = move_to(book_, sale_, slot, mask, other, now_)) {
+      if (auto to = move_to(book_, sale_, party, other, now_)) {
         if (!events_.empty()) {
           return false;
         }
-        add_move(book_, sale_, slot, mask, *std::move(to), now_, events_);
+        add_move(book_, sale_, party, *std::move(to), now_, events_);
         moved_ = true;
         return true;
       }
     }
-    add_refund(book_, slot, mask, events_);
-    protect_rest(slot, mask);
-    return true;
+    for (auto const& part : party) {
+      add_refund(book_, book_.slot_of(part.order), part.tickets, events_);
+    }
+    protect_rest(slot, party);
+    return party.size() == 1;  // the other orders are still in the caller's list
   }
   bool full(std::size_t orders) const { return moved_ || orders >= kRefundedPerRecordMax; }
   std::vector<event> take() { return std::move(events_); }
 
  private:
-  void protect_rest(std::uint32_t slot, std::uint64_t refunded) {
-    if (may_have_connections(book_, slot)) {
+  void protect_rest(std::uint32_t slot, ticket_set const& refunded) {
+    if (refunded.size() > 1 || may_have_connections(book_, slot)) {
       auto orders = booking_orders(book_, slot);
-      std::ranges::find(orders, book_.order(slot).id, &order_view::order)->refunded |= refunded;
+      for (auto& order : orders) {
+        order.refunded |= mask_in(refunded, order.order);
+      }
       std::ranges::move(protect_journeys(book_, sale_, orders, now_, next_trains::not_offered),
                         std::back_inserter(events_));
     }

@@ -90,11 +90,23 @@ result<void> add_old_terms(book const& b, sale const& s, replaced_legs& old) {
   return {};
 }
 
+// A new route for the broken journey may need the later ones out of its way.
+bool follows_broken_journey(book const& b, replaced_legs const& old, instant now) {
+  for (auto const& journey : *old.plan) {
+    if (std::ranges::count(journey.legs, old.legs.front().tickets, &journey_leg::tickets) > 0)
+      break;
+    auto const& last = journey.legs.back();
+    if (last.state != leg_state::valid && now < leg_free_until(b, last)) return true;
+  }
+  return false;
+}
+
 instant replaced_free_until(book const& b, replaced_legs const& old, instant now) {
   auto const without_fee = free_together(b, {old.plan, 1}, old.live, now);
+  auto const makes_room = follows_broken_journey(b, old, now);
   auto until = instant::max();
   for (auto const& leg : old.legs) {
-    if (!has_ticket(without_fee, leg.tickets.front())) return {};
+    if (!makes_room && !has_ticket(without_fee, leg.tickets.front())) return {};
     until = std::min(until, leg_open_until(b, leg));
   }
   return until;

@@ -18,7 +18,7 @@ struct replaced_legs {
   ticket_set lost{};
   ticket_terms terms{};  // from the first leg to the last, at the price of the live tickets
   std::vector<after_sale_rules const*> rules{};  // of each leg; null: it was sold under none
-  instant free_until{};                          // 1970: the rules apply
+  instant free_until{};                          // from then on the rules apply
 };
 
 // In the order of the passengers' first tickets in the command; they point into the plans.

@@ -252,6 +252,35 @@ TEST_F(journeys, move_a_party_only_to_a_train_that_keeps_its_connection) {
   EXPECT_EQ(fee({"AB09", "BC10"}), 0);
 }
 
+TEST_F(journeys, move_a_party_in_two_orders_as_one) {
+  buy({"BC11"}, 2);
+  pay(run(test::hold_of(2, legs({"BC10"}))));  // leaves one seat
+  auto one = change({"BC11"}, {"BC09"});
+  one.booking_tickets.pop_back();
+  run(one);
+  run(change({"BC11"}, {"BC09"}));
+  run(cancel_departure{leg("BC09").departure, {leg("BC10").departure, leg("BC11").departure}});
+  EXPECT_EQ(tickets_on({"BC11"}).size(), 2U);
+  EXPECT_EQ(booking().orders.size(), 4U);
+}
+
+TEST_F(journeys, let_the_return_make_room_for_a_new_route) {
+  buy({"AB08", "BC09", "CB17"});
+  auto later = change({"CB17"}, {"CB17"});
+  later.leg.departure.day = test::kToday + 1;
+  EXPECT_GT(count(d.machine.quote(later, d.clock.now()).value().fee), 0);
+  delay("AB08", 30);
+  EXPECT_EQ(count(d.machine.quote(later, d.clock.now()).value().fee), 0);
+}
+
+TEST_F(journeys, keep_the_return_last_after_a_change_of_destination) {
+  buy({"AB08", "BA18"});
+  run(change({"AB08"}, {"AD08"}));
+  auto later = change({"AD08"}, {"AD08"});
+  later.leg.departure.day = test::kToday + 1;
+  EXPECT_EQ(refusal_of(later), refusal_code::return_before_outward);
+}
+
 TEST_F(journeys, break_while_a_feed_skips_a_stop) {
   buy({"AB08", "BC09"});
   run(report_running{leg("AB08").departure, {{.stop = origin("AB08"), .is_skipped = true}}});

@@ -40,8 +40,8 @@ TEST(route_table, audits_what_the_console_reads) {
   constexpr auto kParts = std::to_array<std::string_view>(
       {"/dashboard", "/failed-payments", "/orders", "/customer", "/counter/", "/shifts",
        "/cash-reconciliation", "/report", "/catalog/settings", "/price-test", "/fares", "/diagram",
-       "/station-matches", "/feed", "/chart", "/departures/{id}/impact", "/passengers",
-       "/manifest", "/bookings"});
+       "/station-matches", "/feed", "/chart", "/departures/{id}/impact", "/passengers", "/manifest",
+       "/bookings"});
   for (auto const& row : api::contract::operations()) {
     auto const is_listed =
         std::ranges::any_of(kParts, [&](auto part) { return row.pattern.contains(part); });
