@@ -85,15 +85,16 @@ headline train_headline(draft const& d, order_news const& news) {
                 "We are sorry, but based on current times you will miss this train in booking {}:",
                 reference)};
     case letter_kind::not_running:
-      return {
-          d.say("车次停运或不停靠", "Cancelled or not stopping"),
-          d.say(
-              "很抱歉，订单 {} "
-              "中的这趟车已停运，或不再停靠您的车站。车票尚未退票；如果恢复运行，我们会再通知您。",
-              "We are sorry, but this train in booking {} is cancelled, or no longer stops "
-              "at your stations. Your tickets have not been refunded. If it runs after all, "
-              "we will let you know.",
-              reference)};
+      return {d.say("车次停运或不停靠", "Cancelled or not stopping"),
+              d.say("很抱歉，订单 {} "
+                    "中的这趟车已停运，或不再停靠您的车站。{}如果恢复运行，我们会再通知您。",
+                    "We are sorry, but this train in booking {} is cancelled, or no longer stops "
+                    "at your stations. {}If it runs after all, "
+                    "we will let you know.",
+                    reference,
+                    d.update.order(news.order).status == order_status::reserved
+                        ? std::string{}
+                        : d.say("车票尚未退票；", "Your tickets have not been refunded. "))};
     case letter_kind::running_again:
       return {d.say("车次恢复运行", "Running again"),
               d.say("订单 {} 中的这趟车已恢复运行，并停靠您的车站：",
@@ -223,8 +224,15 @@ void add_news(draft& d) {
       }
     }
   }
+  auto const& order = d.update.order(first.order);
+  if (outbound::is_train_change(first.kind) && order.status == order_status::reserved &&
+      !named.empty()) {
+    d.add(d.say("这些车票尚未支付，座位保留至 {}。如果行程不再合适，无需支付。",
+                "You have not paid for these tickets yet. The seats are held until {}. If the "
+                "journey no longer suits you, do not pay.",
+                d.time(named.front().current().from, order.expires_at)));
+  }
   if (first.job && !named.empty()) {
-    auto const& order = d.update.order(first.order);
     d.add(d.say("请在 {1} 前支付 {0}，否则订单将自动取消。",
                 "Please pay {} by {}, or the booking will be cancelled.", d.money(order.due),
                 d.time(named.front().current().from, order.expires_at)));

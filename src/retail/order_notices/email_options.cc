@@ -48,14 +48,26 @@ std::string party_names(draft const& d, party_journey const& journey) {
   return names;
 }
 
+std::string journey_name(draft const& d, party_journey const& journey) {
+  return d.say("{}至{}", "{} to {}", d.station(journey.legs.front().route.current().from),
+               d.station(journey.legs.back().route.current().to));
+}
+
 email_block options_card(draft const& d,
                          party_journey const& journey,
                          journey_remedies const& offers) {
   auto const open = std::span{journey.legs}.subspan(offers.first_open_leg);
   auto const& start = open.front().route.current().from;
   auto out = email_block{.style = block_style::card,
-                         .text = d.say("可选方案（{}）", "Options for {}", party_names(d, journey)),
+                         .text = d.say("{}的可选方案（{}）", "{}: options for {}",
+                                       journey_name(d, journey), party_names(d, journey)),
                          .rows = {{d.say("改乘", "New route"), new_route_offer(d, open)}}};
+  if (offers.refund_with_return && journey.first_broken_leg()) {
+    out.rows.push_back({d.say("返程安排", "Your return"),
+                        d.say("如果新路线赶不上返程，请先在订单页面免费改签返程。",
+                              "If the new route arrives too late for it, move your return first, "
+                              "free of charge, on your booking page.")});
+  }
   if (auto const& offer = offers.refund) {
     out.rows.push_back(
         {d.say("退票", "Refund"),
@@ -81,12 +93,15 @@ bool add_options(draft& d) {
                                d.update.kind() == letter_kind::order_refunded;
   auto must_choose = false;
   auto has_refund = false;
-  for (auto const& journey : d.update.booking.journeys) {
+  auto const is_paid = d.update.first_order().status != order_status::reserved;
+  auto journeys = d.update.booking.journeys;
+  std::ranges::stable_sort(journeys, {},
+                           [](party_journey const& each) { return !each.first_broken_leg(); });
+  for (auto const& journey : journeys) {
     if (auto const trains = unreachable_trains(d, journey); !trains.empty()) {
-      d.add(d.say("换乘已无法衔接，您将赶不上 {}。这些车票尚未退票。",
-                  "Your connection is broken: you can no longer reach {}. Those tickets have not "
-                  "been refunded.",
-                  trains));
+      d.add(d.say("换乘已无法衔接，您将赶不上 {}。",
+                  "Your connection is broken: you can no longer reach {}.", trains) +
+            (is_paid ? d.say("这些车票尚未退票。", " Those tickets have not been refunded.") : ""));
     }
     auto const& offers = journey.remedies;
     auto const is_broken = journey.first_broken_leg().has_value();
@@ -95,8 +110,10 @@ bool add_options(draft& d) {
       continue;
     }
     if (!is_broken) {
-      d.add(d.say("您可以凭现有车票乘车。如果行程不再合适，也可以改乘或退票：",
-                  "You can travel with your current tickets. If the journey no longer suits you:"));
+      d.add(d.say("{}的行程仍可凭现有车票乘车。如果该行程不再合适，也可以改乘或退票：",
+                  "You can still travel from {} with your current tickets. If that journey no "
+                  "longer suits you:",
+                  journey_name(d, journey)));
     }
     d.content.blocks.push_back(options_card(d, journey, *offers));
     must_choose = must_choose || is_broken;

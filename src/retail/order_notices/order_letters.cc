@@ -44,6 +44,13 @@ bool is_still_affected(order_news const& news, stored_order const& order) {
          (news.tickets & ~order.refunded) != 0;
 }
 
+// A guest can still correct a mistyped address before paying, so the link must not go there yet.
+bool is_about_guest_hold(letter const& message, booking_update const& update) {
+  return outbound::is_train_change(message.kind) &&
+         message.facts.contains(outbound::kOrderLinkFact) &&
+         update.first_order().status == order_status::reserved;
+}
+
 }  // namespace
 
 // News of one row of the journal, which is told as a whole.
@@ -149,8 +156,11 @@ std::optional<std::vector<letter>> order_letters::impl::write(
   auto out = std::vector<letter>{};
   for (auto const& [update, recipients] : updates) {
     for (auto const& to : recipients) {
-      out.push_back(to.is_channel ? push_message(update, catalog->schedule(), to)
-                                  : booking_email(update, catalog->schedule(), with.buyers, to));
+      auto message = to.is_channel ? push_message(update, catalog->schedule(), to)
+                                   : booking_email(update, catalog->schedule(), with.buyers, to);
+      if (!is_about_guest_hold(message, update)) {
+        out.push_back(std::move(message));
+      }
     }
   }
   return out;

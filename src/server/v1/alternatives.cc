@@ -123,8 +123,34 @@ contract::JourneyAlternative alternative_json(request_context const& c,
   return out;
 }
 
+// When the first of the trains that these passengers take after this journey is due to leave.
+instant next_departure_after(found_booking const& booking, party_journey const& journey) {
+  auto next = instant::max();
+  for (auto const& other : booking.journeys) {
+    auto const shared =
+        std::ranges::find_first_of(other.passengers, journey.passengers, {},
+                                   &passenger_ref::passenger, &passenger_ref::passenger);
+    if (shared == other.passengers.end()) continue;
+    for (auto const& leg : other.legs) {
+      auto const departs = leg.route.current().from.at;
+      if (leg.state != leg_state::lost && departs > journey.legs.back().route.current().from.at)
+        next = std::min(next, departs);
+    }
+  }
+  return next;
+}
+
+// The engine reports an overlap with the party's own return as it does one with any other ticket.
+bool clashes_with_return(change_candidate const& refused, instant return_departs) {
+  auto const code = refused.cost.error().code;
+  return code == refusal_code::return_before_outward ||
+         (code == refusal_code::journey_conflict &&
+          refused.legs.back().route.current().to.at >= return_departs);
+}
+
 result<contract::JourneyAlternatives> alternatives_json(request_context const& c,
-                                                        change_candidates const& all) {
+                                                        change_candidates const& all,
+                                                        instant return_departs) {
   auto out = contract::JourneyAlternatives{};
   for (auto const& each : all) {
     if (each.cost) {
@@ -134,7 +160,10 @@ result<contract::JourneyAlternatives> alternatives_json(request_context const& c
     }
   }
   if (out.alternatives.empty() && !all.empty()) {
-    auto const code = all.front().cost.error().code;
+    auto code = all.front().cost.error().code;
+    for (auto const& each : all) {
+      if (clashes_with_return(each, return_departs)) code = refusal_code::return_before_outward;
+    }
     auto const has_left_engine = code == refusal_code::unknown_order;
     auto const& why = row_of(has_left_engine ? refusal_code::change_too_late : code);
     out.refusal = contract::JourneyAlternativesRefusal{
@@ -149,6 +178,7 @@ async_result<contract::JourneyAlternatives> quoted_alternatives(
     request_context const& c, found_booking booking, contract::AlternativesQuery const& query) {
   auto const journey = TRY(journey_in_path(c, booking));
   auto const criteria = TRY(alternative_criteria_of(c, query));
+  auto const return_departs = next_departure_after(booking, journey);
   auto plan = [&c, journey, criteria, found = std::move(booking)] {
     auto routes = alternative_routes(c, journey, criteria);
     routes.resize(
@@ -158,10 +188,12 @@ async_result<contract::JourneyAlternatives> quoted_alternatives(
     });
     return quote_routes(c, found, std::move(routes));
   };
-  return c.run_on(pool_name::planners, std::move(plan)).then([&c](change_candidates quoted) {
-    return c.run_on(pool_name::readers,
-                    [&c, all = std::move(quoted)] { return alternatives_json(c, all); });
-  });
+  return c.run_on(pool_name::planners, std::move(plan))
+      .then([&c, return_departs](change_candidates quoted) {
+        return c.run_on(pool_name::readers, [&c, return_departs, all = std::move(quoted)] {
+          return alternatives_json(c, all, return_departs);
+        });
+      });
 }
 
 }  // namespace chepiao::api::v1

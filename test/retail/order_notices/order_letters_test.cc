@@ -14,6 +14,7 @@
 #include "notify/outbox/letter_bytes.h"
 #include "platform/base/order_reference.h"
 #include "platform/db/sql.h"
+#include "retail/order_notices/booking_email.h"
 #include "retail/watch/watch_order.h"
 #include "test/notify/outbox/letters.h"
 #include "test/retail/order_notices/a_journey.h"
@@ -95,7 +96,7 @@ class letters_about_orders : public testing::Test {
                                }
                                return {{"alice@example.org", outbound::language::en, is_channel_}};
                              },
-                             .buyers = test::guest_buyers(),
+                             .buyers = buyers_,
                              .sales = sales_},
         box_->position().value_or(0));
   }
@@ -149,6 +150,7 @@ class letters_about_orders : public testing::Test {
   std::unique_ptr<projector> projected_;
   std::unique_ptr<outbound::outbox> box_;
   std::unique_ptr<order_letters> letters_;
+  buyer_lookup buyers_ = test::guest_buyers();
   bool is_channel_ = false;
   pipeline* sales_ = nullptr;
   std::uint64_t seq_ = 0;
@@ -183,6 +185,41 @@ TEST_F(letters_about_orders, give_a_delay_and_promise_nothing_else) {
   ASSERT_EQ(all.size(), 1U);
   EXPECT_TRUE(email_says(all[0], "Departs: Sun 22 Nov 2026, 08:20 (expected, 20 min late)"));
   EXPECT_FALSE(email_says(all[0], "without a fee"));
+}
+
+TEST_F(letters_about_orders, skip_the_hold_of_a_guest_and_call_that_of_an_account_unpaid) {
+  buy(1, kAlice);
+  auto const stopped = order_affected{order_number(1), order_change::not_running, {0}, {}, true};
+  EXPECT_TRUE(told_of({stopped}).empty());
+  close();
+  buyers_.link = [](auto const&...) { return booking_link{"https://rail.example/orders/1"}; };
+  open();
+  auto const all = told_of({stopped});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(email_says(all[0], "You have not paid"));
+  EXPECT_FALSE(email_says(all[0], "refunded"));
+}
+
+TEST_F(letters_about_orders, name_each_disrupted_journey_and_start_with_the_broken_one) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto update = update_of(store_.find_booking(order_number(1)).value(),
+                          {{.kind = letter_kind::not_running, .order = order_number(1)}},
+                          *catalog_.current());
+  auto& journeys = update.booking.journeys;
+  auto broken = journeys.at(0);
+  journeys[0].remedies = journey_remedies{};
+  broken.remedies =
+      journey_remedies{.refund_with_return = refund_offer{.tickets = {}, .until = test::kMorning}};
+  broken.legs[0].state = leg_state::not_running;
+  std::swap(broken.legs[0].route.sold.from.station, broken.legs[0].route.sold.to.station);
+  journeys.push_back(broken);
+  auto const email = booking_email(update, world_.schedule, buyers_,
+                                   {"alice@example.org", outbound::language::en});
+  EXPECT_TRUE(email_says(email, "move your return first, free of charge"));
+  EXPECT_TRUE(email_says(email, "still travel from Aton to Bton"));
+  auto const text = outbound::text_of(email, "Rail").plain;
+  EXPECT_LT(text.find("Bton to Aton: options for Ines"), text.find("still travel"));
 }
 
 TEST_F(letters_about_orders, give_a_channel_the_offered_train_but_no_name_token_or_file) {

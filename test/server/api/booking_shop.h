@@ -34,6 +34,7 @@ class booking_shop : public testing::Test {
     add("G21", "Cton", "Dton", 10);
     add("G22", "Cton", "Dton", 11, 2);
     add("G31", "Cton", "Aton", 20);
+    add("G32", "Bton", "Aton", 14);
     out.rates["first"] = 160'000;
     out.after_sale = rulebook::built_in();
     out.finish();

@@ -175,6 +175,14 @@ TEST_F(bookings, refuse_what_cannot_be_travelled) {
   EXPECT_EQ(refusal_of("POST", "orders", purchase({ride("G1"), ride("G11")})), "connection_broken");
 }
 
+TEST_F(bookings, name_the_return_that_a_new_route_overlaps) {
+  auto const order = buy({ride("G1"), ride("G32")});
+  cancel("G1");
+  for (auto const* const query : {"", "?date=2026-11-23"}) {
+    EXPECT_EQ(at(get(alternatives_path(order) + query), "/refusal/code"), "return_before_outward");
+  }
+}
+
 TEST_F(bookings, change_to_another_day_place_and_seat_with_their_discount) {
   staff_post("promo-codes", {{"code", "HALF"}, {"percent_off", 50}});
   auto wanted = purchase({ride("G1", 5), ride("G11", 5)});
