@@ -226,9 +226,10 @@ bool order_reader::is_test(order_record const& latest) {
         add_to(sources, part);
       }
     }
-    if (visited == sources.size() || !orders_.find(sources[visited++].order, earlier)) {
+    if (visited == sources.size() || !orders_.find(sources[visited].order, earlier)) {
       return false;
     }
+    ++visited;
   }
 }
 
