@@ -44,8 +44,9 @@ async function freePorts(count) {
 export class Kafka {
   // Keeps its data and kafka.log in `folder`. Ports that are not given are free ones. `properties` add to
   // server.properties or replace its lines; a function gets the two ports and returns them. `spawn` starts the broker.
-  constructor(folder, { port = 0, controllerPort = 0, properties = {}, spawn = spawnProcess } = {}) {
-    Object.assign(this, { folder, port, controllerPort, properties, spawn })
+  // `formatOptions` are for the tool that formats its storage.
+  constructor(folder, { port = 0, controllerPort = 0, properties = {}, spawn = spawnProcess, formatOptions = [] } = {}) {
+    Object.assign(this, { folder, port, controllerPort, properties, spawn, formatOptions })
   }
 
   // For `serve --kafka` and `kcat -b`; known after the first start.
@@ -66,7 +67,7 @@ export class Kafka {
     this.controllerPort ||= controllerPort
     const settings = this.#writeSettings()
     if (!existsSync(join(this.folder, 'data', 'meta.properties'))) {
-      await execute('java', [...java, 'kafka.tools.StorageTool', 'format', `--cluster-id=A${randomBytes(16).toString('base64url').slice(1)}`, '--config', settings])
+      await execute('java', [...java, 'kafka.tools.StorageTool', 'format', `--cluster-id=A${randomBytes(16).toString('base64url').slice(1)}`, '--config', settings, ...this.formatOptions])
     }
     const broker = this.spawn('java', [...java, 'kafka.Kafka', settings], { stdio: ['ignore', 'ignore', 'pipe'] })
     const killAtExit = () => broker.kill('SIGKILL')

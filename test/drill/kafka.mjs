@@ -180,6 +180,8 @@ async function commands(check, { shop, folder, flags, kafkaFlags, webhooks, kafk
   const [right, wrong] = await Promise.all([command('check', ...data, ...flags), command('check', ...data, ...kafkaFlags('private-mistake'), '--webhooks', join(folder, 'wrong.toml'))])
   check('check accepts the destinations', right.code === 0 && right.text.match(/^ok +events/gm)?.length === 3, right.text)
   check('check names a wrong password and a wrong secret', wrong.code === 1 && /FAILED +events +kafka: .*[Aa]uthentication[^]*FAILED +events +webhook:orders-only: .*401/.test(wrong.text), wrong.text)
+  const scram = await command('check', ...data, ...kafkaFlags(kafkaPassword, 'SCRAM-SHA-512'))
+  check('SCRAM works, or check says which library it needs', /^(ok +events +kafka accepts|FAILED +events +kafka: .*install librdkafka 2\.6\.1)/m.test(scram.text), scram.text)
   const before = await readKafkaEvents(kafka.brokers)
   const from = Number(before.find((event) => typeOf(event) === 'order.granted').seq)
   await mustRun('events', 'replay', 'kafka', '--from', String(from), ...data)

@@ -128,6 +128,24 @@ bool is_transient(rd_kafka_resp_err_t code) {
          code == RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE;
 }
 
+// Before 2.6.1, librdkafka repeats its own nonce in the last SCRAM message. Kafka 4
+// takes that for a wrong password.
+std::string scram_advice(kafka_settings const& settings) {
+  constexpr auto kFirstFixedVersion = 0x02060100;
+  auto const uses_scram = std::ranges::any_of(settings.properties, [](auto const& each) {
+    return each.name.starts_with("sasl.mechanism") && each.value.starts_with("SCRAM");
+  });
+  if (!uses_scram || rd_kafka_version() >= kFirstFixedVersion) {
+    return {};
+  }
+  return fmt::format(
+      "librdkafka {0} cannot sign in to Kafka 4 with SCRAM. Use sasl.mechanism=PLAIN "
+      "over TLS, or install librdkafka 2.6.1 or later as docs/operations/event-delivery.md says "
+      "(librdkafka {0} 无法用 SCRAM 登录 Kafka 4，请改用 PLAIN，或安装 2.6.1 "
+      "及以上版本)",
+      rd_kafka_version_str());
+}
+
 class kafka_sink final : public event_sink {
  public:
   explicit kafka_sink(kafka_settings settings) : settings_{std::move(settings)} {
@@ -135,6 +153,9 @@ class kafka_sink final : public event_sink {
       topics_.push_back(fmt::format("{}.{}", settings_.topic_prefix, name));
     }
     connect();
+    if (auto const advice = scram_advice(settings_); !advice.empty()) {
+      spdlog::warn("{}", advice);
+    }
   }
 
   std::expected<std::size_t, delivery_failure> deliver(std::span<public_event const> events,
@@ -175,13 +196,18 @@ class kafka_sink final : public event_sink {
         auto const is_local = code < RD_KAFKA_RESP_ERR__END && !reports_.error.empty();
         return std::unexpected{delivery_failure{
             .message =
-                is_local ? reports_.error : fmt::format("{}: {}", name, rd_kafka_err2str(code))}};
+                is_local ? last_error() : fmt::format("{}: {}", name, rd_kafka_err2str(code))}};
       }
     }
     return {};
   }
 
  private:
+  std::string last_error() const {
+    auto const advice = reports_.is_login_refused ? scram_advice(settings_) : std::string{};
+    return advice.empty() ? reports_.error : fmt::format("{}. {}", reports_.error, advice);
+  }
+
   rd_kafka_resp_err_t look_up(std::string const& name) {
     auto const handle = kafka_topic{rd_kafka_topic_new(producer_.get(), name.c_str(), nullptr)};
     if (!handle) {
@@ -226,7 +252,7 @@ class kafka_sink final : public event_sink {
                                         ? fmt::format("no acknowledgement in {} s; check the "
                                                       "brokers, and that the topics {}.* exist",
                                                       kKafkaTimeout.count(), settings_.topic_prefix)
-                                        : reports_.error};
+                                        : last_error()};
     producer_.reset();
     return out;
   }
