@@ -26,7 +26,10 @@ chepiao_library(platform/journal
   PUBLIC platform/base
   PRIVATE platform/crypto platform/db
   EXTERNAL SQLite::SQLite3)
-chepiao_library(platform/cluster PUBLIC platform/db EXTERNAL Boost::json spdlog::spdlog)
+chepiao_library(platform/cluster
+  PUBLIC platform/db
+  PRIVATE platform/text
+  EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(platform/render
   PUBLIC platform/base
   PRIVATE platform/text
@@ -247,7 +250,8 @@ chepiao_library(server/storage
     retail/waiting_room retail/watch server/event_relay
   EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(server/settings
-  PUBLIC identity/abuse identity/oidc planning/catalog_versions server/common server/event_relay
+  PUBLIC identity/abuse identity/oidc planning/catalog_drafts planning/realtime server/common
+    server/event_relay
   PRIVATE server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/jobs
@@ -266,8 +270,8 @@ chepiao_library(server/listeners
   PRIVATE server/agency
   EXTERNAL Boost::json OpenSSL::Crypto spdlog::spdlog)
 chepiao_library(server/cluster
-  PUBLIC server/wiring
-  PRIVATE platform/cluster platform/http_proxy server/listeners server/ops
+  PUBLIC platform/cluster server/wiring
+  PRIVATE platform/http_proxy server/agency server/listeners server/ops
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/control
   PUBLIC server/wiring

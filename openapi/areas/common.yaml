@@ -418,6 +418,7 @@ schemas:
             outcome_unknown,
             not_leader,
             catching_up,
+            node_unfit,
             guest_checkout_off,
             account_required,
             guest_link_invalid,

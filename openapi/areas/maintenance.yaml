@@ -348,11 +348,11 @@ schemas:
 
   ClusterNode:
     type: object
-    required: [name, role, address, release, applied_seq, lag_rows, catalog_version, key_fingerprints, seen_ms_ago]
+    required: [name, role, address, release, applied_seq, lag_rows, catalog_version, key_fingerprints, seen_ms_ago, problems]
     additionalProperties: false
     properties:
       name: {type: string}
-      role: {type: string, enum: [leader, follower, starting, lost], description: "`lost`: no report for 5 seconds."}
+      role: {type: string, enum: [leader, follower, starting, unfit, lost], description: "`unfit`: it has `problems`. `lost`: no report for 5 seconds."}
       address: {type: string, description: Where it serves HTTP.}
       release: {type: string}
       applied_seq: {type: integer, description: The last journal row that it has applied.}
@@ -360,3 +360,12 @@ schemas:
       catalog_version: {type: integer}
       key_fingerprints: {type: string, description: "Of the keys in its key file, separated by spaces."}
       seen_ms_ago: {type: integer, description: The age of its last report.}
+      problems: {type: array, items: {$ref: ClusterNodeProblem}, description: "While it has one, it is not elected."}
+
+  ClusterNodeProblem:
+    type: object
+    required: [code, detail]
+    additionalProperties: false
+    properties:
+      code: {type: string, description: "`clock_skew`, `name_taken`, `settings_differ`, `too_few_connections`, `database_behind` or `cannot_follow`. Releases may add others."}
+      detail: {type: string, description: "The values concerned, such as the names of settings. May be empty."}

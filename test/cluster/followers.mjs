@@ -10,6 +10,7 @@ import { runCases } from '../dev/cases.mjs'
 import { Agency, agencySettings, Terminal } from '../drill/agency-office.mjs'
 import { Draft } from '../drill/catalog-drafts.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { withStoreLocked } from '../drill/postgres.mjs'
 import { retryOverloaded } from '../drill/retry-overloaded.mjs'
 import { run, Server, writeLine } from '../drill/server.mjs'
 import { zip } from '../drill/zip-writer.mjs'
@@ -187,7 +188,8 @@ await runCases({
   },
 
   async 'catches up from an empty folder, also with --agency-only'() {
-    const late = cluster.node('third', key, ...flags, '--agency-only')
+    // Only a demo has both that and the sandbox, which must be as on the other nodes.
+    const late = cluster.node('third', key, ...flags, '--agency-only', '--demo')
     await late.start()
     const client = new Client(late.port)
     const expected = await atLeader.call('GET', search)
@@ -251,6 +253,30 @@ await runCases({
     assert.equal(await statusOf(port, '/healthz'), 0)
   },
 
+  async 'reports its read models, snapshots and shedding'() {
+    const names = ['projection_given_up', 'reporting_failures_total', 'snapshots_failed_total', 'overloaded_total{urgency="money",why="lag"}']
+    for (const name of names) assert.equal(await metric(`chepiao_${name}`), 0, name)
+    assert((await metric('chepiao_projection_applied_seq')) > 0)
+  },
+
+  async 'a locked table pauses its writes, and does not end the leader'() {
+    const locked = (table, action) => withStoreLocked({ database: cluster.url }, { table }, action)
+    const signUp = { body: { username: 'lock', password: 'drill-password-1', email: 'lock@example.org' }, key: 'lock' }
+    const refused = await locked('chepiao_identity.accounts', () => atLeader.callOnce('POST', '/api/v1/accounts', signUp))
+    assert.deepEqual([refused.status, refused.body.code], [503, 'storage_failed'])
+    assert.match(leader.output, /lock timeout/)
+    assert.equal((await atLeader.call('POST', '/api/v1/accounts', signUp)).status, 201)
+
+    const { waiting } = await locked('chepiao_sales_journal.journal', async () => {
+      const decided = hold(atLeader)
+      await until('the log line', () => leader.output.includes('writing a journal failed'))
+      const later = await atLeader.callOnce('POST', '/api/v1/orders', { body: order(departure, 'AAA', 'CCC', 999), token, key: 'paused' })
+      assert.deepEqual([later.status, later.body.code], [503, 'storage_failed'])
+      return { waiting: decided }
+    })
+    assert.equal((await waiting).status, 201)
+  },
+
   async 'without the database, searches go on and state their age'() {
     const before = await localAfter(atFollower, search, await atLeader.call('GET', search))
     link.block()
@@ -263,8 +289,17 @@ await runCases({
     assert((await metric('chepiao_follower_data_age_seconds')) >= 4)
     assert.equal(await statusOf(follower.port, '/readyz'), 200)
     assert.equal(free(await atFollower.call('GET', search, after(held))), free(before) - 1)
+
+    await until('the database has been silent for long', async () => (await metric('chepiao_follower_data_age_seconds')) > 6)
+    const forwarded = await hold(atFollower)
+    assert.equal(forwarded.status, 201, forwarded.text)
+    leader.process.kill('SIGSTOP')
+    await until('it leaves the pool without the leader too', async () => (await statusOf(follower.port, '/readyz')) === 503)
+    assert.equal((await atFollower.call('GET', search)).text, before.text)
+    leader.process.kill('SIGCONT')
+    await until('it is back in the pool', async () => (await statusOf(follower.port, '/readyz')) === 200)
     link.heal()
-    assert.equal(free(await localAfter(atFollower, search, held)), free(before) - 1)
+    assert.equal(free(await localAfter(atFollower, search, forwarded)), free(before) - 2)
   },
 
   async 'a write that waits for a frozen leader ends when the leader is gone, and is not sent again'() {
@@ -285,8 +320,19 @@ await runCases({
     assert.equal((await atFollower.call('GET', search, { headers: { 'journal-position': '999999' } })).body.code, 'no_leader')
     assert.equal(free(await atFollower.call('GET', search, { headers: { cookie: 'chepiao_position=999999' } })), before)
 
-    cluster.sql("UPDATE chepiao.leader SET node = '', renewals = renewals + 1")
+    for (const path of ['/api/get_task', '/api/book_pnr', '/api/v1/agent/enrol']) {
+      const { status, headers, body } = await atFollower.callOnce('POST', path, { body: {} })
+      assert.deepEqual([status, headers['retry-after'], body.code, Object.keys(body).join()], [503, '1', 42901, 'code,msg,requestId,data,serverTime'])
+    }
+
+    await withStoreLocked({ database: cluster.url }, { table: 'chepiao_sales_journal.journal' }, async () => {
+      cluster.sql("UPDATE chepiao.leader SET node = '', renewals = renewals + 1")
+      await until('it is elected', () => follower.output.includes('won the lease'))
+      assert.equal(await metric('chepiao_cluster_leader'), 0)
+    })
     await until('the follower leads', async () => (await statusOf(follower.port, '/leaderz')) === 200)
+    await until('it says so', async () => (await metric('chepiao_cluster_leader')) === 1)
+    assert.match(follower.output, /took over the follower's state at row \d+, and applied [01] later rows/)
     assert.equal((await atFollower.call('POST', '/api/v1/orders', write)).status, 201)
     assert.equal(free(await atFollower.call('GET', search)), before - 1)
     assert.equal((await atFollower.call('GET', '/api/v1/orders?limit=100', { token })).body.orders.length, passengers)

@@ -31,8 +31,9 @@ export function storedBytes(url) {
   return Buffer.from(done.stdout.replace(/\\\\x([0-9a-f]+)/g, (_, hex) => Buffer.from(hex, 'hex').toString('latin1')), 'latin1')
 }
 
-/** Frees the lease of a node that is known to have ended, so that the next one need not wait for it. */
-export const releaseLease = (url) => execute("UPDATE chepiao.leader SET node = '', address = '', renewals = renewals + 1", url)
+/** Frees the lease of a node that is known to have ended, so that the next one need not wait for it, and may have other settings. */
+export const releaseLease = (url) =>
+  execute("UPDATE chepiao.leader SET node = '', address = '', renewals = renewals + 1; DELETE FROM chepiao.cluster_settings", url)
 
 /** Makes a server's writes to a store wait while `action` runs. `table` is the one to lock on PostgreSQL. */
 export async function withStoreLocked(server, { file, table }, action) {

@@ -32,6 +32,7 @@ function routeRow(operation) {
     is_body_required: operation.body?.required && !operation.body['x-unchecked']?.includes('required'),
     status: successes(operation)[0][0],
     cache: named('cache_rule', operation.cache),
+    has_envelope: JSON.stringify(operation.responses.default ?? '').includes('SignedAnswer') || undefined,
   })},\n`
 }
 

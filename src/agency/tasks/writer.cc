@@ -97,7 +97,7 @@ void writer::enqueue(request asked, books are) {
       return refusal_code::stopping;
     }
     if (is_full_) {
-      return refusal_code::storage_full;
+      return full_refusal_;
     }
     if (queued_.size() >= limits_.queue_max) {
       ++figures_.shed;
@@ -129,7 +129,7 @@ writer::figures writer::count() const {
   auto const lock = std::lock_guard{mutex_};
   auto out = figures_;
   out.queue_depth = queued_.size();
-  out.is_full = is_full_;
+  out.is_full = is_full_ && full_refusal_ == refusal_code::storage_full;
   return out;
 }
 
@@ -392,11 +392,15 @@ bool writer::make(std::function<void()> const& write) {
       if (e.cause() == failure_cause::storage_full) {
         throw journal::storage_full{e.what()};
       }
+      if (e.primary_code() == SQLITE_BUSY) {
+        throw journal::storage_locked{e.what()};
+      }
       throw;
     }
   };
   auto const is_written = journal::write_durably(
-      attempt, [&] { return wait_for_room(); }, [&](char const* why) { fail(why); });
+      attempt, [&](refusal_id why) { return wait_for_room(why); },
+      [&](char const* why) { fail(why); });
   if (is_written && is_full_.exchange(false)) {
     given_.gate.set_stuck(false);
   }
@@ -404,18 +408,19 @@ bool writer::make(std::function<void()> const& write) {
 }
 
 // Who comes meanwhile is refused: nothing can be decided on top of what may never be written.
-bool writer::wait_for_room() {
+bool writer::wait_for_room(refusal_id why) {
   try {
     backlog_.enter();               // the log of bureau.db may have room still
   } catch (sql::error const&) {  // it is met again when they are due
   }
   auto lock = std::unique_lock{mutex_};
   is_full_ = was_full_ = true;
+  full_refusal_ = why;
   given_.gate.set_stuck(true);  // that may take long: no reader waits for it
   auto refused = std::exchange(queued_, {});
   lock.unlock();
   for (auto& one : refused) {
-    one(refusal_code::storage_full);
+    one(why);
   }
   lock.lock();
   bell_.wait_for(lock, journal::kFullDiskRetry, [&] { return is_stopping_; });

@@ -166,7 +166,7 @@ class writer {
   void flush();
   void tell(std::vector<request>& all, bool is_kept);
   bool make(std::function<void()> const& write);
-  bool wait_for_room();
+  bool wait_for_room(refusal_id why);
   void write_papers();
   void write_journal();
   void enter_backlog();
@@ -191,7 +191,8 @@ class writer {
   bool is_stopping_ = false;
   figures figures_;
 
-  std::atomic<bool> is_full_ = false;  // the disk
+  std::atomic<bool> is_full_ = false;  // the disk, or a table is locked
+  refusal_id full_refusal_ = refusal_code::storage_full;  // under the mutex
 
   // The writer's thread's own:
   instant now_;

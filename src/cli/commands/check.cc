@@ -6,9 +6,11 @@
 #include <expected>
 #include <filesystem>
 #include <future>
+#include <initializer_list>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -24,11 +26,13 @@
 #include "retail/payment/provider_check.h"
 #include "retail/payment/set_up.h"
 #include "server/cluster/database_check.h"
+#include "server/cluster/leader_requirements.h"
 #include "server/settings/commands.h"
 #include "server/settings/event_destinations.h"
 #include "server/settings/exit_code.h"
 #include "server/settings/listen_address.h"
 #include "server/settings/mail_setup.h"
+#include "server/settings/realtime_options.h"
 #include "server/settings/server_config.h"
 #include "server/storage/catalogue.h"
 
@@ -65,6 +69,8 @@ class setup_check {
       step("database", &setup_check::check_database);
     }
     step("settings", &setup_check::check_settings);
+    step("listeners", &setup_check::check_listeners);
+    step("feeds", &setup_check::check_feeds);
     step("sandbox", &setup_check::check_sandbox);
     step("payments", &setup_check::check_payments);
     step("mail", &setup_check::check_mail);
@@ -102,10 +108,44 @@ class setup_check {
   }
 
   void check_database() {
-    auto const warnings = check_cluster_database(arguments_.cluster);
+    auto const found = check_cluster_database(arguments_);
     print("ok", "the database is reachable, and the key file matches it");
-    for (auto const& each : warnings) {
+    for (auto const& each : found.failures) {
+      fail(each);
+    }
+    for (auto const& each : found.warnings) {
       warn(each);
+    }
+  }
+
+  void check_feeds() {
+    auto const has_timetable = !fetcher_options_of(arguments_.realtime).url.empty();
+    auto const has_realtime = !poller_options_of(arguments_.realtime).urls.empty();
+    if (has_timetable || has_realtime) {
+      print("ok", "the addresses and header files are well-formed");
+    }
+  }
+
+  // A port in use is no failure, because the server itself may be running.
+  void check_listeners() {
+    auto const& a = arguments_;
+    for (auto const& [listen, certificate] :
+         std::initializer_list<std::pair<std::string, http::tls_files>>{
+             {a.listen, {a.tls_certificate, a.tls_key}},
+             {a.wire12306, {a.wire12306_certificate, a.wire12306_key}},
+             {a.grpc.listen, {a.grpc.certificate, a.grpc.key}},
+             {a.host_lines, {}},
+             {a.monitoring.metrics_listen, {}},
+             {a.cluster.peer_listen, {}}}) {
+      try {
+        reserve_port(listen, certificate);
+      } catch (std::system_error const& e) {
+        if (e.code() != std::errc::address_in_use) {
+          fail(e.what());
+        } else if (!a.cluster.database.empty()) {
+          warn(fmt::format("{} is in use. That is right only if this node is running.", listen));
+        }
+      }
     }
   }
 

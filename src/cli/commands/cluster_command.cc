@@ -5,6 +5,7 @@
 #include <string>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
 #include "platform/cluster/cluster_status.h"
@@ -13,8 +14,9 @@
 namespace chepiao::app {
 namespace {
 
-struct cluster_status_arguments {
+struct cluster_arguments {
   std::string database;
+  std::string node;
   bool is_json = false;
 };
 
@@ -23,7 +25,7 @@ void print_cluster(cluster::cluster_status const& status) {
              status.lease.seems_held() ? status.lease.node : "none", status.lease.epoch,
              status.journal_end);
   fmt::print("standbys  {}\n\n",
-             status.replication.is_required
+             status.replication.is_required()
                  ? fmt::format("{} synchronous", status.replication.synchronous_standbys)
                  : "none required: data is lost if the database server is lost");
   constexpr auto kRow = "{:<24} {:<9} {:<22} {:<8} {:>8} {:>8} {:>7}\n";
@@ -33,9 +35,14 @@ void print_cluster(cluster::cluster_status const& status) {
                status.lag_of(node), node.catalog_version,
                fmt::format("{} s", node.age.count() / 1000));
   }
+  for (auto const& node : status.nodes) {
+    for (auto const& problem : node.problems) {
+      fmt::print("\n{}: {}\n", node.name, describe(problem));
+    }
+  }
 }
 
-int show_cluster_status(cluster_status_arguments const& arguments) {
+int show_cluster_status(cluster_arguments const& arguments) {
   auto const where = postgres::database{.url = arguments.database};
   auto db = postgres::connect(where, {.is_read_only = true});
   if (!cluster::has_cluster_tables(db)) {
@@ -47,6 +54,27 @@ int show_cluster_status(cluster_status_arguments const& arguments) {
     fmt::print("{}\n", to_json(status));
   } else {
     print_cluster(status);
+  }
+  return kDone;
+}
+
+int accept_cluster_settings(std::string const& database, std::string const& node) {
+  auto db = postgres::connect({.url = database});
+  auto const before = cluster::read_cluster_settings(db).value_or("");
+  if (!cluster::accept_settings_of(db, node)) {
+    throw std::runtime_error{
+        "unknown_node: no node of this name has reported its settings; start it, and see `chepiao "
+        "cluster status` (没有该名称的节点上报过设置，请先启动它)"};
+  }
+  auto const changed =
+      cluster::differing_settings(before, cluster::read_cluster_settings(db).value_or(""));
+  if (changed.empty()) {
+    fmt::print("The cluster already has the settings of {}.\n", node);
+  } else {
+    fmt::print(
+        "Changed: {}\nRestart the other nodes with the same settings, the leader last. It sells "
+        "with its own until then.\n",
+        fmt::join(changed, ", "));
   }
   return kDone;
 }
@@ -76,18 +104,31 @@ void add_cluster_settings(CLI::App& serve, cluster_settings& a) {
                   "how long an unresponsive leader keeps its lease")
       ->check(CLI::Range(1, 600))
       ->capture_default_str();
+  serve
+      .add_option("--clock-skew-seconds", a.clock_skew_seconds,
+                  "how far this node's clock may differ from the database's; 0: not checked")
+      ->check(CLI::Range(0, 3600))
+      ->capture_default_str();
 }
 
 void add_cluster(CLI::App& app, std::function<int()>& run) {
-  auto const arguments = std::make_shared<cluster_status_arguments>();
+  auto const arguments = std::make_shared<cluster_arguments>();
   auto& group =
-      *app.add_subcommand("cluster", "inspect a cluster of nodes that share a PostgreSQL database");
+      *app.add_subcommand("cluster", "manage a cluster of nodes that share a PostgreSQL database");
   group.require_subcommand(1);
   auto& status = *group.add_subcommand("status", "show the leader, nodes and standbys");
   add_cluster_database(status, arguments->database)->required();
   status.add_flag("--json", arguments->is_json, "print the result as JSON");
   status.callback(
       [arguments, &run] { run = [arguments] { return show_cluster_status(*arguments); }; });
+  auto& accept = *group.add_subcommand(
+      "accept-settings", "make a node's selling and payment settings those of the cluster");
+  accept.add_option("node", arguments->node, "a running node that has the new settings")
+      ->required();
+  add_cluster_database(accept, arguments->database)->required();
+  accept.callback([arguments, &run] {
+    run = [arguments] { return accept_cluster_settings(arguments->database, arguments->node); };
+  });
 }
 
 }  // namespace chepiao::app

@@ -24,7 +24,6 @@
 #include "server/listeners/stop_signals.h"
 #include "server/listeners/wire12306.h"
 #include "server/settings/commands.h"
-#include "server/settings/event_destinations.h"
 #include "server/settings/exit_code.h"
 #include "server/settings/listen_address.h"
 #include "server/storage/data_folder.h"
@@ -53,6 +52,11 @@ http::server_options options_of(serve_arguments const& arguments) {
 void log_recovery(recovery_report const& report) {
   for (auto const& note : report.notes) {
     spdlog::warn("{}", note);
+  }
+  if (report.replica_seq) {
+    spdlog::info("took over the follower's state at row {}, and applied {} later rows; epoch {}",
+                 *report.replica_seq, report.rows_folded, report.epoch);
+    return;
   }
   spdlog::info("recovered from snapshot {} and {} later rows with {} records; epoch {}, state {}",
                report.snapshot_seq, report.rows_folded, report.records_folded, report.epoch,
@@ -120,13 +124,10 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   make_stores_private(folder.path());
   auto const files = http::static_files(server_assets());
   auto const pages = arguments.agency_only ? with_agency_home(files) : files;
-  if (!arguments.cluster.database.empty()) {
-    validate_event_settings(arguments.events);
-  }
-  auto const node = arguments.cluster.database.empty()
-                        ? nullptr
-                        : std::make_unique<cluster_node>(arguments, folder.path(), monitor);
-  if (node && !node->follow_until_elected(options, pages, signals)) {
+  auto const is_node = !arguments.cluster.database.empty();
+  auto const node =
+      is_node ? cluster_node::open(arguments, folder.path(), monitor, signals) : nullptr;
+  if (is_node && !(node && node->follow_until_elected(options, pages, signals))) {
     spdlog::info("stopped");
     return kDone;
   }
@@ -139,6 +140,9 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
         arguments.data.string());
   }
   prepare_stores(folder.path(), manifest);
+  if (node) {
+    node->prepare_to_lead(config);
+  }
   auto backend = server{std::move(config)};
   record_stores(folder.path());
   log_recovery(backend.sales.writer.recovered());

@@ -5,18 +5,16 @@
 #include <boost/json.hpp>
 
 namespace chepiao::cluster {
-namespace {
-
-constexpr auto kLostAfter = seconds{5};
-
-}  // namespace
 
 node_role cluster_status::role_of(node_report const& node) const {
-  if (node.age >= kLostAfter) {
+  if (!node.is_live()) {
     return node_role::lost;
   }
   if (lease.seems_held() && lease.node == node.name) {
     return lease.address.empty() ? node_role::starting : node_role::leader;
+  }
+  if (!node.problems.empty()) {
+    return node_role::unfit;
   }
   return node.is_ready ? node_role::follower : node_role::starting;
 }
@@ -42,6 +40,8 @@ std::string_view name_of(node_role role) {
       return "follower";
     case node_role::starting:
       return "starting";
+    case node_role::unfit:
+      return "unfit";
     case node_role::lost:
       break;
   }
@@ -51,6 +51,10 @@ std::string_view name_of(node_role role) {
 std::string to_json(cluster_status const& status) {
   auto nodes = boost::json::array{};
   for (auto const& node : status.nodes) {
+    auto problems = boost::json::array{};
+    for (auto const& each : node.problems) {
+      problems.push_back({{"code", each.code}, {"detail", each.detail}});
+    }
     nodes.push_back({{"name", node.name},
                      {"role", name_of(status.role_of(node))},
                      {"address", node.address},
@@ -59,12 +63,13 @@ std::string to_json(cluster_status const& status) {
                      {"lag_rows", status.lag_of(node)},
                      {"catalog_version", node.catalog_version},
                      {"key_fingerprints", node.key_fingerprints},
-                     {"seen_ms_ago", node.age.count()}});
+                     {"seen_ms_ago", node.age.count()},
+                     {"problems", std::move(problems)}});
   }
   auto out = boost::json::object{{"mode", "cluster"},
                                  {"epoch", status.lease.epoch},
                                  {"journal_seq", status.journal_end},
-                                 {"synchronous_replication", status.replication.is_required},
+                                 {"synchronous_replication", status.replication.is_required()},
                                  {"synchronous_standbys", status.replication.synchronous_standbys},
                                  {"nodes", std::move(nodes)}};
   if (status.lease.seems_held()) {

@@ -5,10 +5,11 @@
 #include <vector>
 
 #include "platform/cluster/cluster_tables.h"
+#include "platform/cluster/replication.h"
 
 namespace chepiao::cluster {
 
-enum class node_role : std::uint8_t { leader, follower, starting, lost };
+enum class node_role : std::uint8_t { leader, follower, starting, unfit, lost };
 
 // The state of a cluster as its database has it.
 struct cluster_status {

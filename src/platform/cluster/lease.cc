@@ -20,7 +20,7 @@ constexpr auto kWatchdogPause = milliseconds{20};
 
 constexpr auto kClaim = R"(
 UPDATE leader SET epoch = greatest(epoch, (SELECT max(epoch) FROM fence)) + 1, node = ?3,
-  address = '', renewals = 0, length_ms = ?4, renewed_at = clock_timestamp()
+  address = '', renewals = 0, length_ms = ?4, format = ?5, renewed_at = clock_timestamp()
 WHERE epoch = ?1 AND renewals = ?2 AND format <= ?5 RETURNING epoch)";
 
 constexpr auto kRenew = R"(
@@ -66,6 +66,9 @@ std::optional<won_lease> claim_lease(sql::connection& db,
   }
   auto const epoch = static_cast<std::uint64_t>(claim.integer(0));
   claim.reset();
+  if (!propose_cluster_settings(db, options.fitness.settings)) {
+    return std::nullopt;
+  }
   postgres::raise_fences(db, epoch);
   // Others see the new row only after the commit, so the lease counts from here.
   auto const asked_at = boot_time();

@@ -12,7 +12,7 @@
 #include "platform/cluster/cluster_tables.h"
 
 // The lease that makes one node the leader. It only says when to take over and when to fall silent;
-// what keeps a former leader from writing is the fence. No node compares clocks with another.
+// what keeps a former leader from writing is the fence. The lease compares no clocks.
 
 namespace chepiao::cluster {
 
@@ -21,6 +21,8 @@ struct lease_options {
   std::string node;
   milliseconds length{3000};
   bool needs_standby = true;
+  std::string instance;  // see node_report
+  fitness_rules fitness;
 };
 
 // A candidate's view of the lease: it has lapsed once the row was unchanged for its whole length.
@@ -41,7 +43,8 @@ struct won_lease {
   std::chrono::nanoseconds asked_at{};  // boot_time() before the claim was sent
 };
 
-// Takes the lease if its row is still `seen`, and raises every fence in the same transaction.
+// Takes the lease if its row is still `seen` and the cluster has no other settings. The same
+// transaction raises every fence, and the format to this release's.
 // Throws sql::error; the lease may then be ours or not, and lapses unused.
 std::optional<won_lease> claim_lease(sql::connection&, lease_options const&, lease_row const& seen);
 

@@ -1,9 +1,12 @@
 #include "platform/cluster/membership.h"
 
+#include <algorithm>
+#include <iterator>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
 
 #include "platform/base/lease_deadline.h"
@@ -25,7 +28,7 @@ void require_usable(cluster_status const& status, lease_options const& options) 
         "the newer release (数据库格式比本版本新，请安装更新的版本)",
         status.lease.format, kClusterFormat)};
   }
-  if (options.needs_standby && !status.replication.is_required) {
+  if (options.needs_standby && !status.replication.is_required()) {
     throw std::runtime_error{
         "no_synchronous_standby: the database has no synchronous standby, so losing its machine "
         "would lose paid orders. Set synchronous_standby_names, or pass --allow-no-standby "
@@ -34,7 +37,39 @@ void require_usable(cluster_status const& status, lease_options const& options) 
   }
 }
 
+void reset_settings_if_alone(sql::connection& db,
+                             cluster_status const& status,
+                             lease_options const& options) {
+  auto const changed = differing_settings(
+      options.fitness.settings, read_cluster_settings(db).value_or(options.fitness.settings));
+  if (is_alone(options, status.nodes) && !changed.empty()) {
+    spdlog::warn("no other node is listed, so the cluster takes this node's values for: {}",
+                 fmt::join(changed, ", "));
+    clear_cluster_settings(db);
+  }
+}
+
+// Why no node of this release may lead now; empty if one may.
+std::string election_obstacle(sql::connection& db, lease_options const& options) {
+  if (options.needs_standby && !read_replication(db).is_satisfied()) {
+    return "no node leads until the database has its synchronous standbys";
+  }
+  // A new leader raises the format and migrates, which would stop the nodes of older releases.
+  for (auto const& node : read_reports(db)) {
+    if (node.is_live() && node.format < kClusterFormat) {
+      return fmt::format("this node does not lead until {} is upgraded or stopped", node.name);
+    }
+  }
+  return {};
+}
+
 }  // namespace
+
+bool is_alone(lease_options const& options, std::vector<node_report> const& listed) {
+  return std::ranges::all_of(listed, [&](node_report const& node) {
+    return node.name == options.node && (node.instance == options.instance || !node.is_live());
+  });
+}
 
 membership::membership(lease_options options) : options_{std::move(options)} {
   auto db = postgres::connect(options_.where);
@@ -42,6 +77,7 @@ membership::membership(lease_options options) : options_{std::move(options)} {
   create_cluster_tables(db, options_.where);
   status_ = read_status(db, options_.where);
   require_usable(status_, options_);
+  reset_settings_if_alone(db, status_, options_);
   watch_.observe(status_.lease, boot_time());
 }
 
@@ -61,12 +97,12 @@ void membership::leave() {
   if (held_) {
     held_->release();
   }
-  if (!reaches_database()) {
+  if (!reaches_database() || listed_name_.empty()) {
     return;
   }
   try {
     auto db = postgres::connect(options_.where, {.timeout = kMemberTimeout});
-    remove_report(db, options_.node);
+    remove_report(db, listed_name_);
   } catch (sql::error const& e) {
     spdlog::warn("this node stays on the cluster's list: {}", e.what());
   }
@@ -74,7 +110,7 @@ void membership::leave() {
 
 std::optional<std::string> membership::leader_address() const {
   auto const guard = std::lock_guard{mutex_};
-  if (watch_.row().address.empty() || watch_.has_lapsed(boot_time())) {
+  if (watch_.row().address.empty() || had_lapsed_) {
     return std::nullopt;
   }
   return watch_.row().address;
@@ -125,7 +161,8 @@ void membership::watch_lease(sql::connection& db) {
     auto const guard = std::lock_guard{mutex_};
     has_seen_renewal_ = has_seen_renewal_ || row.renewals != watch_.row().renewals;
     watch_.observe(row, boot_time());
-    if (!watch_.has_lapsed(boot_time())) {
+    had_lapsed_ = watch_.has_lapsed(boot_time());
+    if (!had_lapsed_) {
       return;
     }
   }
@@ -140,14 +177,15 @@ void membership::watch_lease(sql::connection& db) {
 }
 
 bool membership::may_lead(sql::connection& db) {
-  if (!own_report().is_ready) {
+  // The last report may be from before an outage, and of another database server.
+  if (!is_fit() || !own_report().is_ready || !find_problems(db, options_.fitness).empty()) {
     return false;
   }
-  auto const is_safe = !options_.needs_standby || read_replication(db).synchronous_standbys > 0;
-  if (!std::exchange(has_warned_of_standby_, !is_safe) && !is_safe) {
-    spdlog::warn("no node leads until the database has a synchronous standby");
+  auto const obstacle = election_obstacle(db, options_);
+  if (std::exchange(obstacle_, obstacle) != obstacle && !obstacle.empty()) {
+    spdlog::warn("{}", obstacle);
   }
-  return is_safe;
+  return obstacle.empty();
 }
 
 node_report membership::own_report() {
@@ -158,21 +196,49 @@ node_report membership::own_report() {
     last_report_.is_ready = false;
   }
   last_report_.name = options_.node;
+  last_report_.instance = options_.instance;
+  last_report_.settings = options_.fitness.settings;
   return last_report_;
 }
 
+void membership::note_problems(std::vector<node_problem> const& problems) {
+  auto codes = std::vector<std::string>{};
+  for (auto const& each : problems) {
+    codes.push_back(each.code);
+    if (std::ranges::count(problem_codes_, each.code) == 0) {
+      spdlog::error("node {} is unfit: {}", options_.node, describe(each));
+    }
+  }
+  if (codes.empty() && !problem_codes_.empty()) {
+    spdlog::info("node {} is fit again", options_.node);
+  }
+  is_fit_ = codes.empty();
+  problem_codes_ = std::move(codes);
+}
+
 void membership::exchange_reports(sql::connection& db) {
-  auto const report = own_report();
+  auto report = own_report();
+  std::ranges::move(find_problems(db, options_.fitness), std::back_inserter(report.problems));
   {
     // A report may be lost, and must get through while the database waits for a standby.
     auto reporting = transaction{db};
     db.execute("SET LOCAL synchronous_commit = off");
     db.execute("SET LOCAL idle_in_transaction_session_timeout = 2000");
+    if (is_name_taken(db, report.name, report.instance) && !held_) {
+      report.problems.push_back({kNameTaken, {}});
+      report.name = fmt::format("{}~{}", report.name, report.instance);
+    }
+    report.is_ready = report.is_ready && report.problems.empty();
+    note_problems(report.problems);
     write_report(db, report);
+    if (!listed_name_.empty() && listed_name_ != report.name && listed_name_ != options_.node) {
+      remove_report(db, listed_name_);
+    }
     if (held_) {
       remove_old_reports(db);
     }
     reporting.commit();
+    listed_name_ = report.name;
   }
   auto status = read_status(db, options_.where);
   auto const guard = std::lock_guard{mutex_};

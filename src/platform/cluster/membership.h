@@ -8,14 +8,21 @@
 #include <stop_token>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "platform/cluster/cluster_status.h"
 #include "platform/cluster/lease.h"
 
 namespace chepiao::cluster {
 
-// One node's part in a cluster. Its thread reports the node, watches the lease, and claims it when
-// it lapses and the node is ready. It rides out database outages. Any thread may call the methods.
+// Whether this node may change the cluster's settings by starting. Stopping every node is a
+// deliberate step. One that crashed stays on the list, so the first to come back after a power cut
+// changes nothing.
+bool is_alone(lease_options const&, std::vector<node_report> const& listed);
+
+// One node's part in a cluster. Its thread checks and reports the node, watches the lease, and
+// claims it when it lapses and the node is ready and fit. It rides out database outages. Any thread
+// may call the methods.
 class membership {
  public:
   // Creates the cluster's tables. Throws sql::error, and std::runtime_error for a database on which
@@ -35,11 +42,14 @@ class membership {
 
   // Null until the node is elected.
   held_lease* lease() const { return elected_.load(); }
-  // Where to forward requests; nothing while no leader is known to be alive.
+  // Where to forward requests, as of the last answer of the database; nothing if no leader was
+  // alive then.
   std::optional<std::string> leader_address() const;
   // Whether it was also seen to renew: the row may be that of a leader which has just died.
   bool sees_live_leader() const;
   bool reaches_database() const { return reaches_database_.load(); }
+  // It was checked, and had no problem then.
+  bool is_fit() const { return is_fit_.load(); }
   // At most a second old while the database can be reached.
   cluster_status status() const;
 
@@ -49,19 +59,24 @@ class membership {
   void exchange_reports(sql::connection&);
   bool may_lead(sql::connection&);
   node_report own_report();
+  void note_problems(std::vector<node_problem> const&);
 
   lease_options const options_;
   std::unique_ptr<held_lease> held_;
   std::atomic<held_lease*> elected_{nullptr};
   std::atomic<bool> reaches_database_{true};
-  bool has_warned_of_standby_ = false;
+  std::atomic<bool> is_fit_{false};
+  std::vector<std::string> problem_codes_;  // as logged last
+  std::string obstacle_;                    // to an election, likewise
+  std::string listed_name_;                 // of the last report
 
   std::mutex source_mutex_;  // for the next two
   std::function<node_report()> source_;
   node_report last_report_;
 
-  mutable std::mutex mutex_;  // for the next three
+  mutable std::mutex mutex_;  // for the next four
   lease_watch watch_;
+  bool had_lapsed_ = false;
   bool has_seen_renewal_ = false;
   cluster_status status_;
 

@@ -57,11 +57,16 @@ struct connect_options {
   bool is_read_only = false;
   on_doubt doubt = on_doubt::throw_error;
   // For connecting and for each answer. The socket is closed then; a query is never cancelled.
+  // A wait for a lock ends sooner, with SQLITE_BUSY.
   milliseconds timeout{10'000};
 };
 
 // Connects to the primary. Throws connection_lost, whatever `doubt` says.
 sql::connection connect(database const&, connect_options const& = {});
+
+// After a failure to connect: whether waiting may help, because no server answers or none is the
+// primary. False if the URL is malformed or a server refuses it, as for a wrong password.
+bool is_away(database const&);
 
 // Changes connect_options::timeout, for work that is known to be slow. Returns the previous value.
 milliseconds set_timeout(sql::connection&, milliseconds);

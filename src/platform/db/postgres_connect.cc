@@ -108,6 +108,24 @@ void handle_closer::operator()(pg_conn* handle) const {
   PQfinish(handle);
 }
 
+bool is_away(database const& where) {
+  try {
+    checked_hosts(where.url);
+  } catch (connection_lost const&) {
+    return false;
+  }
+  auto const keys =
+      std::to_array<char const*>({"connect_timeout", "dbname", "target_session_attrs", nullptr});
+  auto const values = std::to_array<char const*>({"2", where.url.c_str(), "any", nullptr});
+  auto const handle = connection_handle{PQconnectdbParams(keys.data(), values.data(), 1)};
+  if (PQstatus(handle.get()) != CONNECTION_OK) {
+    auto const ping = PQpingParams(keys.data(), values.data(), 1);
+    return ping == PQPING_NO_RESPONSE || ping == PQPING_REJECT;
+  }
+  auto const* const standby = PQparameterStatus(handle.get(), "in_hot_standby");
+  return standby != nullptr && std::string_view{standby} == "on";
+}
+
 connection_handle open_handle(std::string const& url, milliseconds timeout) {
   static auto primary = last_primary{};
   auto hosts = checked_hosts(url);

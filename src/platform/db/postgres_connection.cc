@@ -41,6 +41,7 @@ SELECT set_config(name, value, false) FROM (VALUES
   ('idle_in_transaction_session_timeout', '2s'),
   ('idle_session_timeout', '0'),
   ('statement_timeout', '{}'),
+  ('lock_timeout', '{}'),
   ('tcp_keepalives_idle', '2'),
   ('tcp_keepalives_interval', '1'),
   ('tcp_user_timeout', '10s'),
@@ -56,6 +57,13 @@ FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid
 WHERE conrelid = to_regclass('{}') AND contype = 'p' AND attnum > 0 AND NOT attisdropped
   AND (attnum <> ALL (conkey) OR attnum = conkey[1])
 GROUP BY conname)sql";
+
+// The server gives up on a lock before the client gives up on the server, so that nothing is in
+// doubt and no backend is left waiting. One exchange can wait three times: twice for its fence's
+// row, and for a table. A claim must outwait the two seconds of a frozen leader's transaction.
+milliseconds lock_limit(milliseconds timeout) {
+  return std::clamp(milliseconds{3000}, timeout * 3 / 10, timeout * 3 / 4);
+}
 
 bool changes_data(statement_kind kind) {
   return kind == statement_kind::write || kind == statement_kind::schema_change;
@@ -105,7 +113,8 @@ void postgres_connection::connect() {
   // instead of bypassing the fence.
   auto const settings = fmt::format(
       kSessionSettings, checked_name(options_.schema.empty() ? where_.prefix : options_.schema),
-      options_.is_read_only || options_.fenced.has_value(), statement_limit().count());
+      options_.is_read_only || options_.fenced.has_value(), statement_limit().count(),
+      lock_limit(options_.timeout).count());
   auto opened = std::make_unique<session>(where_.url, options_.timeout);
   auto const results = opened->exchange(std::array{command{.sql = settings.c_str()}});
   if (!results.front().is_ok()) {
@@ -125,11 +134,10 @@ milliseconds postgres_connection::statement_limit() const {
 
 milliseconds postgres_connection::set_timeout(milliseconds timeout) {
   connect();
-  session_->set_timeout(timeout);
   auto const previous = std::exchange(options_.timeout, timeout);
-  if (statement_limit().count() > 0) {
-    execute(fmt::format("SET statement_timeout = {}", statement_limit().count()));
-  }
+  execute(fmt::format("SET statement_timeout = {}; SET lock_timeout = {}",
+                      statement_limit().count(), lock_limit(timeout).count()));
+  session_->set_timeout(timeout);
   return previous;
 }
 

@@ -36,24 +36,20 @@ tcp::endpoint endpoint_of(server_options const& options) {
   return found.begin()->endpoint();
 }
 
-void listen(tcp::acceptor& acceptor, tcp::endpoint const& at) {
+[[noreturn]] void fail_to_listen(error_code ec, tcp::endpoint const& at) {
+  throw std::system_error{
+      ec, "cannot listen on " + at.address().to_string() + " port " + std::to_string(at.port())};
+}
+
+void listen(tcp::acceptor& acceptor, server_options const& options) {
+  bind_port(acceptor, options);
   auto ec = error_code{};
-  acceptor.open(at.protocol(), ec);
-  if (!ec) {
-    acceptor.set_option(tcp::acceptor::reuse_address{true}, ec);
-  }
-  if (!ec) {
-    acceptor.bind(at, ec);
-  }
-  if (!ec) {
-    acceptor.listen(asio::socket_base::max_listen_connections, ec);
-  }
+  acceptor.listen(asio::socket_base::max_listen_connections, ec);
   if (!ec) {
     acceptor.non_blocking(true, ec);
   }
   if (ec) {
-    throw std::system_error{
-        ec, "cannot listen on " + at.address().to_string() + " port " + std::to_string(at.port())};
+    fail_to_listen(ec, acceptor.local_endpoint());
   }
 }
 
@@ -84,6 +80,21 @@ void turn_away(tcp::socket socket) {
 
 }  // namespace
 
+void bind_port(tcp::acceptor& acceptor, server_options const& options) {
+  auto const at = endpoint_of(options);
+  auto ec = error_code{};
+  acceptor.open(at.protocol(), ec);
+  if (!ec) {
+    acceptor.set_option(tcp::acceptor::reuse_address{true}, ec);
+  }
+  if (!ec) {
+    acceptor.bind(at, ec);
+  }
+  if (ec) {
+    fail_to_listen(ec, at);
+  }
+}
+
 listener::listener(std::shared_ptr<service> shared,
                    std::vector<std::shared_ptr<io_thread>> threads,
                    asio::ssl::context* tls)
@@ -92,7 +103,7 @@ listener::listener(std::shared_ptr<service> shared,
       tls_{tls},
       acceptor_{threads_.front()->context()},
       pause_{threads_.front()->context()} {
-  listen(acceptor_, endpoint_of(service_->options));
+  listen(acceptor_, service_->options);
   port_ = acceptor_.local_endpoint().port();
 }
 

@@ -14,6 +14,9 @@
 
 namespace chepiao::http {
 
+// Opens the socket, and binds it to the host and port. Throws std::system_error.
+void bind_port(boost::asio::ip::tcp::acceptor&, server_options const&);
+
 // Accepts connections on the first io_thread and deals them out to all in turn.
 class listener {
  public:

@@ -8,27 +8,43 @@
 #include "platform/base/failure.h"
 #include "platform/journal/journal.h"
 
-// The failure policy of a journal's writer: wait for a full disk, never retry anything else.
+// The failure policy of a journal's writer: wait for a full disk or a lock, never retry anything
+// else.
 
 namespace chepiao::journal {
+
+// Another session of the database holds a lock. Nothing was written, and a later append may
+// succeed.
+class storage_locked : public storage_failure {
+ public:
+  explicit storage_locked(std::string const& what)
+      : storage_failure{failure_cause::store_error, what} {}
+};
 
 // The pause between two attempts on a full disk.
 inline constexpr auto kFullDiskRetry = std::chrono::milliseconds{200};
 // The time without an append after which a writer reports lull::idle.
 inline constexpr auto kIdleAfter = std::chrono::seconds{1};
 
-// Runs `write` until it succeeds. After storage_full nothing was written, so it runs again if
-// `wait_for_space()` returns true. After any other error the outcome is unknown, and `fail` gets
-// the message. False: what was to be written must not be acknowledged.
+// Runs `write` until it succeeds. After storage_full and storage_locked nothing was written, so it
+// runs again if `wait(code)` returns true; the code is the refusal for requests meanwhile. After
+// any other error the outcome is unknown, and `fail` gets the message. False: what was to be
+// written must not be acknowledged.
 template <typename Write, typename Wait, typename Fail>
-[[nodiscard]] bool write_durably(Write const& write, Wait const& wait_for_space, Fail const& fail) {
+[[nodiscard]] bool write_durably(Write const& write, Wait const& wait, Fail const& fail) {
+  auto const waits_after = [&](std::exception const& e) {
+    return wait(report_failure("writing a journal", e));
+  };
   for (;;) {
     try {
       write();
       return true;
     } catch (storage_full const& e) {
-      report_failure("writing a journal", e);
-      if (!wait_for_space()) {
+      if (!waits_after(e)) {
+        return false;
+      }
+    } catch (storage_locked const& e) {
+      if (!waits_after(e)) {
         return false;
       }
     } catch (std::exception const& e) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <sqlite3.h>
 
 #include "platform/base/check.h"
 #include "platform/db/mount.h"
@@ -11,6 +12,7 @@
 #include "platform/db/values.h"
 #include "platform/journal/chain.h"
 #include "platform/journal/durable_mark.h"
+#include "platform/journal/durable_write.h"
 #include "platform/journal/stored_row.h"
 
 namespace chepiao::journal {
@@ -175,7 +177,7 @@ struct postgres_log::impl {
     }
   }
 
-  // Runs `write`, which stores rows up to `last`. No failure leaves the outcome certain.
+  // Runs `write`, which stores rows up to `last`. Only a lock leaves the outcome certain.
   template <typename Write>
   void commit(row const& last, Write const& write) {
     CHECK(writes);
@@ -185,6 +187,10 @@ struct postgres_log::impl {
     try {
       write();
     } catch (sql::error const& e) {
+      if (e.primary_code() == SQLITE_BUSY) {
+        broken = false;
+        throw storage_locked{e.what()};
+      }
       throw append_failed{e.what()};
     }
     broken = false;

@@ -39,14 +39,14 @@ void pipeline::impl::decide_in_hand() {
   if (!without_room) {
     reads_refused = false;
   } else if (!std::exchange(reads_refused, true)) {
-    refuse_reads(decider.open(), refusal_code::storage_full);
+    refuse_reads(decider.open(), no_room_refusal);
   }
   for (; !in_hand.empty(); in_hand.pop(), ++decided_in_hand) {
     auto& r = in_hand.next();
     if (dead) {
       refuse_request(r, refusal_code::stopping);
     } else if (without_room) {
-      decider.decide_without_room(std::move(r), stuck_seen);
+      decider.decide_without_room(std::move(r), stuck_seen, no_room_refusal);
     } else if (!decider.full()) {
       decider.decide(std::move(r));
     } else {

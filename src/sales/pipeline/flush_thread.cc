@@ -60,7 +60,7 @@ pipeline::impl::work pipeline::impl::next_work() {
 void pipeline::impl::flush(batch&& b) {
   // Once dead, answers alone are refused too: they may rest on records that were never written.
   if (dead || (!b.records.empty() && !make_durable(b))) {
-    auto const code = no_room ? refusal_code::storage_full : refusal_code::stopping;
+    auto const code = no_room ? no_room_refusal.load() : refusal_code::stopping;
     for (auto& w : b.answers) {
       refuse_waiting(w, code);
     }
@@ -81,7 +81,8 @@ bool pipeline::impl::make_durable(batch& b) {
     durable_seq.store(given.log.append(b.at, count, payload).seq, std::memory_order_relaxed);
   };
   if (!journal::write_durably(
-          append, [&] { return wait_for_room(b); }, [&](char const* why) { fail(why); })) {
+          append, [&](refusal_id why) { return wait_for_room(b, why); },
+          [&](char const* why) { fail(why); })) {
     return false;
   }
   room_again();
@@ -97,9 +98,10 @@ bool pipeline::impl::make_durable(batch& b) {
 }
 
 // False: the pipeline stops, the batch was not written.
-bool pipeline::impl::wait_for_room(batch& b) {
+bool pipeline::impl::wait_for_room(batch& b, refusal_id why) {
+  no_room_refusal = why;
   if (!no_room) {
-    refuse_reads(b, refusal_code::storage_full);
+    refuse_reads(b, why);
   }
   auto lock = std::unique_lock{mutex};
   if (!no_room.exchange(true)) {

@@ -71,7 +71,7 @@ struct pipeline::impl {
   void run_between_batches(std::move_only_function<void()>);
   void flush(batch&&);
   bool make_durable(batch&);
-  bool wait_for_room(batch&);
+  bool wait_for_room(batch&, refusal_id why);
   void room_again();
   void tell(batch&);
   void keep_house(journal::lull);
@@ -112,7 +112,8 @@ struct pipeline::impl {
 
   std::atomic<bool> stopping = false;
   std::atomic<bool> dead = false;
-  std::atomic<bool> no_room = false;
+  std::atomic<bool> no_room = false;  // the disk is full, or the journal is locked
+  std::atomic<refusal_id> no_room_refusal = refusal_code::storage_full;
   std::atomic<std::uint64_t> durable_records = 0;
   std::atomic<std::uint64_t> durable_seq = 0;
   std::atomic<std::uint64_t> journal_bytes = 0;  // after the snapshot that recovery used

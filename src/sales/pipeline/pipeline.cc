@@ -37,8 +37,9 @@ shared_catalog take_catalog(pipeline::parts& from, sale_limits const& limits) {
 
 recovered_state recover_from(pipeline::parts& given, sale_limits const& limits) {
   auto catalog = take_catalog(given, limits);
-  auto out =
-      recover(rules_of(*catalog), given.log, snapshot_folder{given.files, given.snapshot_folder});
+  auto out = given.warm_state ? resume(std::move(*given.warm_state), given.log)
+                              : recover(rules_of(*catalog), given.log,
+                                        snapshot_folder{given.files, given.snapshot_folder});
   out.state->use_catalog(std::move(catalog));
   return out;
 }
@@ -119,7 +120,7 @@ void pipeline::impl::stop() {
   decide_thread.join();
   flush_thread.join();
   snapshots.stop();
-  if (!dead && !no_room && journal_bytes > bytes_at_snapshot) {
+  if (options.snapshots_at_stop && !dead && !no_room && journal_bytes > bytes_at_snapshot) {
     decider.attach_state();
     snapshots.write(*decider.seal().state, given.log.end());
   }
@@ -129,7 +130,7 @@ void pipeline::impl::enqueue(request&& r) {
   auto refused = std::optional<refusal_id>{};
   auto wake = false;
   if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
-    refused = refusal_code::storage_full;
+    refused = no_room_refusal.load();
   } else {
     auto const lock = std::lock_guard{mutex};
     if (stopping || dead) {
@@ -185,7 +186,7 @@ pipeline_figures pipeline::impl::figures() const {
           .departures_open = departures,
           .orders_in_memory = orders,
           .keys_in_memory = keys,
-          .storage_full = no_room};
+          .storage_full = no_room && no_room_refusal.load() == refusal_code::storage_full};
 }
 
 pipeline::pipeline(parts p, pipeline_options options)

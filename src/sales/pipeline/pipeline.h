@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -41,6 +42,7 @@ struct rulebook;
 class io;
 struct activation_result;  // sales/command/catalog_impact.h
 struct catalog_impact;
+struct recovered_state;  // recovery.h
 struct booking_view;  // sales/journeys
 
 // Durable records, handed on in order: every row of the journal once, rows without records with
@@ -64,6 +66,7 @@ struct pipeline_options {
   std::uint64_t snapshot_every_bytes = std::uint64_t{64} << 20;
   seconds snapshot_every{60};
   std::size_t snapshots_kept = 3;
+  bool snapshots_at_stop = true;
 };
 
 // Figures for /metrics; any thread.
@@ -87,7 +90,8 @@ struct pipeline_figures {
 // What recovery found.
 struct recovery_report {
   std::uint64_t snapshot_seq = 0;  // 0: none was used
-  std::uint64_t rows_folded = 0;   // of the journal, after the snapshot
+  std::optional<std::uint64_t> replica_seq;  // a replica's state at this row was used instead
+  std::uint64_t rows_folded = 0;   // of the journal, after either
   std::uint64_t records_folded = 0;
   std::uint64_t epoch = 0;    // the one begun
   digest256 state_root{};     // of the recovered state
@@ -107,6 +111,8 @@ class pipeline {
     io& files;
     std::string snapshot_folder;
     std::shared_ptr<quota_policies const> quotas = {};  // null: whoever comes first
+    // From replica::hand_over(), in place of a snapshot. The pipeline empties it.
+    std::shared_ptr<recovered_state> warm_state = {};
   };
 
   // Recovers (newest good snapshot, then the journal's tail) and begins an epoch, durably. Throws
@@ -141,7 +147,8 @@ class pipeline {
   // on a thread of the pipeline; when the request is not even queued (`overloaded`, `stopping`,
   // `storage_full`), before this returns, on the caller's. While there is no room for the journal,
   // commands are refused as `storage_full`; orders that wait for room and reads of them likewise;
-  // other reads go on. What was decided before is written as soon as there is room. Decided in the
+  // other reads go on. What was decided before is written as soon as there is room. A lock on the
+  // journal has the same effect, with `storage_failed`. Decided in the
   // order in which they came; but where hundreds wait, payments, cancellations and refunds pass the
   // others: who needs one command decided after another asks when the first is answered.
   void submit(command, on_reply);

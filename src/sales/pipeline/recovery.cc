@@ -12,7 +12,7 @@ namespace {
 
 recovered_state fresh_state(selling_rules const& rules) {
   auto out = recovered_state{};
-  out.seats = std::make_unique<availability>(rules.schedule.services.size());
+  out.seats = std::make_shared<availability>(rules.schedule.services.size());
   out.state = std::make_unique<engine>(rules, out.seats.get());
   return out;
 }
@@ -27,15 +27,21 @@ recovered_state load(selling_rules const& rules, snapshot const& s) {
   if (!in.at_end()) {
     throw corrupt_bytes{"bytes are left over"};
   }
+  out.at = s.at;
   out.report.state_root = s.state_root;  // the file's checksum covers it
   return out;
 }
 
-void fold(journal::decoded_row<record> const& r, recovered_state& into) {
-  into.state->apply_all(r.records);
-  ++into.report.rows_folded;
-  into.report.records_folded += r.records.size();
-  into.bytes_folded += r.bytes;
+void fold_later_rows(journal::log& log, recovered_state& into) {
+  journal::replay<record>(log, into.at.seq, decode, [&](journal::decoded_row<record> const& row) {
+    into.state->apply_all(row.records);
+    ++into.report.rows_folded;
+    into.report.records_folded += row.records.size();
+    into.bytes_folded += row.bytes;
+  });
+  into.state->look_at_all_who_wait();
+  into.report.catalog = into.state->version_in_force();
+  into.report.catalog_digest = into.state->digest_in_force();
 }
 
 }  // namespace
@@ -58,15 +64,21 @@ recovered_state recover(selling_rules const& rules,
                         journal::log& log,
                         snapshot_folder const& folder) {
   auto out = load_snapshot(rules, log, folder);
-  journal::replay<record>(log, out.report.snapshot_seq, decode,
-                          [&](auto const& row) { fold(row, out); });
-  out.state->look_at_all_who_wait();
-  out.report.catalog = out.state->version_in_force();
-  out.report.catalog_digest = out.state->digest_in_force();
+  fold_later_rows(log, out);
   if (out.report.records_folded > 0 || out.report.snapshot_seq == 0) {
     out.report.state_root = out.state->state_root();
   }
   return out;
+}
+
+recovered_state resume(recovered_state warm, journal::log& log) {
+  if (warm.at.seq != 0) {
+    journal::require_row(log, warm.at.seq, warm.at.hash, "this node's state");
+  }
+  warm.report = {};
+  warm.report.replica_seq = warm.at.seq;
+  fold_later_rows(log, warm);
+  return warm;
 }
 
 }  // namespace chepiao

@@ -13,8 +13,9 @@
 namespace chepiao {
 
 struct recovered_state {
-  std::unique_ptr<availability> seats;  // outlives the engine
+  std::shared_ptr<availability> seats;  // outlives the engine
   std::unique_ptr<engine> state;
+  journal::position at;            // the last row of a snapshot or a replica
   std::uint64_t bytes_folded = 0;  // of the journal, after the snapshot
   recovery_report report;          // without the epoch
 };
@@ -26,5 +27,9 @@ recovered_state load_snapshot(selling_rules const&, journal::log&, snapshot_fold
 // corrupt_journal, also when a whole snapshot proves that the journal lost rows, and
 // std::system_error.
 recovered_state recover(selling_rules const&, journal::log&, snapshot_folder const&);
+
+// The same from the state of a replica, in a time that does not depend on its size: it reads only
+// the rows after `at`, and reports no state root.
+recovered_state resume(recovered_state, journal::log&);
 
 }  // namespace chepiao

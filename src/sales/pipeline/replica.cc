@@ -10,31 +10,20 @@
 #include "sales/pipeline/snapshot_thread.h"
 
 namespace chepiao {
-namespace {
-
-// Far less than a leader's interval, because a takeover replays what follows the snapshot.
-constexpr auto kReplicaSnapshotBytes = std::uint64_t{1} << 20U;
-// A large state is written less often, to bound the writes for each byte of journal.
-constexpr auto kStateBytesPerJournalByte = std::uint64_t{8};
-
-}  // namespace
 
 struct replica::impl {
   impl(catalog_snapshot const& first, journal::log& log, clock const& now, snapshot_folder folder)
       : time{now},
         loaded{load_snapshot(rules_of(first), log, folder)},
-        at{log.find(loaded.report.snapshot_seq).value_or(journal::position{})},
         last_snapshot{now.now()},
         snapshots{std::move(folder), pipeline_options{}.snapshots_kept} {}
 
   clock const& time;
-  std::mutex mutex;  // for changes to the engine and `at`, and for other threads' reads of them
+  std::mutex mutex;  // for changes to the engine and its position, and for other threads' reads
   recovered_state loaded;
-  journal::position at;
+  std::shared_ptr<availability const> const seats = loaded.seats;
 
-  std::uint64_t bytes_since_snapshot = 0;
   instant last_snapshot;
-  bool takes_snapshots = true;
   snapshot_thread snapshots;
   api::worker_pool readers{{.threads = 1, .queue_max = 1024, .name = "seat-maps"}};
 };
@@ -49,7 +38,7 @@ replica::replica(
 replica::~replica() = default;
 
 journal::position const& replica::position() const {
-  return impl_->at;
+  return impl_->loaded.at;
 }
 
 std::vector<std::string> const& replica::notes() const {
@@ -58,10 +47,10 @@ std::vector<std::string> const& replica::notes() const {
 
 void replica::apply(journal::row const& row, std::vector<record> const& records) {
   auto const lock = std::scoped_lock{impl_->mutex};
-  CHECK(row.seq == impl_->at.seq + 1);
+  CHECK(row.seq == impl_->loaded.at.seq + 1);
   impl_->loaded.state->apply_all(records);
-  impl_->at = journal::position_of(row);
-  impl_->bytes_since_snapshot += records.empty() ? 0 : row.payload.size();
+  impl_->loaded.at = journal::position_of(row);
+  impl_->loaded.bytes_folded += records.empty() ? 0 : row.payload.size();
 }
 
 catalog_version replica::version_in_force() const {
@@ -84,26 +73,33 @@ void replica::use_catalog(shared_catalog catalog) {
 void replica::snapshot_if_due() {
   auto& self = *impl_;
   auto const now = self.time.now();
-  auto const is_due = self.bytes_since_snapshot >=
-                          std::max(kReplicaSnapshotBytes,
-                                   self.snapshots.state_bytes() / kStateBytesPerJournalByte) ||
-                      (now >= self.last_snapshot + pipeline_options{}.snapshot_every &&
-                       self.snapshots.is_worth_writing(self.bytes_since_snapshot));
-  if (!is_due || !self.takes_snapshots || self.snapshots.busy()) {
+  auto const limits = pipeline_options{};
+  auto const bytes = self.loaded.bytes_folded;
+  auto const is_due =
+      bytes >= limits.snapshot_every_bytes || now >= self.last_snapshot + limits.snapshot_every;
+  if (!is_due || !self.snapshots.is_worth_writing(bytes) || self.snapshots.busy()) {
     return;
   }
   auto lock = std::unique_lock{self.mutex};
   auto state = self.loaded.state->image();
   lock.unlock();
-  self.bytes_since_snapshot = 0;
+  self.loaded.bytes_folded = 0;
   self.last_snapshot = now;
   self.snapshots.reserve();
-  self.snapshots.write_later(std::move(state), self.at);
+  self.snapshots.write_later(std::move(state), self.loaded.at);
 }
 
-void replica::stop_snapshots() {
-  impl_->takes_snapshots = false;
-  impl_->snapshots.stop();
+std::uint64_t replica::snapshots_written() const {
+  return impl_->snapshots.written();
+}
+
+std::uint64_t replica::snapshots_failed() const {
+  return impl_->snapshots.failed();
+}
+
+std::shared_ptr<recovered_state> replica::hand_over() {
+  auto const lock = std::scoped_lock{impl_->mutex};
+  return std::make_shared<recovered_state>(std::move(impl_->loaded));
 }
 
 void replica::stop_reads() {
@@ -111,7 +107,7 @@ void replica::stop_reads() {
 }
 
 availability const& replica::seats() const {
-  return *impl_->loaded.seats;
+  return *impl_->seats;
 }
 
 void replica::seat_map(departure_id departure,
@@ -123,8 +119,12 @@ void replica::seat_map(departure_id departure,
   auto const callback = std::make_shared<pipeline::on_seats>(std::move(done));
   auto const is_queued = impl_->readers.run(urgency::browse, [=, &self = *impl_] {
     auto lock = std::unique_lock{self.mutex};
+    if (!self.loaded.state) {
+      lock.unlock();
+      return (*callback)(refuse(refusal_code::overloaded));
+    }
     auto map = self.loaded.state->seat_map(departure, place_class, from, to,
-                                           std::max(self.time.now(), self.at.at), stations);
+                                           std::max(self.time.now(), self.loaded.at.at), stations);
     lock.unlock();
     (*callback)(std::move(map));
   });

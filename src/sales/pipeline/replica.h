@@ -14,7 +14,7 @@
 namespace chepiao {
 
 // A read-only copy of the engine, which applies the durable rows of a journal that another process
-// writes. It takes snapshots, so that a pipeline opened on the same folder has little to replay.
+// writes. It takes snapshots for its next start, and hands its state to a pipeline at a takeover.
 // One thread applies rows and changes the catalog; seats() and seat_map() are for any thread.
 class replica {
  public:
@@ -41,8 +41,13 @@ class replica {
 
   // Starts writing a snapshot in the background if one is due.
   void snapshot_if_due();
-  // Waits for the snapshot being written, and takes no more.
-  void stop_snapshots();
+  // Any thread.
+  std::uint64_t snapshots_written() const;
+  std::uint64_t snapshots_failed() const;
+
+  // Gives the state away, for pipeline::parts. Afterwards seats() shows the pipeline's counts, seat
+  // maps are refused as `overloaded`, and only the methods for any thread may be called.
+  std::shared_ptr<recovered_state> hand_over();
 
   availability const& seats() const;
   // As pipeline::seat_map. The callback runs on a thread of this class, or on the caller's if the

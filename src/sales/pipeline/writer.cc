@@ -193,7 +193,7 @@ void writer::decide(request&& r) {
   std::visit([&](auto& one) { take(one); }, r);
 }
 
-void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck) {
+void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck, refusal_id why) {
   auto const waits = [&](order_id order) {
     return std::ranges::binary_search(stuck, order) ||
            std::ranges::binary_search(orders_of(open_.records), order);
@@ -204,7 +204,7 @@ void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck
     read->run(engine_, now_);
     read->tell({});
   } else {
-    refuse_request(r, refusal_code::storage_full);
+    refuse_request(r, why);
   }
 }
 

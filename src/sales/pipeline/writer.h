@@ -42,7 +42,9 @@ class writer {
   void decide(request&&);
   // As decide, while the journal has no room: commands are refused, and so are reads of orders that
   // wait for room (`stuck`, sorted, and those of the open batch); other reads follow their policy.
-  void decide_without_room(request&&, std::vector<order_id> const& stuck);
+  void decide_without_room(request&&,
+                           std::vector<order_id> const& stuck,
+                           refusal_id why = refusal_code::storage_full);
 
   // An activation_request may take several batches: run_due_timers() goes on with it, and decide()
   // finishes it before anything else.

@@ -11,6 +11,7 @@
 #include "identity/accounts/refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/answers.h"
+#include "server/common/cluster_refusals.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -30,6 +31,7 @@ constexpr auto kWireCodes = std::to_array<std::pair<refusal_id, int>>({
     {refusal_code::overloaded, 42901},  // nothing was done
     {refusal_code::stopping, 42901},
     {refusal_code::storage_full, 42901},
+    {refusal_code::no_leader, 42901},
 });
 
 int wire_code_of(refusal const& why) {
@@ -47,7 +49,10 @@ int wire_code_of(refusal const& why) {
 }  // namespace
 
 wire_no wire_no_of(refusal const& why) {
-  auto msg = std::string{row_of(why.code).text_zh};
+  // The usual text names Idempotency-Key, which signed calls do not have.
+  auto msg = std::string{why.code == refusal_code::outcome_unknown
+                             ? "与主节点的连接中断，请求可能已生效，请用同一个请求编号重试"
+                             : row_of(why.code).text_zh};
   return {.code = wire_code_of(why), .msg = why.field.empty() ? msg : msg + ": " + why.field};
 }
 

@@ -4,20 +4,26 @@
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
+#include <fstream>
 #include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
+#include <sqlite3.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "agency/tasks/standby_snapshots.h"
 #include "platform/cluster/membership.h"
+#include "platform/crypto/hash.h"
 #include "platform/db/mount.h"
 #include "platform/ip/trusted_proxies.h"
 #include "platform/journal/open_journal.h"
+#include "platform/text/hex.h"
 #include "server/cluster/follower.h"
+#include "server/cluster/leader_requirements.h"
 #include "server/cluster/peer_listener.h"
 #include "server/listeners/grpc_listener.h"
 #include "server/listeners/host_name.h"
@@ -39,6 +45,7 @@ constexpr auto kFollowerGrace = milliseconds{200};
 // A starting node keeps its port closed for a lease and this long while it sees no leader, so that
 // the first requests to a new cluster are not refused.
 constexpr auto kLeaderWait = seconds{5};
+constexpr auto kDatabaseRetry = milliseconds{500};
 
 // Other machines cannot connect to "any address".
 listen_address reachable(listen_address address) {
@@ -48,6 +55,26 @@ listen_address reachable(listen_address address) {
   return address;
 }
 
+// The same after a restart, so that a node need not wait for its own last report to age. The lock
+// on the data folder keeps it from being that of two running nodes.
+std::string instance_of(std::filesystem::path const& folder) {
+  auto boot = std::string{};
+  std::ifstream{"/proc/sys/kernel/random/boot_id"} >> boot;
+  struct stat about{};
+  ::stat(folder.c_str(), &about);
+  auto const identity = fmt::format("{} {} {}", boot, about.st_dev, about.st_ino);
+  return to_hex(sha256{}.update(identity).finish()).substr(0, 8);
+}
+
+// A second attempt covers a database that came back between the failure and the look at it.
+bool is_worth_retrying(sql::error const& e, postgres::database const& where, int& other_failures) {
+  auto const is_lost = dynamic_cast<postgres::connection_lost const*>(&e) != nullptr;
+  return e.primary_code() == SQLITE_BUSY ||
+         (is_lost && (postgres::is_away(where) || ++other_failures < 2));
+}
+
+}  // namespace
+
 cluster::lease_options lease_options_of(serve_arguments const& arguments) {
   auto const& given = arguments.cluster;
   if (given.key_file.empty()) {
@@ -55,18 +82,14 @@ cluster::lease_options lease_options_of(serve_arguments const& arguments) {
                         "--database needs --key-file; `chepiao keys create FILE` makes one",
                         "使用 --database 时必须提供 --key-file，可用 chepiao keys create 生成"};
   }
-  for (auto const& address : {given.peer_listen, given.peer_address}) {
-    if (!address.empty()) {
-      parse_listen_address(address);  // now, not after an election
-    }
-  }
   return {.where = {.url = given.database},
           .node = node_name_of(arguments),
           .length = seconds{given.lease_seconds},
-          .needs_standby = !given.allows_no_standby};
+          .needs_standby = !given.allows_no_standby,
+          .instance = instance_of(arguments.data),
+          .fitness = {.clock_skew_max = seconds{given.clock_skew_seconds},
+                      .settings = shared_settings_of(arguments)}};
 }
-
-}  // namespace
 
 std::string node_name_of(serve_arguments const& arguments) {
   if (arguments.cluster.database.empty() || !arguments.cluster.node.empty()) {
@@ -78,12 +101,17 @@ std::string node_name_of(serve_arguments const& arguments) {
 }
 
 struct cluster_node::impl {
-  impl(serve_arguments const& given, std::filesystem::path data_folder, monitoring& watching)
+  impl(serve_arguments const& given,
+       cluster::lease_options lease,
+       std::filesystem::path data_folder,
+       monitoring& watching)
       : arguments{given},
         folder{std::move(data_folder)},
         monitor{watching},
-        options{lease_options_of(given)},
-        member{options} {}
+        options{std::move(lease)},
+        member{options} {
+    prepare_node_folder(folder, options.where, arguments.cluster.key_file);
+  }
   ~impl() { close_follower(); }
   impl(impl const&) = delete;
   impl& operator=(impl const&) = delete;
@@ -96,13 +124,14 @@ struct cluster_node::impl {
     } catch (std::exception const&) {  // it is being replaced, or lost
       is_ready = false;
     }
-    return {.name = options.node,
-            .release = CHEPIAO_VERSION,
-            .address = text_of({public_host, public_port.load()}),
-            .key_fingerprints = fingerprints,
-            .applied_seq = applied,
-            .catalog_version = static_cast<std::uint64_t>(version),
-            .is_ready = is_ready};
+    auto out = cluster::node_report{};
+    out.release = CHEPIAO_VERSION;
+    out.address = text_of({public_host, public_port.load()});
+    out.key_fingerprints = fingerprints;
+    out.applied_seq = applied;
+    out.catalog_version = static_cast<std::uint64_t>(version);
+    out.is_ready = is_ready;
+    return out;
   }
 
   void add_metrics(telemetry::metric_list& list) const {
@@ -112,8 +141,10 @@ struct cluster_node::impl {
     for (auto const& node : status.nodes) {
       lag = node.name == options.node ? status.lag_of(node) : lag;
     }
-    list.gauge("chepiao_cluster_leader", "1 on the node that holds the lease.",
-               flag(member.lease() != nullptr));
+    list.gauge("chepiao_cluster_leader", "1 on the leader, once it has taken over.",
+               flag(is_leading));
+    list.gauge("chepiao_cluster_node_fit",
+               "0 while this node has a problem that bars its election.", flag(member.is_fit()));
     list.gauge("chepiao_cluster_epoch", "Rises with every takeover.", status.lease.epoch);
     list.gauge("chepiao_cluster_synchronous_standbys", "Synchronous standbys of the database.",
                static_cast<std::uint64_t>(status.replication.synchronous_standbys));
@@ -181,6 +212,8 @@ struct cluster_node::impl {
   cluster::lease_options const options;
   std::string const public_host = reachable(parse_listen_address(arguments.listen)).host;
   std::atomic<std::uint16_t> public_port{0};  // until it listens
+  std::atomic<bool> is_leading{false};
+  std::vector<std::unique_ptr<http::port_reservation>> leader_ports;
   cluster::membership member;
   std::optional<postgres::mount> mounted;
   std::unique_ptr<follower> following;
@@ -191,12 +224,31 @@ struct cluster_node::impl {
   std::unique_ptr<http::server> metrics_listener;
 };
 
-cluster_node::cluster_node(serve_arguments const& arguments,
-                           std::filesystem::path folder,
-                           monitoring& monitor)
-    : impl_{std::make_unique<impl>(arguments, std::move(folder), monitor)} {
-  prepare_node_folder(impl_->folder, impl_->options.where, arguments.cluster.key_file);
-  monitor.add_metrics([this](telemetry::metric_list& list) { impl_->add_metrics(list); });
+std::unique_ptr<cluster_node> cluster_node::open(serve_arguments const& arguments,
+                                                 std::filesystem::path const& folder,
+                                                 monitoring& monitor,
+                                                 stop_signals const& signals) {
+  auto const options = lease_options_of(arguments);
+  require_leader_settings(arguments);
+  auto ports = reserve_leader_ports(arguments);
+  auto other_failures = 0;
+  do {
+    try {
+      auto own = std::make_unique<impl>(arguments, options, folder, monitor);
+      own->leader_ports = std::move(ports);
+      return std::unique_ptr<cluster_node>{new cluster_node{std::move(own)}};
+    } catch (sql::error const& e) {
+      if (!is_worth_retrying(e, options.where, other_failures)) {
+        throw;
+      }
+      log_repeating_error(fmt::format("waiting for the database: {}", e.what()));
+    }
+  } while (!signals.wait_for(kDatabaseRetry));
+  return nullptr;
+}
+
+cluster_node::cluster_node(std::unique_ptr<impl> own) : impl_{std::move(own)} {
+  impl_->monitor.add_metrics([this](telemetry::metric_list& list) { impl_->add_metrics(list); });
 }
 
 cluster_node::~cluster_node() = default;
@@ -207,11 +259,14 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
   auto& own = *impl_;
   own.mounted.emplace(own.folder, postgres_stores(),
                       postgres::mount_options{.where = own.options.where});
-  own.following = std::make_unique<follower>(config_of(own.folder, own.arguments),
-                                             [&own] { return own.member.leader_address(); });
+  own.following = std::make_unique<follower>(config_of(own.folder, own.arguments), own.member);
   own.member.report_from([&own] {
-    return own.report(own.following->applied_seq(), own.following->catalog()->version,
-                      own.following->is_ready());
+    auto report = own.report(own.following->applied_seq(), own.following->catalog()->version,
+                             own.following->is_ready());
+    if (auto problem = own.following->problem()) {
+      report.problems.push_back(*std::move(problem));
+    }
+    return report;
   });
   auto const agency = own.folder / "agency";
   own.agency_snapshots
@@ -240,9 +295,15 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
   return true;
 }
 
+void cluster_node::prepare_to_lead(server_config& config) {
+  config.warm_state = impl_->following->hand_over();
+  config.sales.snapshots_at_stop = false;  // the next leader would wait for it
+}
+
 void cluster_node::close_follower(server& backend) {
   backend.handlers.resources().cluster_status = [this] { return to_json(impl_->member.status()); };
   impl_->close_follower_ports();
+  impl_->leader_ports.clear();
 }
 
 std::shared_ptr<void> cluster_node::accept_peers(server& backend,
@@ -258,13 +319,15 @@ std::shared_ptr<void> cluster_node::accept_peers(server& backend,
   address.port = peers->port();
   own.member.lease()->announce(given.peer_address.empty() ? text_of(reachable(address))
                                                           : given.peer_address);
+  own.is_leading = true;
   spdlog::info("node {} leads in epoch {}", own.options.node, own.member.lease()->epoch());
-  own.close_follower();  // last, because freeing a large engine takes a while
+  own.close_follower();  // last, because it waits for a snapshot that is being written
   own.member.report_from([&own, &backend] {
     return own.report(backend.sales.writer.figures().durable_seq,
                       backend.catalog.current()->version, true);
   });
   return {nullptr, [&own, peers](void* /*nothing*/) {
+            own.is_leading = false;
             peers->stop();
             own.member.lease()->announce({});
             own.member.report_from({});

@@ -5,8 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "platform/cluster/lease.h"
 #include "platform/http_server/server.h"
 #include "server/settings/commands.h"
+#include "server/settings/server_config.h"
 
 namespace chepiao::app {
 
@@ -19,9 +21,12 @@ class stop_signals;
 // The methods are called in this order, on one thread. The arguments must outlive it.
 class cluster_node {
  public:
-  // Checks the database, the key and the locked data folder. Throws storage_error, sql::error and
-  // std::invalid_argument.
-  cluster_node(serve_arguments const&, std::filesystem::path folder, monitoring&);
+  // Checks all that a leader needs, the database, the key and the locked data folder. It waits for
+  // a database that is away; null: a signal came meanwhile. Throws what those checks throw.
+  static std::unique_ptr<cluster_node> open(serve_arguments const&,
+                                            std::filesystem::path const& folder,
+                                            monitoring&,
+                                            stop_signals const&);
   // Without hand_over() the lease lapses.
   ~cluster_node();
   cluster_node(cluster_node const&) = delete;
@@ -31,6 +36,8 @@ class cluster_node {
   // searches are still answered. False: a signal stopped it. Sets the port if it was 0.
   bool follow_until_elected(http::server_options&, http::handler const& pages, stop_signals const&);
 
+  // Gives the server that leads next the follower's state.
+  void prepare_to_lead(server_config&);
   // Frees the follower's ports for the server that leads now.
   void close_follower(server&);
   // Lets the other nodes forward to these routes for as long as the result lives. Drop it before
@@ -43,8 +50,13 @@ class cluster_node {
 
  private:
   struct impl;
+  explicit cluster_node(std::unique_ptr<impl>);
+
   std::unique_ptr<impl> impl_;
 };
+
+// Throws storage_error without a key file, and what shared_settings_of() throws.
+cluster::lease_options lease_options_of(serve_arguments const&);
 
 // The name of this node; empty in embedded mode.
 std::string node_name_of(serve_arguments const&);

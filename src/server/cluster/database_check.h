@@ -3,12 +3,17 @@
 #include <string>
 #include <vector>
 
-#include "server/settings/cluster_settings.h"
+#include "server/settings/commands.h"
 
 namespace chepiao::app {
 
-// Tests whether a node with these settings could join and lead, and changes nothing. Returns the
-// warnings. Throws storage_error and sql::error if it could not.
-std::vector<std::string> check_cluster_database(cluster_settings const&);
+struct database_findings {
+  std::vector<std::string> failures;  // the node would run, but not be ready
+  std::vector<std::string> warnings;
+};
+
+// Tests whether a node with these settings could join and lead, and changes nothing. Throws what
+// would keep it from starting.
+database_findings check_cluster_database(serve_arguments const&);
 
 }  // namespace chepiao::app

@@ -12,10 +12,12 @@
 #include "platform/http_proxy/forwarder.h"
 #include "server/cluster/forwarded_routes.h"
 #include "server/cluster/journal_follower.h"
+#include "server/cluster/leader_probe.h"
 #include "server/cluster/local_reads.h"
 #include "server/cluster/offered_payments.h"
 #include "server/cluster/peer_listener.h"
 #include "server/cluster/retry_after.h"
+#include "server/cluster/seen_rows.h"
 #include "server/common/cluster_refusals.h"
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
@@ -49,12 +51,21 @@ http::response failed_check(refusal_id code) {
 }  // namespace
 
 struct follower::impl {
-  impl(server_config settings, leader_locator locator)
-      : catalog{std::move(settings.catalog)},
-        config{std::move(settings)},
-        locate{std::move(locator)} {}
+  impl(server_config settings, cluster::membership const& node)
+      : catalog{std::move(settings.catalog)}, config{std::move(settings)}, member{node} {}
 
-  std::optional<std::string> leader() const { return is_following ? locate() : std::nullopt; }
+  bool is_isolated() const { return is_following && probe.is_isolated(); }
+  std::optional<std::string> leader() const {
+    return is_following && !is_isolated() ? member.leader_address() : std::nullopt;
+  }
+  // An unfit node would answer by the wrong time or settings, so it forwards searches too.
+  api::replica_status status() const {
+    auto found = journal.status();
+    found.is_ready = found.is_ready && member.is_fit();
+    return found;
+  }
+  // Nothing if a load balancer may use this node.
+  std::optional<refusal_id> why_not_ready() const;
   http::handler forwarding() { return std::bind_front(&http::forwarder::forward, &forwarder); }
 
   api::endpoint_environment environment();
@@ -69,7 +80,7 @@ struct follower::impl {
   live_catalog catalog;
   server_config const config;
   module_environment const env{config, no_overrides, catalog, files, time, random};
-  leader_locator const locate;
+  cluster::membership const& member;
   std::atomic<bool> is_following = true;
   api::request_metrics metrics;
   std::function<http::server_figures()> listener_figures;
@@ -80,10 +91,12 @@ struct follower::impl {
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};
   journal_follower journal{env, feed, waiter};
+  leader_probe probe{peer_key_of(config.folder), [this] { return member.leader_address(); },
+                     [this] { return journal.status().age; }};
   http::forwarder forwarder{{.peer_key = peer_key_of(config.folder),
                              .upstream = [this] { return leader(); },
                              .failure = forwarding_failure}};
-  api::local_reads reads{{.status = [this] { return journal.status(); },
+  api::local_reads reads{{.status = [this] { return status(); },
                           .waiter = waiter,
                           .poll_journal = [this] { journal.poll_now(); },
                           .has_leader = [this] { return leader().has_value(); },
@@ -109,12 +122,22 @@ api::endpoint_environment follower::impl::environment() {
               }};
 }
 
+std::optional<refusal_id> follower::impl::why_not_ready() const {
+  if (!member.is_fit()) {
+    return refusal_code::node_unfit;
+  }
+  if (!journal.status().is_ready) {
+    return refusal_code::catching_up;
+  }
+  return is_isolated() ? std::optional{refusal_code::no_leader} : std::nullopt;
+}
+
 void follower::impl::add_node_endpoints(api::endpoint_table& table) const {
   using context = api::public_context;
   api::ops::add_static_endpoints(table);
   table.add<api::op::getReadiness>([this](context const&) -> result<http::response> {
-    return journal.status().is_ready ? api::ops::plain_text("ready\n")
-                                     : failed_check(refusal_code::catching_up);
+    auto const why = why_not_ready();
+    return why ? failed_check(*why) : api::ops::plain_text("ready\n");
   });
   table.add<api::op::getLeadership>([](context const&) -> result<http::response> {
     return failed_check(refusal_code::not_leader);
@@ -152,7 +175,7 @@ http::response follower::impl::metrics_response() const {
   }
   auto list = telemetry::metric_list{};
   list.gauge("chepiao_ready", "1 while this follower answers searches itself.",
-             std::uint64_t{status.is_ready ? 1U : 0U});
+             std::uint64_t{why_not_ready() ? 0U : 1U});
   list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",
              std::uint64_t{std::to_underlying(catalog.current()->version)});
   list.gauge("chepiao_journal_durable_seq", "Last journal position known durable.",
@@ -166,6 +189,8 @@ http::response follower::impl::metrics_response() const {
                "outcome", by_outcome);
   list.gauge("chepiao_forwarded_requests_in_flight",
              "Requests, event streams and WebSockets being forwarded.", forwarded.in_flight);
+  journal.add_metrics(list);
+  api::ops::add_shed_metrics(list, reads.shedder());
   if (listener_figures) {
     api::ops::add_listener_metrics(list, listener_figures());
   }
@@ -173,15 +198,15 @@ http::response follower::impl::metrics_response() const {
   return api::ops::metrics_response(list);
 }
 
-follower::follower(server_config config, leader_locator locate) {
-  auto const folder = config.folder;
+follower::follower(server_config config, cluster::membership const& member) {
   try {
-    impl_ = std::make_unique<impl>(std::move(config), std::move(locate));
-  } catch (journal::corrupt_journal const&) {
-    invalidate_node_caches(folder);
-    throw;
+    impl_ = std::make_unique<impl>(std::move(config), member);
+  } catch (journal::corrupt_journal const& e) {  // a snapshot is of another row
+    spdlog::error("{}", e.what());
+    throw database_behind(e.seq());
   }
   impl_->journal.start();
+  impl_->probe.start();
 }
 
 // Work in these threads refers to the replica and the routes.
@@ -205,8 +230,17 @@ void follower::stop_following() {
     return;
   }
   impl_->waiter.stop();
+  impl_->probe.stop();
   impl_->journal.stop();
   spdlog::info("stopped following at journal position {}", applied_seq());
+}
+
+std::shared_ptr<recovered_state> follower::hand_over() {
+  return impl_->journal.sales().hand_over();
+}
+
+std::optional<cluster::node_problem> follower::problem() const {
+  return impl_->journal.problem();
 }
 
 bool follower::is_ready() const {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "platform/cluster/membership.h"
 #include "platform/http_server/server.h"
 #include "server/settings/server_config.h"
 
@@ -16,14 +17,10 @@ namespace chepiao::app {
 // answers what needs no credentials, and forwards the rest to the leader. Any thread.
 class follower {
  public:
-  // The current leader's peer HOST:PORT, or nothing. Called often, from several threads.
-  using leader_locator = std::function<std::optional<std::string>()>;
-
   // The data folder must be mounted without an epoch, and its files pulled. Loads the newest
   // snapshot and catches up in the background. Throws sql::error if the database is away, and
-  // journal::corrupt_journal if the folder is a cache of another journal; the next start then drops
-  // the caches.
-  follower(server_config, leader_locator);
+  // database_behind() (seen_rows.h). The membership outlives it.
+  follower(server_config, cluster::membership const&);
   // After the listeners that use routes() have stopped.
   ~follower();
   follower(follower const&) = delete;
@@ -39,8 +36,12 @@ class follower {
   // second call does nothing.
   void stop_following();
 
+  // After stop_following(), once: the engine's state, for the server that leads next.
+  std::shared_ptr<recovered_state> hand_over();
+
   // It has reached the journal's end once, and has the catalog version in force.
   bool is_ready() const;
+  std::optional<cluster::node_problem> problem() const;
   std::uint64_t applied_seq() const;
   shared_catalog catalog() const;  // that searches use now
 

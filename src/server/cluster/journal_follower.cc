@@ -2,19 +2,20 @@
 
 #include <algorithm>
 #include <exception>
-#include <system_error>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
 #include "back_office/reporting/reporting_store.h"
 #include "platform/base/large_file.h"
 #include "platform/db/sql.h"
 #include "platform/journal/open_journal.h"
+#include "server/cluster/seen_rows.h"
+#include "server/ops/http_metrics.h"
 #include "server/storage/file_mirror.h"
-#include "server/storage/folder_role.h"
 #include "server/wiring/reporting_folds.h"
 #include "server/wiring/sales_modules.h"
 
@@ -25,6 +26,12 @@ constexpr auto kJournalPollInterval = milliseconds{50};
 constexpr auto kJournalRetryInterval = milliseconds{200};
 constexpr auto kJournalPollBytes = std::size_t{4} << 20U;
 constexpr auto kUnconfirmedRowsMax = 16;
+
+std::unique_ptr<journal::log> open_checked_journal(std::filesystem::path const& data_folder) {
+  auto log = journal::open_journal(data_folder);
+  require_seen_rows(data_folder, *log);
+  return log;
+}
 
 std::string made_snapshot_folder(module_environment const& env) {
   auto const folder = env.config.folder / "snapshots";
@@ -60,14 +67,6 @@ catalog_activated const* last_activation_in(std::vector<chepiao::record> const& 
 
 }  // namespace
 
-void invalidate_node_caches(std::filesystem::path const& data_folder) {
-  try {
-    write_marker(data_folder, kNodeMarker, "");
-  } catch (std::system_error const& e) {
-    spdlog::error("empty this node's data folder before it starts again: {}", e.what());
-  }
-}
-
 struct journal_follower::local_stores {
   explicit local_stores(module_environment const& env)
       : log{journal::open_journal(env.config.folder)},
@@ -88,7 +87,7 @@ journal_follower::journal_follower(module_environment const& env,
     : env_{env},
       feed_{feed},
       waiter_{waiter},
-      log_{journal::open_journal(env.config.folder)},
+      log_{open_checked_journal(env.config.folder)},
       replica_{env.catalog.current(), *log_, env.time, local_files(), made_snapshot_folder(env)},
       stores_{std::make_unique<local_stores>(env)},
       catalog_{env},
@@ -115,9 +114,10 @@ void journal_follower::start() {
 void journal_follower::stop() {
   poller_.stop();
   puller_.stop();
-  stores_.reset();
+  auto lock = std::unique_lock{stores_mutex_};
+  auto const closing = std::move(stores_);
+  lock.unlock();
   log_.reset();
-  replica_.stop_snapshots();
 }
 
 api::replica_status journal_follower::status() const {
@@ -128,11 +128,31 @@ api::replica_status journal_follower::status() const {
                                                   saw_end_at_.load())};
 }
 
+std::optional<cluster::node_problem> journal_follower::problem() const {
+  if (auto const seq = missing_seq_.load(); seq != 0) {
+    return cluster::node_problem{cluster::kDatabaseBehind, fmt::format("#{}", seq)};
+  }
+  return has_failed_ ? std::optional{cluster::node_problem{cluster::kCannotFollow, {}}}
+                     : std::nullopt;
+}
+
+void journal_follower::add_metrics(telemetry::metric_list& list) const {
+  api::ops::add_snapshot_metrics(list, replica_.snapshots_written(), replica_.snapshots_failed());
+  auto const guard = std::lock_guard{stores_mutex_};
+  if (stores_) {
+    api::ops::add_read_model_metrics(list, stores_->read_model.projection, stores_->reporting);
+  }
+}
+
 milliseconds journal_follower::poll() {
   if (has_failed_) {
     return milliseconds::max();
   }
   try {
+    // Only a new connection can lead to another server.
+    if (is_database_away_ && !has_seen_rows()) {
+      return kJournalRetryInterval;
+    }
     auto const is_at_end = apply_next_rows();
     if (std::exchange(is_database_away_, false)) {
       spdlog::info("the journal can be read again");
@@ -143,9 +163,6 @@ milliseconds journal_follower::poll() {
       spdlog::warn("the journal cannot be read, so searches use older data: {}", e.what());
     }
     return kJournalRetryInterval;
-  } catch (journal::corrupt_journal const& e) {
-    invalidate_node_caches(env_.config.folder);
-    give_up(e);
   } catch (std::exception const& e) {  // such as an event of a later release
     give_up(e);
   }
@@ -157,6 +174,19 @@ void journal_follower::give_up(std::exception const& why) {
                 why.what());
   has_failed_ = true;
   is_ready_ = false;
+}
+
+bool journal_follower::has_seen_rows() {
+  auto const& seen = replica_.position();
+  if (has_row(*log_, seen)) {
+    missing_seq_ = 0;
+    return true;
+  }
+  is_ready_ = false;
+  if (missing_seq_.exchange(seen.seq) == 0) {
+    remember_seen_row(env_.config.folder, seen);
+  }
+  return false;
 }
 
 bool journal_follower::apply_next_rows() {
@@ -210,6 +240,9 @@ void journal_follower::publish_progress() {
 
 // Keeps the copies recent, so that a takeover has few files to fetch.
 milliseconds journal_follower::pull() {
+  if (missing_seq_ != 0) {
+    return milliseconds::max();
+  }
   try {
     pull_files(env_.config.folder);
   } catch (sql::error const& e) {  // poll() reports an outage

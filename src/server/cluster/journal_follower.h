@@ -4,9 +4,11 @@
 #include <chrono>
 #include <cstdint>
 #include <exception>
-#include <filesystem>
 #include <memory>
+#include <mutex>
+#include <optional>
 
+#include "platform/cluster/fitness.h"
 #include "platform/journal/chain.h"
 #include "platform/runtime/bell_thread.h"
 #include "sales/pipeline/replica.h"
@@ -14,19 +16,17 @@
 #include "server/cluster/followed_catalog.h"
 #include "server/cluster/local_reads.h"
 #include "server/cluster/position_waiter.h"
+#include "server/telemetry/metric_list.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {
-
-// Makes the next start of this node drop its snapshots and read models, because they may hold rows
-// that the database has lost.
-void invalidate_node_caches(std::filesystem::path const& data_folder);
 
 // A follower's copy of the sales. It polls the journal, and keeps the replica, the catalog,
 // store.db, reporting.db and the mirrored files current. Threads: "follow", "pull-files", and those
 // of the replica and the two stores.
 class journal_follower final : public server_module {
  public:
+  // Throws database_behind() (seen_rows.h), and sql::error.
   journal_follower(module_environment const&, live_feed&, api::position_waiter&);
   ~journal_follower() override;  // stop()
 
@@ -36,6 +36,8 @@ class journal_follower final : public server_module {
 
   // Any thread.
   api::replica_status status() const;
+  std::optional<cluster::node_problem> problem() const;
+  void add_metrics(telemetry::metric_list&) const;
   void poll_now() { poller_.ring(); }
   replica& sales() { return replica_; }
 
@@ -43,6 +45,7 @@ class journal_follower final : public server_module {
   struct local_stores;
 
   milliseconds poll();
+  bool has_seen_rows();
   bool apply_next_rows();
   void apply(journal::row const&);
   void publish_progress();
@@ -54,12 +57,14 @@ class journal_follower final : public server_module {
   api::position_waiter& waiter_;
   std::unique_ptr<journal::log> log_;
   replica replica_;
+  mutable std::mutex stores_mutex_;  // for closing the stores, and for their metrics
   std::unique_ptr<local_stores> stores_;
   followed_catalog catalog_;
   journal::chain chain_;  // starts at the replica or at store.db, whichever is further behind
   bool is_database_away_ = false;
-  bool has_failed_ = false;
 
+  std::atomic<bool> has_failed_ = false;
+  std::atomic<std::uint64_t> missing_seq_ = 0;  // a row that the database has lost; 0: none
   std::atomic<bool> is_ready_ = false;
   std::atomic<std::uint64_t> applied_seq_ = 0;
   std::atomic<std::chrono::steady_clock::time_point> saw_end_at_{std::chrono::steady_clock::now()};

@@ -37,6 +37,7 @@ class local_reads {
 
   // The row must be public. This object outlives the route.
   http::route build(route_row);
+  load_shedder const& shedder() const { return shedder_; }
 
  private:
   http::handler limited(errand, http::handler next);

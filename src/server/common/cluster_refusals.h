@@ -14,11 +14,14 @@ inline constexpr auto kFollower = std::to_array<refusal_row>({
     {"not_leader", 503, "本节点不是主节点", "This node is not the leader"},
     {"catching_up", 503, "本节点正在同步数据，请稍后重试",
      "This node is still catching up. Please try again in a moment"},
+    {"node_unfit", 503, "本节点的时钟、设置或数据与集群不符，详见 chepiao cluster status",
+     "This node's clock, settings or data do not fit the cluster. See chepiao cluster status"},
 });
 
 inline constexpr auto no_leader = refusal_id{kFollower, "no_leader"};
 inline constexpr auto outcome_unknown = refusal_id{kFollower, "outcome_unknown"};
 inline constexpr auto not_leader = refusal_id{kFollower, "not_leader"};
 inline constexpr auto catching_up = refusal_id{kFollower, "catching_up"};
+inline constexpr auto node_unfit = refusal_id{kFollower, "node_unfit"};
 
 }  // namespace chepiao::refusal_code

@@ -57,6 +57,7 @@ struct operation {
   bool is_body_required = false;
   int status = 200;
   cache_rule cache = cache_rule::none;
+  bool has_envelope = false;  // its refusals are a SignedAnswer, not problem details
 
   bool is_protected() const { return access != access_rule::anyone; }
 };

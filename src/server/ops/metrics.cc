@@ -43,9 +43,7 @@ void add_pipeline(metric_list& list, pipeline const& sales) {
   list.gauge("chepiao_commands_waiting", "Commands in the queue.", f.queue_depth);
   list.gauge("chepiao_commands_waiting_max", "Queue length beyond which even payments are refused.",
              f.queue_limit);
-  list.counter("chepiao_snapshots_total", "Snapshots written.", f.snapshots);
-  list.counter("chepiao_snapshots_failed_total", "Snapshots that could not be written.",
-               f.snapshots_failed);
+  add_snapshot_metrics(list, f.snapshots, f.snapshots_failed);
   list.gauge("chepiao_departures_open", "Departures with stock in memory.", f.departures_open);
   list.gauge("chepiao_orders_in_memory", "Orders in memory.", f.orders_in_memory);
   list.gauge("chepiao_idempotency_keys", "Idempotency keys remembered.", f.keys_in_memory);
@@ -53,26 +51,6 @@ void add_pipeline(metric_list& list, pipeline const& sales) {
              std::uint64_t{f.storage_full ? 1U : 0U});
   list.gauge("chepiao_ready", "1 while commands are accepted.",
              std::uint64_t{sales.ready() ? 1U : 0U});
-}
-
-void add_projection(metric_list& list, projector const& projected, worker_pool const& readers) {
-  list.gauge("chepiao_projection_applied_seq", "Journal position that the store has reached.",
-             projected.applied_seq());
-  list.gauge("chepiao_projection_lag_batches",
-             "Durable batches that the store has not applied yet.", projected.lag_batches());
-  list.counter("chepiao_projection_failures_total", "Transactions that the store refused.",
-               projected.failures());
-  list.gauge("chepiao_projection_given_up", "1 once the store waits for the next start.",
-             std::uint64_t{projected.has_given_up() ? 1U : 0U});
-  list.counter("chepiao_reader_failures_total", "Answers on a reader's thread that failed.",
-               readers.failures());
-}
-
-void add_reporting(metric_list& list, reporting_store const& reporting) {
-  list.gauge("chepiao_reporting_lag_rows", "Journal rows that are not in reporting.db yet.",
-             reporting.lag_rows());
-  list.counter("chepiao_reporting_failures_total", "Failed updates of reporting.db.",
-               reporting.failures());
 }
 
 void add_people(metric_list& list, identity const& people) {
@@ -133,26 +111,6 @@ void add_agencies(metric_list& list, agency_figures const& f) {
   list.family(by_word("chepiao_agency_distrusted_total",
                       "Signed requests that failed verification.", "fault", MetricType::Counter,
                       f.faults));
-}
-
-void add_shed(metric_list& list, pipeline const& sales, load_shedder const& entrance) {
-  auto family = MetricFamily{"chepiao_overloaded_total",
-                             "Requests refused as overloaded, by urgency; queue: too many wait to "
-                             "be decided, lag: connections wait too long to be read.",
-                             MetricType::Counter,
-                             {}};
-  auto const queue = sales.figures().shed;
-  for (auto i = std::size_t{0}; i < kUrgencies; ++i) {
-    auto const u = static_cast<urgency>(i);
-    for (auto const& [why, count] :
-         {std::pair{"queue", queue[i]}, std::pair{"lag", entrance.turned_away(u)}}) {
-      auto metric = ClientMetric{};
-      metric.label = {{"urgency", std::string{name_of(u)}}, {"why", why}};
-      metric.counter.value = static_cast<double>(count);
-      family.metric.push_back(std::move(metric));
-    }
-  }
-  list.family(std::move(family));
 }
 
 // Every series starts at zero, so that an alert on an increase sees the first failure.
@@ -295,6 +253,50 @@ void add_route_metrics(metric_list& list, request_metrics const& seen) {
   add_latencies(list, seen);
 }
 
+void add_snapshot_metrics(metric_list& list, std::uint64_t written, std::uint64_t failed) {
+  list.counter("chepiao_snapshots_total", "Snapshots written.", written);
+  list.counter("chepiao_snapshots_failed_total", "Snapshots that could not be written.",
+               failed);
+}
+
+void add_read_model_metrics(metric_list& list,
+                            projector const& projected,
+                            reporting_store const& reporting) {
+  list.gauge("chepiao_projection_applied_seq", "Journal position that the store has reached.",
+             projected.applied_seq());
+  list.gauge("chepiao_projection_lag_batches",
+             "Durable batches that the store has not applied yet.", projected.lag_batches());
+  list.counter("chepiao_projection_failures_total", "Transactions that the store refused.",
+               projected.failures());
+  list.gauge("chepiao_projection_given_up", "1 once the store waits for the next start.",
+             std::uint64_t{projected.has_given_up() ? 1U : 0U});
+  list.gauge("chepiao_reporting_lag_rows", "Journal rows that are not in reporting.db yet.",
+             reporting.lag_rows());
+  list.counter("chepiao_reporting_failures_total", "Failed updates of reporting.db.",
+               reporting.failures());
+}
+
+void add_shed_metrics(metric_list& list,
+                      load_shedder const& entrance,
+                      std::array<std::uint64_t, kUrgencies> const& by_queue) {
+  auto family = MetricFamily{"chepiao_overloaded_total",
+                             "Requests refused as overloaded, by urgency; queue: too many wait to "
+                             "be decided, lag: connections wait too long to be read.",
+                             MetricType::Counter,
+                             {}};
+  for (auto i = std::size_t{0}; i < kUrgencies; ++i) {
+    auto const u = static_cast<urgency>(i);
+    for (auto const& [why, count] :
+         {std::pair{"queue", by_queue[i]}, std::pair{"lag", entrance.turned_away(u)}}) {
+      auto metric = ClientMetric{};
+      metric.label = {{"urgency", std::string{name_of(u)}}, {"why", why}};
+      metric.counter.value = static_cast<double>(count);
+      family.metric.push_back(std::move(metric));
+    }
+  }
+  list.family(std::move(family));
+}
+
 http::response metrics_response(metric_list const& list) {
   auto response = private_json(200, list.text());
   response.content_type = "text/plain; version=0.0.4; charset=utf-8";
@@ -308,9 +310,10 @@ http::response leader_metrics(request_context const& c, metric_sources const& so
   add_pipeline(list, c.sales);
   list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",
              std::uint64_t{std::to_underlying(c.catalog.version)});
-  add_shed(list, c.sales, sources.shedder);
-  add_projection(list, c.projection, c.readers);
-  add_reporting(list, c.reporting);
+  add_shed_metrics(list, sources.shedder, c.sales.figures().shed);
+  add_read_model_metrics(list, c.projection, c.reporting);
+  list.counter("chepiao_reader_failures_total", "Answers on a reader's thread that failed.",
+               c.readers.failures());
   add_people(list, c.accounts);
   if (c.mail != nullptr) {
     add_letters(list, c.mail->figures());

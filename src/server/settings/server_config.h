@@ -33,6 +33,7 @@ struct server_config {
   std::shared_ptr<stored_catalog const> stored =
       {};                       // null: the catalog is not from the data folder
   pipeline_options sales = {};  // its limits are replaced by the catalog's
+  std::shared_ptr<recovered_state> warm_state = {};  // see pipeline::parts
   identity_options accounts = {};
   guard_rules abuse_rules = {};
   api::public_facts facts = {};

@@ -12,6 +12,7 @@ namespace chepiao::app {
 inline constexpr auto kNodeMarker = "node.json";                      // a cluster node's caches
 inline constexpr auto kRetiredMarker = "retired";                     // migrated to PostgreSQL
 inline constexpr auto kUnfinishedMigration = "migration.unfinished";  // being filled from there
+inline constexpr auto kSeenRowMarker = "seen-row";  // a node saw a row that the database lacks
 
 // Nothing if the marker does not exist. Both throw std::system_error.
 std::optional<std::string> read_marker(std::filesystem::path const& folder, char const* marker);

@@ -94,6 +94,7 @@ void drop_caches(std::filesystem::path const& folder) {
       }
     }
   }
+  std::filesystem::remove(folder / kSeenRowMarker);
   remove_all(folder / "snapshots");
   remove_all(folder / "agency");
 }
@@ -178,6 +179,11 @@ void refresh_node_folder(std::filesystem::path const& folder) {
 
 bool is_node_folder(std::filesystem::path const& folder) {
   return exists(folder / kNodeMarker);
+}
+
+bool has_caches_of(std::filesystem::path const& folder, std::string const& installation_id) {
+  auto const owner = read_cache_owner(folder);
+  return owner && owner->installation == installation_id;
 }
 
 std::vector<std::string> key_fingerprints(std::filesystem::path const& folder) {

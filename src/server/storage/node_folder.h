@@ -24,6 +24,7 @@ void prepare_node_folder(std::filesystem::path const& folder,
 void refresh_node_folder(std::filesystem::path const& folder);
 
 bool is_node_folder(std::filesystem::path const&);
+bool has_caches_of(std::filesystem::path const& folder, std::string const& installation_id);
 
 // Public identifiers of the keys that the folder's key file holds now, newest first, as
 // "NUMBER:16 hex digits". Throws std::runtime_error.

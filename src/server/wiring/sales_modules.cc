@@ -55,7 +55,8 @@ sales_module::sales_module(module_environment const& env,
               .time = env.time,
               .files = local_files(),
               .snapshot_folder = (env.config.folder / "snapshots").string(),
-              .quotas = first.quotas},
+              .quotas = first.quotas,
+              .warm_state = env.config.warm_state},
              with_limits(env.config.sales, first.limits)} {}
 
 void sales_module::backup(std::filesystem::path const& folder) {

@@ -12,7 +12,8 @@ export async function postgres(fixture, check) {
   const totals = release.readJson('reports').verify_postgres
   await check('verify reports the recorded totals', async () => assertNone(differences(totals, await cluster.verify())))
 
-  const server = await cluster.serve()
+  // The node has the fixture's clock, and the database the real one.
+  const server = await cluster.serve('--clock-skew-seconds', '0')
   const recorded = release.readJson('responses')
   await check(`${recorded.length} responses are as recorded`, async () => {
     assert(recorded.length > 0)

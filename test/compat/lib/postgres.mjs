@@ -40,8 +40,8 @@ export class Cluster {
   }
 
   // The lease is long, so that a stalled machine does not end the node.
-  async serve() {
-    const server = await this.fixture.serve(join(this.folder, 'node'), [...this.#flags(), '--allow-no-standby', '--lease-seconds', '600'])
+  async serve(...flags) {
+    const server = await this.fixture.serve(join(this.folder, 'node'), [...this.#flags(), '--allow-no-standby', '--lease-seconds', '600', ...flags])
     await waitFor('the node to lead', async () => (await server.request(undefined, 'GET', '/leaderz')).status === 200)
     return server
   }

@@ -159,12 +159,30 @@ TEST_F(postgres_failure, ends_the_process_when_the_connection_is_lost) {
 }
 
 TEST_F(postgres_failure, gives_up_on_a_server_that_does_not_answer) {
-  auto blocker = writer();
-  auto const holds_fence = transaction{blocker};
   auto db = writer();
   postgres::set_timeout(db, milliseconds{50});
-  EXPECT_THAT([&] { transaction{db}; },
+  EXPECT_THAT([&] { db.execute("SELECT pg_sleep(2)"); },
               ThrowsMessage<connection_lost>(HasSubstr("did not answer within 50 ms")));
+}
+
+TEST_F(postgres_failure, gives_up_on_a_lock_and_keeps_the_connection) {
+  auto db = writer(1, on_doubt::end_process);
+  EXPECT_EQ(db.query_text("SHOW lock_timeout"), "18s");
+  db.execute("SET lock_timeout = 10");
+  {
+    auto blocker = writer();
+    auto const holds_fence = transaction{blocker};
+    EXPECT_EQ(test::error_code_of([&] { transaction{db}; }), SQLITE_BUSY);
+    EXPECT_EQ(test::error_code_of([&] { db.execute(kInsertOne); }), SQLITE_BUSY);
+  }
+  db.execute(kInsertOne);
+  EXPECT_EQ(ids(), "1");
+}
+
+TEST_F(postgres_failure, tells_a_database_that_is_away_from_a_wrong_url) {
+  EXPECT_TRUE(postgres::is_away({.url = "postgresql://me@/db?host=/nonexistent"}));
+  EXPECT_FALSE(postgres::is_away({.url = "postgresql://me:a@secret@/db"}));
+  EXPECT_FALSE(postgres::is_away({.url = where().url + "?dbname=absent"}));
 }
 
 TEST_F(postgres_failure, lets_the_server_stop_a_slow_read_before_the_process_would_end) {

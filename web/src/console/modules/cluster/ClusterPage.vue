@@ -14,7 +14,7 @@ import StatusTag from '../../ui/StatusTag.vue'
 
 type ClusterNode = Schemas['ClusterNode']
 
-const { t } = useI18n()
+const { t, te } = useI18n()
 const format = useFormat()
 
 const list = useList({
@@ -35,7 +35,13 @@ const columns = computed<Column<ClusterNode>[]>(() => [
   { id: 'catalog_version', header: t('c.cluster.catalog'), secondary: true },
   { id: 'seen', header: t('c.cluster.seen'), secondary: true },
 ])
-const tones = { leader: 'good', follower: 'neutral', starting: 'warn', lost: 'danger' } as const
+const tones = { leader: 'good', follower: 'neutral', starting: 'warn', unfit: 'danger', lost: 'danger' } as const
+
+// A node of a later release may report a code that has no text here.
+function describe({ code, detail }: Schemas['ClusterNodeProblem']): string {
+  const key = `c.cluster.problems.${code}`
+  return te(key) ? t(key, { detail }) : `${code} ${detail}`
+}
 </script>
 
 <template>
@@ -59,6 +65,7 @@ const tones = { leader: 'good', follower: 'neutral', starting: 'warn', lost: 'da
         </template>
         <template #role="{ row }">
           <StatusTag :tone="tones[row.role]">{{ t(`c.cluster.roles.${row.role}`) }}</StatusTag>
+          <span v-for="problem in row.problems" :key="problem.code" class="mt-1 block max-w-sm text-sm whitespace-normal">{{ describe(problem) }}</span>
         </template>
         <template #seen="{ row }">{{ t('c.cluster.secondsAgo', { seconds: format.number(Math.floor(row.seen_ms_ago / 1000)) }) }}</template>
       </DataTable>

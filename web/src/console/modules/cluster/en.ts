@@ -20,5 +20,13 @@ export default {
   catalog: 'Catalog version',
   seen: 'Last report',
   secondsAgo: '{seconds} s ago',
-  roles: { leader: 'Leader', follower: 'Follower', starting: 'Starting', lost: 'Unreachable' },
+  roles: { leader: 'Leader', follower: 'Follower', starting: 'Starting', unfit: 'Out of service', lost: 'Unreachable' },
+  problems: {
+    clock_skew: 'Its clock differs from the database’s by {detail}.',
+    name_taken: 'Another running node has the same name.',
+    settings_differ: 'Its settings differ from the cluster’s: {detail}.',
+    too_few_connections: 'The database allows fewer connections than a leader needs ({detail}).',
+    database_behind: 'The database lacks journal row {detail}, which this node has seen.',
+    cannot_follow: 'It cannot apply the journal. Its log has the cause.',
+  },
 } satisfies typeof zh

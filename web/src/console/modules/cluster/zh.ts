@@ -18,5 +18,13 @@ export default {
   catalog: '运营数据版本',
   seen: '最近上报',
   secondsAgo: '{seconds} 秒前',
-  roles: { leader: '主节点', follower: '从节点', starting: '启动中', lost: '失联' },
+  roles: { leader: '主节点', follower: '从节点', starting: '启动中', unfit: '不可用', lost: '失联' },
+  problems: {
+    clock_skew: '时钟与数据库相差 {detail}。',
+    name_taken: '另一个运行中的节点使用了相同的名称。',
+    settings_differ: '以下设置与集群不一致：{detail}。',
+    too_few_connections: '数据库允许的连接数少于主节点所需（{detail}）。',
+    database_behind: '数据库缺少该节点见过的日志 {detail}。',
+    cannot_follow: '无法应用日志，原因见该节点的运行日志。',
+  },
 }

@@ -1,0 +1,63 @@
+// A replica's state becomes that of a pipeline.
+
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "platform/journal/memory_log.h"
+#include "rig.h"
+#include "sales/pipeline/recovery.h"
+#include "sales/pipeline/replica.h"
+#include "test/support/world_catalog.h"
+
+namespace chepiao::hand_over_tests {
+namespace {
+
+class hand_over : public testing::Test {
+ protected:
+  hand_over() { sell_in(things, 20); }
+
+  static void sell_in(test::durable_things& into, std::uint64_t orders) {
+    auto first = test::life{into};
+    first.sales.start();
+    for (auto n = std::uint64_t{1}; n <= orders; ++n) {
+      EXPECT_TRUE(test::submit(first.sales, test::keyed(n, test::hold_of(n))).get());
+    }
+  }
+
+  // Of a replica that has applied the first rows, and had no snapshot.
+  recovered_state state_after(std::uint64_t rows) {
+    auto log = journal::memory_log{things.disk};
+    auto copy =
+        replica{test::catalog_of(*things.world), log, things.time, things.files, "/replica"};
+    log.read_after(0, [&](journal::row const& row) {
+      if (row.seq <= rows) {
+        copy.apply(
+            row, row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{});
+      }
+    });
+    return std::move(*copy.hand_over());
+  }
+
+  test::durable_things things;
+};
+
+TEST_F(hand_over, reads_only_later_rows_and_gives_the_state_of_a_recovery) {
+  auto log = journal::memory_log{things.disk};
+  auto const warm = resume(state_after(18), log);
+  EXPECT_EQ(warm.report.replica_seq, 18U);
+  EXPECT_EQ(warm.report.rows_folded, log.end().seq - 18);
+  auto const cold = recover(things.world->rules(), log, snapshot_folder{things.files, "/none"});
+  EXPECT_EQ(warm.state->state_root(), cold.report.state_root);
+}
+
+TEST_F(hand_over, is_refused_by_a_journal_that_has_lost_rows) {
+  auto shorter = test::durable_things{};
+  sell_in(shorter, 5);
+  auto log = journal::memory_log{shorter.disk};
+  EXPECT_THROW(resume(state_after(18), log), journal::corrupt_journal);
+}
+
+}  // namespace
+}  // namespace chepiao::hand_over_tests
