@@ -28,7 +28,7 @@ const shortLabel = ({ label }: Seat) => label.replace(/^\d+(?=[A-Z]$)/, '')
       v-slot="{ tabStop }"
       :coach="coach"
       :picked="picked"
-      class="mx-auto flex w-fit flex-col gap-1 rounded-[2rem] border-2 border-line-strong bg-paper px-4 py-6 md:flex-row md:px-4 md:py-4"
+      class="mx-auto flex w-fit flex-col gap-1 rounded-[2rem] border-2 border-line-strong bg-paper px-2 py-6 md:flex-row md:px-4 md:py-4"
       :class="{ 'md:gap-0.5': dense }"
     >
       <div v-for="{ row, cells } in plan.rows" :key="row" role="row" class="flex gap-1 md:flex-col">
