@@ -5,6 +5,9 @@ const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
 const to = { code: 'AOH', name: '上海虹桥', name_en: 'Shanghai Hongqiao' }
 export const yuan = (amount: number) => ({ amount: amount * 100, currency: 'CNY' })
 
+// For vi.setSystemTime: what a ticket allows depends on whether its train has left.
+export const beforeSampleTrip = '2026-12-17T18:00:00+08:00'
+
 export const sampleLeg = (changes: Partial<Leg> = {}): Leg => ({
   departure_id: '24-20261231', service: 'G101', numbers: ['G101'], kind: 'G', from, to, distance_km: 1318, duration_minutes: 325,
   departs_at: '2026-12-31T06:15:00+08:00', arrives_at: '2026-12-31T11:40:00+08:00', status: 'scheduled', sales_closed: false,

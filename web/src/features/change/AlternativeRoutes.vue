@@ -34,7 +34,7 @@ function goBack(): void {
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-else-if="!found" :label="$t('common.loading')" :rows="1" />
     <template v-else>
-      <RouteOption v-for="(route, index) in found.alternatives.slice(0, shownCount)" :key="index" :route="route">
+      <RouteOption v-for="(route, index) in found.alternatives.slice(0, shownCount)" :key="index" :route="route" :journey="journey">
         <UiButton :variant="index ? 'plain' : 'primary'" @click="picked = route">{{ $t('remedy.take') }}</UiButton>
       </RouteOption>
       <UiButton v-if="found.alternatives.length > shownCount" class="w-full" @click="shownCount = Infinity">{{ $t('remedy.moreRoutes') }}</UiButton>

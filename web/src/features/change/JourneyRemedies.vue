@@ -4,7 +4,6 @@ import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { ticketsOf } from '@/features/itinerary/bookingTickets'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
-import { asItRuns } from '@/features/ticket/asItRuns'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -15,10 +14,6 @@ import { laterJourneys } from './changeScope'
 const { booking, journey } = defineProps<{ booking: Booking; journey: BookingJourney }>()
 
 const canTravel = computed(() => journey.status === 'disrupted')
-const rebookedLegs = computed(() => {
-  const newTickets = booking.orders.flatMap(({ replaces, tickets }) => (replaces ? tickets : []))
-  return canTravel.value ? journey.legs.filter(({ ticket_ids }) => newTickets.some(({ ticket_id }) => ticket_ids.includes(ticket_id))) : []
-})
 // Those who can still travel need their tickets first.
 const wantsOptions = ref(false)
 const refunding = shallowRef<Ticket[]>()
@@ -37,10 +32,7 @@ const refunds = computed(() => {
       <h2 class="text-lg font-semibold" :class="canTravel ? 'text-warn' : 'text-danger'">
         {{ $t(canTravel ? 'remedy.disrupted' : 'remedy.broken', { to: placeName(journey.to) }) }}
       </h2>
-      <DisruptionCauses :journey="journey" />
-      <p v-for="leg in rebookedLegs" :key="leg.leg">
-        {{ $t('change.rebooked', { train: asItRuns(leg).service, from: placeName(leg.from), time: clockTime(leg.expected_departs_at ?? '') }) }}
-      </p>
+      <DisruptionCauses :booking="booking" :journey="journey" />
       <p v-if="canTravel">{{ $t('remedy.stillValid') }}</p>
       <UiButton v-if="canTravel" class="mt-2" :aria-expanded="wantsOptions" @click="wantsOptions = !wantsOptions">{{ $t('remedy.options') }}</UiButton>
     </div>

@@ -79,7 +79,7 @@ it.each([
   })
   const view = mount(JourneyRemedies, { props: { journey, booking: sampleBooking({}, [1, 2, 3].map((n) => sampleTicket(n))) } })
   await press(view, label)
-  expect(view.text()).toMatch(/G101 can’t take you.*won’t reach.*G7.*No route has enough seats.*¥553 back.*¥1,106 back/)
+  expect(view.text()).toMatch(/G101 isn’t available.*breaks the connection.*G7.*No route has enough seats.*¥553 back.*¥1,106 back/)
   await press(view, 'Confirm refund')
   expect(refund).toHaveBeenLastCalledWith('abc', ticketIds, 'q', expect.any(String))
 })

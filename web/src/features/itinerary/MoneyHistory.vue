@@ -3,14 +3,22 @@
 import type { Booking } from '@/api/types'
 import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
 
-defineProps<{ money: Booking['money'] }>()
+const { money } = defineProps<{ money: Booking['money'] }>()
+
+// A fee follows the refund that it was deducted from, or the payment that included it.
+function labelOf(index: number): string {
+  const { what, at, order_id } = money.history[index]!
+  const before = money.history[index - 1]
+  const isPart = what === 'fee' && before?.at === at && before.order_id === order_id && before.what !== 'fee'
+  return isPart ? `order.feeOf.${before.what}` : `statement.what.${what}`
+}
 </script>
 
 <template>
   <dl class="space-y-2 [&_dd]:whitespace-nowrap [&_dd]:tabular-nums [&>div]:flex [&>div]:justify-between [&>div]:gap-4">
     <div v-for="({ what, at, method, total }, index) in money.history" :key="index" :class="{ 'text-muted': what === 'fee' }">
       <dt>
-        {{ $t(what === 'fee' ? 'order.feeKept' : `statement.what.${what}`) }}
+        {{ $t(labelOf(index)) }}
         <span class="block text-sm text-muted">
           {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ $t(`statement.methods.${method}`) }}</template>
         </span>

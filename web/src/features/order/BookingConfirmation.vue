@@ -1,30 +1,50 @@
 <script setup lang="ts">
-// Announces tickets, a change, a refund or a place on the waitlist that the booking got while the page was open.
+// Confirms the passenger's own purchase, change, refund or place on the waitlist while the page is open.
 import { nextTick, ref, useTemplateRef, watch } from 'vue'
 import type { Booking } from '@/api/types'
-import { isBroken } from '@/features/itinerary/bookingTickets'
-import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
+import { allTickets, isBroken } from '@/features/itinerary/bookingTickets'
+import { firstOrder } from '@/features/trip/bookingSummary'
+import { useOrderStore } from '@/stores/orders'
 import UiNotice from '@/ui/UiNotice.vue'
+import { isUnpaid } from './orderLegs'
+
+type Confirmation = 'TICKETED' | 'CHANGED' | 'REFUNDED' | 'PAID'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
 // The change page sets `changed`. A reload must not announce it again.
-const reached = ref<'TICKETED' | 'CHANGED' | 'REFUNDED' | 'PAID' | undefined>(history.state?.changed ? 'CHANGED' : undefined)
+const reached = ref<Confirmation | undefined>(history.state?.changed ? 'CHANGED' : undefined)
 if (reached.value) history.replaceState({ ...history.state, changed: false }, '')
 const frame = useTemplateRef<HTMLElement>('frame')
 
-// A disruption takes the good news away.
+async function announce(news: Confirmation | undefined): Promise<void> {
+  reached.value = news
+  await nextTick()
+  // The button that had the focus is gone.
+  if (document.activeElement === document.body) frame.value?.focus()
+}
+
+// An order that waited for payment or seats has its tickets. An operator's move never waits.
+function confirmationSince(before: Booking): Confirmation | undefined {
+  const waiting = before.orders.filter((order) => isUnpaid(order) || order.status === 'PAID').map(({ order_id }) => order_id)
+  const issued = booking.orders.find(({ order_id, status }) => status === 'TICKETED' && waiting.includes(order_id))
+  if (issued) return issued.replaces ? 'CHANGED' : 'TICKETED'
+  return firstOrder(booking).status === 'PAID' ? 'PAID' : undefined
+}
+
+const stateOf = (of: Booking): string => [...of.orders, ...of.journeys, ...allTickets(of)].map(({ status }) => status).join()
+
+// Whatever happens next takes the good news away.
 watch(
-  [() => ticketedOrders(booking).length, () => booking.money.refunded.amount, () => firstOrder(booking).status, () => booking.journeys.map(({ status }) => status).join()],
-  async ([count, refunded, status], [countBefore, refundedBefore]) => {
-    if (count > countBefore) reached.value = countBefore ? 'CHANGED' : 'TICKETED'
-    else if (refunded > refundedBefore) reached.value = 'REFUNDED'
-    else reached.value = status === 'PAID' ? status : undefined
-    await nextTick()
-    // The button that had the focus is gone.
-    if (document.activeElement === document.body) frame.value?.focus()
-  },
+  () => booking,
+  (now, before) => stateOf(now) !== stateOf(before) && announce(confirmationSince(before)),
 )
+
+// The booking does not say who refunded or changed it, so only what was done on this page is confirmed.
+useOrderStore().$onAction(({ name, after }) => {
+  if (name === 'refund') after(() => announce('REFUNDED'))
+  if (name === 'change') after(({ status }) => status === 'TICKETED' && announce('CHANGED'))
+})
 </script>
 
 <template>

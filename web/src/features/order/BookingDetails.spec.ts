@@ -1,12 +1,17 @@
 import { flushPromises, shallowMount } from '@vue/test-utils'
-import { expect, it, vi } from 'vitest'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { shallowRef } from 'vue'
-import type { Booking } from '@/api/types'
-import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, yuan } from '@/test-samples'
+import { api } from '@/api/endpoints'
+import type { Booking, Order } from '@/api/types'
+import { useOrderStore } from '@/stores/orders'
+import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
 import BookingDetails from './BookingDetails.vue'
 
 const booking = shallowRef<Booking>()
 vi.mock('./useBooking', () => ({ useBooking: () => ({ booking }) }))
+
+beforeEach(() => void setActivePinia(createPinia()))
 
 function page(changes: Partial<Booking>) {
   booking.value = sampleBooking(changes)
@@ -16,6 +21,9 @@ function page(changes: Partial<Booking>) {
 
 const missed = sampleJourney({ journey_id: 'abc-2', status: 'broken', legs: [sampleJourneyLeg({ state: 'missed' })] })
 const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['old-1'] }
+const oldOrder = (status: Order['status'], legs = [sampleOrderLeg()]) => sampleOrder({ order_id: 'old', status, legs, tickets: [sampleTicket(1, { ticket_id: 'old-1', status: status as 'TICKETED' })] })
+const cancelledTrain = [sampleOrderLeg({ service: 'G9', status: 'cancelled' })]
+const refundedMoney = { ...sampleBooking().money, refunded: yuan(553) }
 
 it('warns of a broken journey before payment, and wishes no good trip after it', async () => {
   const view = page({ orders: [sampleOrder({ status: 'RESERVED' })], journeys: [missed] })
@@ -26,13 +34,47 @@ it('warns of a broken journey before payment, and wishes no good trip after it',
   expect(view.text()).not.toContain('good trip')
 })
 
-it('shows a broken journey before one that was moved, and names the new train', () => {
+it('shows a broken journey before one that was moved, and names the cancelled and the new train', () => {
   const journeys = [sampleJourney({ status: 'disrupted' }), missed].map((each) => ({ ...each, remedies: { first_open_leg: 1 } }))
-  expect(page({ orders: [sampleOrder({ replaces })], journeys }).text()).toMatch(/can’t reach.*is affected.*rebooked on train G101/)
+  expect(page({ orders: [oldOrder('CHANGED', cancelledTrain), sampleOrder({ replaces })], journeys }).text()).toMatch(/can’t reach.*is affected.*G9 is cancelled.*now for train G101/)
 })
 
-it('says that an unpaid change was cancelled', () => {
-  expect(page({ orders: [sampleOrder(), sampleOrder({ order_id: 'new', status: 'CANCELLED', replaces })] }).text()).toContain('unpaid change was cancelled')
+it('says that the rights remain when the trains run again', () => {
+  expect(page({ journeys: [sampleJourney({ status: 'disrupted', remedies: { first_open_leg: 1 } })] }).text()).toMatch(/running as planned.*still apply/)
+})
+
+it.each<[Order['status'], Partial<Order>, string]>([
+  ['TICKETED', { status: 'CANCELLED' }, 'Your unpaid change was cancelled. You keep your original tickets.'],
+  ['TICKETED', { status: 'CANCELLED', legs: cancelledTrain }, 'Your unpaid change was cancelled. The train you chose isn’t running. You keep your original tickets.'],
+  ['REFUNDED', { status: 'CANCELLED' }, 'Your unpaid change was cancelled.'],
+  ['REFUNDED', { status: 'EXPIRED' }, 'Your change wasn’t paid in time, so it was cancelled.'],
+])('says what became of an unpaid change of %s tickets (%#)', (old, change, text) => {
+  expect(page({ orders: [oldOrder(old), sampleOrder({ ...change, replaces })] }).get('[role=status]').text()).toBe(text)
+})
+
+it.each<[string, Partial<Booking>]>([
+  ['refund', { orders: [oldOrder('REFUNDED')], money: refundedMoney }],
+  ['move', { orders: [oldOrder('CHANGED'), sampleOrder({ replaces })] }],
+])('does not confirm an operator’s %s as the passenger’s own', async (_, after) => {
+  const view = page({ orders: [oldOrder('TICKETED')] })
+  booking.value = sampleBooking(after)
+  await flushPromises()
+  expect(view.text()).not.toContain('confirmed')
+})
+
+it('confirms the passenger’s refund until there is a change to pay, and then that payment', async () => {
+  vi.spyOn(api, 'refund').mockResolvedValue(sampleOrder())
+  const view = page({ orders: [oldOrder('TICKETED')] })
+  booking.value = sampleBooking({ orders: [oldOrder('TICKETED')], money: refundedMoney })
+  await useOrderStore().refund('old', ['old-2'], 'q', 'k')
+  await flushPromises()
+  expect(view.text()).toContain('Refund confirmed')
+  booking.value = { ...booking.value, orders: [oldOrder('TICKETED'), sampleOrder({ status: 'RESERVED', replaces })] }
+  await flushPromises()
+  expect(view.text()).not.toContain('confirmed')
+  booking.value = { ...booking.value, orders: [oldOrder('CHANGED'), sampleOrder({ replaces })] }
+  await flushPromises()
+  expect(view.text()).toContain('Change confirmed')
 })
 
 it.each([['counter', true], ['stripe', false]])('asks to collect the refund of a %s payment: %s', (method, asks) => {

@@ -5,6 +5,7 @@ import JourneyRemedies from '@/features/change/JourneyRemedies.vue'
 import GuestEmailNote from '@/features/guest/GuestEmailNote.vue'
 import { isBroken, ticketIdsOf } from '@/features/itinerary/bookingTickets'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
+import { idsInUnpaidChange } from '@/features/itinerary/openTickets'
 import OfflineNotice from '@/features/offline/OfflineNotice.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import { placeName } from '@/i18n/placeName'
@@ -16,6 +17,7 @@ import BookingFiles from './BookingFiles.vue'
 import BookingHeader from './BookingHeader.vue'
 import BookingPayments from './BookingPayments.vue'
 import BookingTickets from './BookingTickets.vue'
+import { endedOrderText } from './endedOrderText'
 import OrderCheckout from './OrderCheckout.vue'
 import { isUnpaid } from './orderLegs'
 import { useBooking } from './useBooking'
@@ -26,19 +28,13 @@ const { booking, isGuest, problem, offlineSince, reload } = useBooking(id)
 
 // Whoever has chosen a new route only has to pay for it.
 const disrupted = computed(() => {
-  const changing = booking.value?.orders.filter(isUnpaid).flatMap(({ replaces }) => replaces?.ticket_ids ?? []) ?? []
+  const changing = booking.value ? idsInUnpaidChange(booking.value) : []
   const open = booking.value?.journeys.filter((journey) => journey.remedies && !ticketIdsOf(journey).some((ticket) => changing.includes(ticket)))
   return open?.sort((a, b) => Number(isBroken(b)) - Number(isBroken(a)))
 })
 const brokenBeforePayment = computed(() => (booking.value && isUnpaid(firstOrder(booking.value)) ? booking.value.journeys.filter(isBroken) : []))
 const hasCounterRefund = computed(() => Boolean(booking.value?.money.refunded.amount) && booking.value?.money.history.some(({ method }) => method === 'counter'))
-const expiryText = computed(() => {
-  const last = booking.value?.orders.at(-1)
-  if (last?.status === 'CANCELLED' && last.replaces && booking.value?.journeys.length) return 'change.cancelled'
-  if (last?.status !== 'EXPIRED') return undefined
-  if (last.replaces) return 'change.expired'
-  return last.waits_for ? 'waitlist.expired' : 'order.expiredText'
-})
+const endedText = computed(() => booking.value && endedOrderText(booking.value))
 </script>
 
 <template>
@@ -52,13 +48,13 @@ const expiryText = computed(() => {
     <UiLoading v-if="!booking && !problem" :label="$t('common.loading')" />
     <template v-if="booking">
       <BookingConfirmation :booking="booking" />
-      <UiNotice v-if="expiryText" tone="warn">{{ $t(expiryText) }}</UiNotice>
+      <UiNotice v-if="endedText" tone="warn">{{ endedText }}</UiNotice>
       <UiNotice v-if="hasCounterRefund" tone="warn">{{ $t('order.counterRefund', { reference: booking.reference }) }}</UiNotice>
       <JourneyRemedies v-for="journey in disrupted" :key="journey.journey_id" :booking="booking" :journey="journey" />
       <GuestEmailNote v-if="isGuest" :booking="booking" />
       <div v-for="journey in brokenBeforePayment" :key="journey.journey_id" role="alert" class="card space-y-1 bg-danger-soft p-4 sm:px-5">
         <h2 class="text-lg font-semibold text-danger">{{ $t('remedy.broken', { to: placeName(journey.to) }) }}</h2>
-        <DisruptionCauses :journey="journey" />
+        <DisruptionCauses :booking="booking" :journey="journey" />
       </div>
       <OrderCheckout v-for="order in booking.orders" :key="order.order_id" :order="order" @stale="reload" />
       <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />

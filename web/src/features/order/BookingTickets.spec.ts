@@ -1,14 +1,18 @@
 import { config, flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
+import { get } from '@/api/client'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
-import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleTicket } from '@/test-samples'
+import type { Booking, JourneyLeg } from '@/api/types'
+import { beforeSampleTrip, sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleTicket, yuan } from '@/test-samples'
 import BookingTickets from './BookingTickets.vue'
 
+vi.mock('@/api/client', async (original) => ({ ...(await original<object>()), get: vi.fn() }))
 config.global.stubs['RouterLink'] = true
 
 beforeEach(() => {
+  vi.setSystemTime(beforeSampleTrip)
   setActivePinia(createPinia())
   vi.spyOn(api, 'ticketCode').mockResolvedValue('')
 })
@@ -41,4 +45,30 @@ it('says what to do when a refund would leave a child alone', async () => {
   await flushPromises()
   expect(view.find('dialog [role=alert]').text()).toContain('Select the child’s ticket too')
   expect(view.findAll('dialog button').at(-1)!.attributes('disabled')).toBeDefined()
+})
+
+const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['abc-1'] }
+const freeJourney = (leg: Partial<JourneyLeg> = {}, first_open_leg?: number): Partial<Booking> => ({
+  journeys: [sampleJourney({ legs: [sampleJourneyLeg({ fee_free: true, ...leg })], remedies: first_open_leg ? { first_open_leg } : undefined })],
+})
+const [enRoute, nextDay] = ['2026-12-31T07:00:00+08:00', '2027-01-01T00:00:00+08:00']
+const all = ['without a fee', 'Change', 'Refund']
+
+it.each<[string, string, Partial<Booking>, object, string[]]>([
+  ['before a disrupted train leaves', beforeSampleTrip, freeJourney({}, 1), {}, all],
+  ['on the way to a missed connection', enRoute, freeJourney({}, 2), {}, []],
+  ['after a train that was missed', nextDay, freeJourney({ state: 'missed' }, 1), {}, all],
+  ['after departure, if the terms allow a later train', enRoute, freeJourney(), {}, ['Change']],
+  ['after departure, if they do not', enRoute, freeJourney(), { changes: [] }, []],
+  ['after the day of travel', nextDay, freeJourney(), {}, []],
+  ['during an unpaid change', beforeSampleTrip, { ...freeJourney({}, 1), orders: [sampleOrder(), sampleOrder({ order_id: 'new', status: 'RESERVED', tickets: [], replaces })] }, {}, []],
+  ['after the only change', beforeSampleTrip, { orders: [sampleOrder({ replaces })] }, { one_change_only: true }, ['Refund']],
+  ['after one of many changes', beforeSampleTrip, { orders: [sampleOrder({ replaces })] }, {}, ['Change', 'Refund']],
+  ['after the only change, when disrupted', beforeSampleTrip, { ...freeJourney({}, 1), orders: [sampleOrder({ replaces })] }, { one_change_only: true }, all],
+])('offers only what can be done %s', async (_, now, booking, terms, offers) => {
+  vi.setSystemTime(now)
+  vi.mocked(get).mockResolvedValue({ changes: [{}], one_change_only: false, ...terms } as never)
+  const view = mount(BookingTickets, { props: { booking: sampleBooking(booking) } })
+  await flushPromises()
+  expect(all.filter((offer) => view.text().includes(offer))).toEqual(offers)
 })

@@ -3,10 +3,11 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RouteLocationRaw } from 'vue-router'
-import type { Booking, BookingJourney } from '@/api/types'
+import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
-import { isUnused } from '@/features/ticket/isUnused'
+import { ticketsToChange, ticketsToRefund } from '@/features/itinerary/openTickets'
+import { useUnchangeableTickets } from '@/features/terms/useUnchangeableTickets'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
@@ -19,8 +20,10 @@ const { booking } = defineProps<{ booking: Booking }>()
 
 const { t } = useI18n()
 const refunding = ref<string[]>()
-const unusedOn = (journey: Pick<BookingJourney, 'legs'>) => ticketsOf(booking, ticketIdsOf(journey)).filter(isUnused)
-const refundable = computed(() => booking.journeys.flatMap(unusedOn))
+const unchangeable = useUnchangeableTickets(() => booking)
+const refundable = computed(() => ticketsToRefund(booking))
+const changeable = computed(() => ticketsToChange(booking).filter(({ ticket_id }) => !unchangeable.value.includes(ticket_id)))
+const countOf = (tickets: Ticket[], ids: string[]): number => tickets.filter(({ ticket_id }) => ids.includes(ticket_id)).length
 const ended = computed(() => [...new Set([firstOrder(booking), ...ticketedOrders(booking)])].flatMap(({ tickets }) => tickets.filter((ticket) => !isLive(ticket))))
 const changePage = (query: Record<string, string>): RouteLocationRaw => ({ name: 'change', params: { id: booking.booking_id }, query })
 
@@ -36,17 +39,19 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
     <section v-for="(journey, index) in booking.journeys" :key="journey.journey_id" class="space-y-4">
       <div class="mb-2 flex flex-wrap items-center justify-between gap-x-4">
         <h2 class="text-lg font-semibold">{{ headingOf(journey, index) }}</h2>
-        <RouterLink v-if="unusedOn(journey).length > 1" :to="changePage({ journey: journey.journey_id })" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
+        <RouterLink v-if="countOf(changeable, ticketIdsOf(journey)) > 1" :to="changePage({ journey: journey.journey_id })" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
           {{ $t('change.journey') }}
         </RouterLink>
       </div>
       <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
       <template v-for="leg in journey.legs.filter(({ state }) => state !== 'lost')" :key="leg.leg">
-        <LegNews :leg="leg" :has-unused="unusedOn({ legs: [leg] }).length > 0" />
+        <LegNews :leg="leg" :is-open="countOf(refundable, leg.ticket_ids) > 0" />
         <TicketCard
           v-for="ticket in ticketsOf(booking, leg.ticket_ids).filter(isLive)"
           :key="ticket.ticket_id"
           :ticket="ticket"
+          :can-change="changeable.includes(ticket)"
+          :can-refund="refundable.includes(ticket)"
           @change="$router.push(changePage({ ticket: ticket.ticket_id }))"
           @refund="refunding = [ticket.ticket_id]"
         />

@@ -7,15 +7,16 @@ import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
 import { delayMinutes } from './orderLegs'
 
-// What has changed on one leg since the sale. Shows nothing if nothing has.
-const { leg } = defineProps<{ leg: JourneyLeg; hasUnused: boolean }>()
+// What has changed on one leg since the sale. Shows nothing if nothing has. `isOpen`: it has tickets to give back.
+const { leg, isOpen } = defineProps<{ leg: JourneyLeg; isOpen: boolean }>()
 
 type Times = Pick<JourneyLeg, 'departs_at' | 'arrives_at'>
 
 const now = computed(() => asItRuns(leg))
 const cancelled = computed(() => leg.status === 'cancelled')
 const missed = computed(() => leg.state === 'missed' || leg.state === 'unreachable')
-const upset = computed(() => leg.status !== 'scheduled' || leg.schedule_change || missed.value || leg.fee_free)
+const isFree = computed(() => leg.fee_free && isOpen)
+const upset = computed(() => leg.status !== 'scheduled' || leg.schedule_change || missed.value || isFree.value)
 
 const times = ({ departs_at, arrives_at }: Times) =>
   departs_at && arrives_at ? `${dayText(dayOf(departs_at))} ${clockTime(departs_at)}–${clockTime(arrives_at)}` : ''
@@ -34,6 +35,6 @@ const times = ({ departs_at, arrives_at }: Times) =>
       <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { platform: leg.arrival_platform }) }}</p>
     </template>
     <p v-if="missed">{{ $t('leg.missed') }}</p>
-    <p v-if="leg.fee_free && hasUnused">{{ $t('leg.feeFree') }}</p>
+    <p v-if="isFree">{{ $t('leg.feeFree') }}</p>
   </UiNotice>
 </template>

@@ -5,7 +5,7 @@ import { sampleTicket } from '@/test-samples'
 import TicketCard from './TicketCard.vue'
 
 const card = (changes: Parameters<typeof sampleTicket>[1]) =>
-  mount(TicketCard, { props: { ticket: sampleTicket(1, changes) } })
+  mount(TicketCard, { props: { ticket: sampleTicket(1, changes), canChange: true, canRefund: true } })
 
 const svg = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1 1"><path d="M0 0h1v1z"/></svg>'
 

@@ -8,7 +8,7 @@ import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
-const { ticket } = defineProps<{ ticket: Ticket }>()
+const { ticket } = defineProps<{ ticket: Ticket; canChange?: boolean; canRefund?: boolean }>()
 defineEmits<{ change: []; refund: [] }>()
 
 const { locale } = useI18n()
@@ -84,6 +84,7 @@ const days = computed(() =>
       <div v-else class="text-center">
         <p class="text-sm text-muted">{{ $t(ticket.passenger.document_number ? 'ticket.boardingWithId' : 'ticket.boarding') }}</p>
         <button
+          v-if="canChange"
           type="button"
           class="mt-1 inline-flex min-h-11 items-center px-2 text-rail underline-offset-4 hover:underline"
           @click="$emit('change')"
@@ -91,6 +92,7 @@ const days = computed(() =>
           {{ $t('ticket.change') }}
         </button>
         <button
+          v-if="canRefund"
           type="button"
           class="mt-1 inline-flex min-h-11 items-center px-2 text-danger underline-offset-4 hover:underline"
           @click="$emit('refund')"

@@ -4,7 +4,7 @@ export const zh = {
   incomplete: '记录过多，未显示最新的部分。',
   methods: { alipay: '支付宝', balance: '余额', counter: '窗口', sandbox: '沙箱', stripe: '银行卡', wechat_pay: '微信支付' },
   month: '月份',
-  totals: { fees: '其中手续费', paid: '已支付', returned: '已退款' },
+  totals: { fees: '已收手续费', paid: '已支付', returned: '已退款' },
   what: { fee: '手续费', paid: '支付', returned: '退款' },
 }
 
@@ -14,6 +14,6 @@ export const en: typeof zh = {
   incomplete: 'There are too many entries to show. The latest are left out.',
   methods: { alipay: 'Alipay', balance: 'Balance', counter: 'Ticket office', sandbox: 'Sandbox', stripe: 'Card', wechat_pay: 'WeChat Pay' },
   month: 'Month',
-  totals: { fees: 'Including fees', paid: 'Paid', returned: 'Refunded' },
+  totals: { fees: 'Fees charged', paid: 'Paid', returned: 'Refunded' },
   what: { fee: 'Fee', paid: 'Payment', returned: 'Refund' },
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The journeys of a booking as they run now, and the free choices of a disrupted one.
 import type { Booking, BookingJourney } from '@/api/types'
+import { disruptionCauses } from '@/features/itinerary/causeText'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
@@ -9,7 +10,7 @@ import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import PageSection from '../../ui/PageSection.vue'
-import type { AfterSaleStep } from './bookingState'
+import { changeableTickets, type AfterSaleStep } from './bookingState'
 
 defineProps<{ booking: Booking }>()
 defineEmits<{ open: [step: AfterSaleStep] }>()
@@ -27,14 +28,14 @@ const refundsOf = ({ remedies }: BookingJourney) => (['refund', 'refund_with_ret
     :data-journey="journey.status"
   >
     <JourneyItinerary :journey="journey" class="max-w-xl" />
-    <UiNotice v-if="journey.status !== 'confirmed'" tone="warn" class="mt-4 space-y-1">
-      <DisruptionCauses :journey="journey" />
+    <UiNotice v-if="journey.status !== 'confirmed' && disruptionCauses(booking, journey).length" tone="warn" class="mt-4 space-y-1">
+      <DisruptionCauses :booking="booking" :journey="journey" />
       <p v-for="{ name, until } in refundsOf(journey).slice(0, 1)" :key="name" class="font-medium">
         {{ $t('c.counter.remedy.until', { time: `${dayText(dayOf(until))} ${clockTime(until)}` }) }}
       </p>
     </UiNotice>
     <div v-if="journey.remedies" class="mt-3 flex flex-wrap gap-2 empty:hidden print:hidden">
-      <UiButton v-if="may('changeAnyBooking')" variant="primary" @click="$emit('open', { kind: 'change', journeyId: journey.journey_id })">{{ $t('c.counter.remedy.reroute') }}</UiButton>
+      <UiButton v-if="may('changeAnyBooking') && changeableTickets(booking, journey).length" variant="primary" @click="$emit('open', { kind: 'change', journeyId: journey.journey_id })">{{ $t('c.counter.remedy.reroute') }}</UiButton>
       <UiButton v-for="offer in may('refundAnyBooking') ? refundsOf(journey) : []" :key="offer.name" :data-offer="offer.name" @click="$emit('open', { kind: 'refund', ticketIds: offer.ticket_ids })">
         {{ $t(`c.counter.remedy.${offer.name}`, { amount: money(offer.amount) }) }}
       </UiButton>

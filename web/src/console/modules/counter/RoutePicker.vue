@@ -58,7 +58,7 @@ defineExpose({ focusDate: () => root.value?.querySelector('input')?.focus() })
     <UiProblem v-if="found.problem" :problem="found.problem" :retry="found.reload" />
     <LoadingRows v-else-if="found.pending" />
     <div v-else-if="routes?.length" role="radiogroup" :aria-label="$t('c.counter.routes.list')" class="relative max-h-[25rem] space-y-2 overflow-y-auto p-1" @keydown.enter.prevent="isPlainEnter($event) && $emit('next')">
-      <RouteOption v-for="(route, index) in routes" :key="index" :route="route" class="relative has-checked:border-rail has-checked:ring-1 has-checked:ring-rail has-focus:outline-2 has-focus:outline-offset-2 has-focus:outline-rail">
+      <RouteOption v-for="(route, index) in routes" :key="index" :route="route" :journey="journey" class="relative has-checked:border-rail has-checked:ring-1 has-checked:ring-rail has-focus:outline-2 has-focus:outline-offset-2 has-focus:outline-rail">
         <span v-if="route === chosen" class="font-medium text-rail-deep" aria-hidden="true">✓ {{ $t('c.counter.routes.chosen') }}</span>
         <input
           type="radio"
