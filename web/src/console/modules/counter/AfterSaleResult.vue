@@ -11,7 +11,7 @@ import PrintButtons from './PrintButtons.vue'
 import { ignoreHeldEnter } from './useShortcuts'
 
 // `change` is that of the cash tendered for a dearer ticket.
-defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money }>()
+defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: Money }>()
 defineEmits<{ done: [] }>()
 const done = useTemplateRef<ComponentPublicInstance>('done')
 const printer = useTemplateRef('printer')
@@ -26,6 +26,7 @@ onMounted(() => done.value?.$el.focus())
       <span class="font-medium">{{ $t(change ? 'c.counter.changeDue' : 'c.counter.handOver') }}</span>
       <span class="text-3xl font-semibold text-rail-deep" data-amount="hand-over">{{ money(change ?? result.cash_paid_out) }}</span>
     </p>
+    <p v-if="alreadyDue && !change && result.cash_paid_out.amount >= alreadyDue.amount" class="text-muted">{{ $t('c.counter.includesDue', { amount: money(alreadyDue) }) }}</p>
     <UiNotice v-if="isResumed && result.cash_paid_out.amount" tone="warn">{{ $t('c.counter.resumed') }}</UiNotice>
     <UiNotice v-if="result.cash_due.amount" tone="warn">{{ $t('c.counter.stillDue', { amount: money(result.cash_due) }) }}</UiNotice>
     <div class="flex flex-wrap items-start justify-end gap-2">

@@ -42,7 +42,8 @@ const optionOf = ({ journey_id, from, to, legs, passengers }: BookingJourney) =>
 })
 const choice = shallowRef<BookingChange>()
 
-const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed } = useAfterSale<BookingChange>({
+const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed, alreadyDue } = useAfterSale<BookingChange>({
+  bookingId: id,
   name: `change.${id}`,
   body: () => choice.value,
   quote: (body, signal) => counterApi.quoteChange(id, body, signal),
@@ -107,6 +108,7 @@ function close() {
         :text="$t('c.counter.changed', { reference: booking.reference })"
         :result="result"
         :is-resumed="isResumed"
+        :already-due="alreadyDue"
         :tendered="tendered"
         :change="change"
         @done="close"
@@ -123,7 +125,7 @@ function close() {
       <UiNotice v-if="lacksShift" tone="warn">{{ $t('c.counter.needsShift') }}</UiNotice>
       <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap items-end justify-end gap-2">
-        <QuoteSummary v-if="quote" :quote="quote" class="me-auto w-full sm:w-80" />
+        <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" class="me-auto w-full sm:w-80" />
         <UiButton @click="close">{{ $t('c.ui.cancel') }}</UiButton>
         <UiButton ref="submit" type="submit" variant="primary" :disabled="!quote || lacksShift" :aria-busy="pending || quoted.pending">
           {{ $t('c.counter.confirmChange') }} <KeyHint name="Enter" />

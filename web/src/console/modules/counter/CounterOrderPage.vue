@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import type { Money, Order } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
+import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -18,7 +19,7 @@ import { counterApi } from './api'
 import BookingHistory from './BookingHistory.vue'
 import BookingJourneys from './BookingJourneys.vue'
 import BookingNotices from './BookingNotices.vue'
-import { bookingStatus, changeableJourneys, currentOrder, currentTickets, unpaidOrder, unusedTickets, type AfterSaleStep } from './bookingState'
+import { bookingStatus, changeableJourneys, currentOrder, currentTickets, unpaidOrder, type AfterSaleStep } from './bookingState'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
@@ -42,7 +43,7 @@ const tender = shallowRef<{ orderId: string; amount: number; change: Money }>()
 const unpaid = computed(() => booking.data && unpaidOrder(booking.data))
 const taken = computed(() => (booking.data?.orders.some(({ order_id, status }) => order_id === tender.value?.orderId && ['TICKETED', 'PAID'].includes(status)) ? tender.value : undefined))
 const can = computed(() => ({
-  refund: booking.data && unusedTickets(booking.data).length > 0 && access.may('refundAnyBooking'),
+  refund: booking.data && ticketsToRefund(booking.data).length > 0 && access.may('refundAnyBooking'),
   change: booking.data && changeableJourneys(booking.data).length > 0 && access.may('changeAnyBooking'),
   find: access.may('searchOrders'),
 }))

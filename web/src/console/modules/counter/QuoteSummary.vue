@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { Quote } from '@/api/types'
+import type { Money, Quote } from '@/api/types'
 import { money } from '@/i18n/format'
 
-defineProps<{ quote: Quote }>()
+defineProps<{ quote: Quote; alreadyDue?: Money }>()
 </script>
 
 <template>
@@ -11,5 +11,9 @@ defineProps<{ quote: Quote }>()
     <dd>{{ money(quote.fee) }}</dd>
     <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
     <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
+    <template v-if="alreadyDue">
+      <dt class="text-muted">{{ $t('c.counter.alreadyDue') }}</dt>
+      <dd>{{ money(alreadyDue) }}</dd>
+    </template>
   </dl>
 </template>

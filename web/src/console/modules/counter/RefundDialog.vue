@@ -2,13 +2,13 @@
 // Refunds tickets of any booking, with the fee of their rules. Render it with v-if.
 import { computed, ref, useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
 import type { Booking } from '@/api/types'
+import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import TicketChoice from '@/features/ticket/TicketChoice.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import AfterSaleResult from './AfterSaleResult.vue'
 import { counterApi, type BookingRefund } from './api'
-import { unusedTickets } from './bookingState'
 import KeyHint from './KeyHint.vue'
 import QuoteSummary from './QuoteSummary.vue'
 import RequestProblem from './RequestProblem.vue'
@@ -19,9 +19,10 @@ const props = defineProps<{ booking: Booking; ticketIds?: string[] }>()
 const emit = defineEmits<{ close: [] }>()
 
 const id = props.booking.booking_id
-const tickets = computed(() => unusedTickets(props.booking))
+const tickets = computed(() => ticketsToRefund(props.booking))
 const chosen = ref(props.ticketIds ?? tickets.value.map(({ ticket_id }) => ticket_id))
-const { confirm, finish, retry, quote, quoted, result, pending, problem, isUncertain, isResumed } = useAfterSale<BookingRefund>({
+const { confirm, finish, retry, quote, quoted, result, pending, problem, isUncertain, isResumed, alreadyDue } = useAfterSale<BookingRefund>({
+  bookingId: id,
   name: `refund.${id}`,
   body: () => (chosen.value.length ? { ticket_ids: chosen.value } : undefined),
   quote: (body, signal) => counterApi.quoteRefund(id, body, signal),
@@ -44,12 +45,12 @@ function close() {
 
 <template>
   <UiDialog :heading="$t('c.counter.refundOf', { reference: booking.reference })" @close="close">
-    <AfterSaleResult v-if="result" :text="$t('c.counter.refunded')" :result="result" :is-resumed="isResumed" @done="close" />
+    <AfterSaleResult v-if="result" :text="$t('c.counter.refunded')" :result="result" :is-resumed="isResumed" :already-due="alreadyDue" @done="close" />
     <form v-else class="space-y-4" @submit.prevent="confirm" @keydown="ignoreHeldEnter">
       <TicketChoice v-model="chosen" :tickets="tickets" :inert="isUncertain" />
       <p v-if="!tickets.length" class="text-muted">{{ $t('c.counter.noUnused') }}</p>
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />
-      <QuoteSummary v-if="quote" :quote="quote" />
+      <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" />
       <p class="text-sm text-muted">{{ $t('c.counter.refundWay') }}</p>
       <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap justify-end gap-2">

@@ -1,7 +1,7 @@
 import { serverNow } from '@/api/clock'
 import type { Booking, BookingJourney, Order, OrderStatus, Ticket } from '@/api/types'
 import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import { isUnused } from '@/features/ticket/isUnused'
+import { idsInUnpaidChange, ticketsToChange } from '@/features/itinerary/openTickets'
 
 // A refund or change that staff have opened, with what is chosen at first.
 export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string }
@@ -18,13 +18,12 @@ export const unpaidOrder = ({ orders }: Booking): Order | undefined => orders.fi
 export const currentTickets = (booking: Booking): Ticket[] =>
   allTickets(booking).filter(isLive).sort((a, b) => Date.parse(a.departs_at ?? '') - Date.parse(b.departs_at ?? ''))
 
-export const unusedTickets = (booking: Booking): Ticket[] => currentTickets(booking).filter(isUnused)
-
 // What a change can take of a journey: unused tickets, and those that a cancellation has refunded.
 export function changeableTickets(booking: Booking, { legs, remedies }: BookingJourney): Ticket[] {
   const open = legs.filter(({ leg }) => leg >= (remedies?.first_open_leg ?? 1))
-  const lost = remedies ? ticketIdsOf({ legs: open.filter(({ state }) => state === 'lost') }) : []
-  return ticketsOf(booking, ticketIdsOf({ legs: open })).filter((ticket) => isUnused(ticket) || lost.includes(ticket.ticket_id))
+  const lost = remedies ? ticketIdsOf({ legs: open.filter(({ state }) => state === 'lost') }).filter((id) => !idsInUnpaidChange(booking).includes(id)) : []
+  const unused = ticketsToChange(booking)
+  return ticketsOf(booking, ticketIdsOf({ legs: open })).filter((ticket) => unused.includes(ticket) || lost.includes(ticket.ticket_id))
 }
 
 // The most likely one first: disrupted, then still ahead.

@@ -90,6 +90,8 @@ export default {
   fee: 'Fee',
   toPay: 'To pay',
   toReturn: 'To refund',
+  alreadyDue: 'Cash still due from earlier refunds',
+  includesDue: 'This includes {amount} that was still due from earlier refunds.',
   handOver: 'Hand over in cash',
   handOverAmount: 'Hand over {amount} in cash.',
   resumed: 'This is the result of an earlier request. If you already handed over the cash, do not do so again.',

@@ -1,12 +1,14 @@
 import { computed, watch } from 'vue'
 import { until } from '@vueuse/core'
 import type { Quote } from '@/api/types'
+import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
-import type { CounterResult } from './api'
+import { counterApi, type CounterResult } from './api'
 import { useDurableRequest } from './useDurableRequest'
 import { useOwnShift } from './useOwnShift'
 
 interface AfterSale<Body> {
+  bookingId: string
   // Of the stored request.
   name: string
   // What is chosen; undefined while that is incomplete.
@@ -16,10 +18,13 @@ interface AfterSale<Body> {
 }
 
 // A refund or change: quoted whenever the choice changes, and carried out at the quoted cost. Cash is paid
-// out only within a shift; without one it stays due.
+// out only within a shift; without one it stays due. A payout includes what was `alreadyDue`.
 export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
   const shift = useOwnShift()
   const request = useDurableRequest(steps.name, ({ body, payOut }: { body: Body; payOut: boolean }, key) => steps.send(body, key, payOut))
+  const access = useAccessStore()
+  const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(steps.bookingId, signal) : undefined))
+  const alreadyDue = computed(() => (cash.data?.due.amount ? cash.data.due : undefined))
   const choice = computed(() => JSON.stringify(steps.body()))
   const quoted = useResource(
     async (signal) => {
@@ -39,5 +44,5 @@ export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
     await request.send({ body: { ...body, quote: shown.quote }, payOut: Boolean(shift.data && !shift.data.automatic) })
   }
 
-  return { ...request, confirm, quote, quoted, shift }
+  return { ...request, confirm, quote, quoted, shift, alreadyDue }
 }

@@ -88,6 +88,8 @@ export default {
   fee: '手续费',
   toPay: '应补',
   toReturn: '应退',
+  alreadyDue: '另有此前待退现金',
+  includesDue: '其中 {amount} 为此前尚未领取的退款。',
   handOver: '请退给旅客现金',
   handOverAmount: '请退给旅客现金 {amount}。',
   resumed: '这是此前一次操作的结果。如果现金已经交给旅客，请勿再退。',

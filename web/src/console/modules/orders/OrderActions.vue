@@ -4,12 +4,14 @@ import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { newKey } from '@/api/key'
 import type { Booking, Order } from '@/api/types'
+import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import { confirmAction } from '../../composables/confirm'
 import { toast } from '../../composables/toast'
 import ActionMenu from '../../ui/ActionMenu.vue'
-import { changeableJourneys, currentOrder, unpaidOrder, unusedTickets, type AfterSaleStep } from '../counter/bookingState'
+import { counterApi } from '../counter/api'
+import { changeableJourneys, currentOrder, unpaidOrder, type AfterSaleStep } from '../counter/bookingState'
 import PrintButtons from '../counter/PrintButtons.vue'
 import { ordersApi } from './api'
 import TakeCashDialog from './TakeCashDialog.vue'
@@ -36,6 +38,12 @@ async function resend() {
   if (await confirmAction({ heading: t('c.orders.resend.action'), text: t('c.orders.resend.text'), action: t('c.orders.resend.send'), run })) close(t('c.orders.resend.done'))
 }
 
+async function cancelChange({ order_id }: Order): Promise<void> {
+  const run = () => counterApi.cancel(order_id)
+  const texts = { heading: t('c.orders.cancelChange.heading'), text: t('c.orders.cancelChange.text'), action: t('c.orders.cancelChange.action') }
+  if (await confirmAction({ ...texts, danger: true, run })) close(t('c.orders.cancelChange.done'))
+}
+
 const moreActions = computed(() => [
   may('resendConfirmation') && { text: t('c.orders.resend.action'), run: resend },
   ...ticketed.value.map((order) => may('waiveFee') && {
@@ -48,9 +56,10 @@ const moreActions = computed(() => [
 
 <template>
   <UiButton v-if="unpaid && may('takeCash')" variant="primary" @click="dialog = { kind: 'cash', order: unpaid }">{{ $t('c.orders.cash.action') }}</UiButton>
+  <UiButton v-if="unpaid?.replaces && may('cancelCounterOrder')" @click="cancelChange(unpaid)">{{ $t('c.orders.cancelChange.action') }}</UiButton>
   <PrintButtons :order="currentOrder(booking)" />
   <UiButton v-if="changeableJourneys(booking).length && may('changeAnyBooking')" @click="$emit('open', { kind: 'change' })">{{ $t('c.orders.change') }}</UiButton>
-  <UiButton v-if="unusedTickets(booking).length && may('refundAnyBooking')" @click="$emit('open', { kind: 'refund' })">{{ $t('c.orders.refund') }}</UiButton>
+  <UiButton v-if="ticketsToRefund(booking).length && may('refundAnyBooking')" @click="$emit('open', { kind: 'refund' })">{{ $t('c.orders.refund') }}</UiButton>
   <ActionMenu v-if="ticketed.length" :label="$t('c.orders.more')" :actions="moreActions" />
   <TakeCashDialog v-if="dialog?.kind === 'cash'" :order="dialog.order" @done="close($t('c.orders.cash.done'))" @close="dialog = undefined" />
   <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" @done="close($t('c.orders.waiver.done'))" @close="dialog = undefined" />

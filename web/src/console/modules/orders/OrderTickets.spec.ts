@@ -1,7 +1,7 @@
 import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { signInWith } from '@/test-access'
-import { sampleBooking, sampleTicket } from '@/test-samples'
+import { beforeSampleTrip, sampleBooking, sampleOrder, sampleOrderLeg, sampleTicket } from '@/test-samples'
 import { ordersApi } from './api'
 import OrderTickets from './OrderTickets.vue'
 
@@ -28,4 +28,15 @@ it('loads names and documents only on request', async () => {
 it('does not offer them without the permission', async () => {
   await signInWith('getAnyBooking')
   expect(show().find('button').exists()).toBe(false)
+})
+
+it.each([
+  [beforeSampleTrip, undefined, true],
+  [beforeSampleTrip, true, false],
+  ['2026-12-31T07:00:00+08:00', undefined, false],
+] as const)('at %s, with checked_in %s, promises a free refund: %s', async (now, checked_in, promises) => {
+  await signInWith('getAnyBooking')
+  vi.setSystemTime(now)
+  const booking = sampleBooking({ orders: [sampleOrder({ legs: [sampleOrderLeg({ fee_free: true })], tickets: [sampleTicket(1, { checked_in })] })] })
+  expect(mount(OrderTickets, { props: { booking }, global: { stubs: { RouterLink: RouterLinkStub } } }).text().includes('Free refund')).toBe(promises)
 })

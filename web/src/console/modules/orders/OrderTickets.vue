@@ -5,6 +5,7 @@ import type { Booking, Order, Passengers, Ticket } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { isLive } from '@/features/itinerary/bookingTickets'
+import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
@@ -28,10 +29,12 @@ const mayReveal = computed(() => !revealed.value && access.may('getPassengers'))
 const { run: reveal, pending, problem } = useAsyncAction(async () => (revealed.value = (await ordersApi.passengers(booking.booking_id)).passengers))
 
 const withPerson = (ticket: Ticket) => ({ ...ticket, person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
+const openIds = computed(() => ticketsToRefund(booking).map(({ ticket_id }) => ticket_id))
 const legsOf = (order: Order) =>
   order.legs.map((leg) => {
     const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson)
-    return { ...asItRuns(leg), sold: leg, reference: order.reference, tickets, isCurrent: tickets.some(isLive) }
+    const isFree = leg.fee_free && tickets.some(({ ticket_id }) => openIds.value.includes(ticket_id))
+    return { ...asItRuns(leg), sold: leg, reference: order.reference, tickets, isCurrent: tickets.some(isLive), isFree }
   })
 const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent) || Date.parse(a.sold.departs_at ?? '') - Date.parse(b.sold.departs_at ?? '')))
 </script>
@@ -48,7 +51,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
         <span v-else class="font-semibold">{{ leg.service }}</span>
         <span class="font-medium">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</span>
         <span v-if="leg.arrives_at" class="text-muted">{{ departureTime(leg.departs_at) }}–{{ clockTime(leg.arrives_at) }}</span>
-        <StatusTag v-if="leg.isCurrent && leg.sold.fee_free" tone="good">{{ $t('c.orders.tickets.feeFree') }}</StatusTag>
+        <StatusTag v-if="leg.isFree" tone="good">{{ $t('c.orders.tickets.feeFree') }}</StatusTag>
         <span v-if="booking.orders.length > 1" class="ms-auto font-mono text-sm text-muted">{{ leg.reference }}</span>
       </h3>
       <ul class="divide-y divide-line">

@@ -90,6 +90,12 @@ export default {
   refund: 'Refund',
   change: 'Change',
   resend: { action: 'Resend confirmation', text: 'The confirmation goes to the customer’s email address, with the valid tickets attached as a PDF.', send: 'Send', done: 'The confirmation is queued' },
+  cancelChange: {
+    action: 'Cancel unpaid change',
+    heading: 'Cancel the unpaid change?',
+    text: 'The new seats are released. The rest of the booking is not affected.',
+    done: 'Change cancelled',
+  },
   cash: { action: 'Take cash', text: 'Collect {amount} from the customer. The order is paid once you confirm.', taken: 'Cash received', done: 'Payment recorded' },
   waiver: {
     action: 'Refund without a fee',

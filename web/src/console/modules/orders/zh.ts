@@ -88,6 +88,12 @@ export default {
   refund: '退票',
   change: '改签',
   resend: { action: '重发确认邮件', text: '确认邮件将发送到客户的邮箱，有效车票以 PDF 附件一并发送。', send: '发送', done: '确认邮件已加入发送队列' },
+  cancelChange: {
+    action: '撤销待支付的改签',
+    heading: '撤销待支付的改签？',
+    text: '新座位将立即释放，原订单不受影响。',
+    done: '改签已撤销',
+  },
   cash: { action: '现金收款', text: '请向客户收取 {amount}，确认后订单即完成支付。', taken: '已收款', done: '收款成功' },
   waiver: {
     action: '免手续费退票',

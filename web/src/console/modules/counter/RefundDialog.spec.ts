@@ -1,0 +1,21 @@
+import { expect, it, vi } from 'vitest'
+import { h } from 'vue'
+import { signInWith } from '@/test-access'
+import { mountPage } from '@/test-console'
+import { beforeSampleTrip, sampleBooking, sampleOrder, yuan } from '@/test-samples'
+import { counterApi } from './api'
+import RefundDialog from './RefundDialog.vue'
+
+vi.mock('./useOwnShift', () => ({ useOwnShift: () => ({ pending: false, data: { automatic: false } }) }))
+
+it('names the cash that was already due, in the quote and in what is handed over', async () => {
+  await signInWith('getOrderCash')
+  vi.setSystemTime(beforeSampleTrip)
+  vi.spyOn(counterApi, 'cash').mockResolvedValue({ taken: yuan(953), paid_out: yuan(0), due: yuan(400), movements: [], up_to_date: true })
+  vi.spyOn(counterApi, 'quoteRefund').mockResolvedValue({ order_id: 'abc', quote: 'q', valid_until: '', fee: yuan(0), to_pay: yuan(0), to_return: yuan(553), tickets: [] })
+  vi.spyOn(counterApi, 'refund').mockResolvedValue({ order: sampleOrder(), cash_paid_out: yuan(953), cash_due: yuan(0) })
+  const { view, submit } = await mountPage({ render: () => h(RefundDialog, { booking: sampleBooking() }) })
+  expect(view.text()).toMatch(/To refund¥553.*earlier refunds¥400/)
+  await submit()
+  expect(view.text()).toMatch(/Hand over in cash¥953.*includes ¥400/)
+})
