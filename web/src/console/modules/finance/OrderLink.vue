@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// A link to an order, or its id for those who may not open it.
+// The id of an order, which tells rows apart, and a link for those who may open it.
 import { useAccessStore } from '@/stores/access'
 
 defineProps<{ id: string }>()
@@ -9,5 +9,5 @@ const access = useAccessStore()
 
 <template>
   <RouterLink v-if="access.may('getAnyBooking')" :to="`/orders/${id}`" class="link whitespace-nowrap">{{ $t('c.finance.openOrder') }}</RouterLink>
-  <span v-else class="font-mono text-sm">{{ id }}</span>
+  <span class="block font-mono text-xs wrap-anywhere text-muted">{{ id }}</span>
 </template>

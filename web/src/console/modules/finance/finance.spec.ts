@@ -2,7 +2,8 @@ import { expect, it, vi } from 'vitest'
 import { saveFile } from '@/features/order/saveFile'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
-import { yuan } from '@/test-samples'
+import { sampleBooking, yuan } from '@/test-samples'
+import { counterApi } from '../counter/api'
 import AccountingPage from './AccountingPage.vue'
 import { financeApi, type Payout, type Reversal, type ServiceFailure } from './api'
 import DisputesPage from './DisputesPage.vue'
@@ -44,6 +45,15 @@ it('records a manual refund only with a reference', async () => {
   await submit({ 'Receipt or transfer number': ' receipt 7 ' })
   expect(settle).toHaveBeenCalledExactlyOnceWith('p1-1', 'receipt 7', false)
   expect(view.find('form').exists()).toBe(false)
+})
+
+it('names the order of a refund in the list, and its booking before it is recorded', async () => {
+  const booking = vi.spyOn(counterApi, 'booking').mockResolvedValue(sampleBooking())
+  const { view, rows, press } = await payoutsShownTo('settlePayout', 'getAnyBooking')
+  expect(rows()[0]).toContain('abc')
+  expect(booking).not.toHaveBeenCalled()
+  await press('Record as paid')
+  expect(view.get('dialog').text()).toContain('Booking K7QM2XPD')
 })
 
 it('says why a refund waits at its provider, and does not offer to pay it by hand', async () => {
