@@ -23,6 +23,22 @@ std::string draft::passenger(passenger_id id) const {
   return name.empty() ? say("乘车人", "Passenger") : name;
 }
 
+std::string draft::names(std::vector<passenger_id> const& people) const {
+  auto out = std::string{};
+  for (auto const id : people) {
+    out += (out.empty() ? "" : say("、", ", ")) + passenger(id);
+  }
+  return out;
+}
+
+bool draft::has_others_than(std::vector<passenger_id> const& people) const {
+  return std::ranges::any_of(update.booking.orders, [&](order_view const& order) {
+    return std::ranges::any_of(order.tickets, [&](held_ticket const& ticket) {
+      return std::ranges::find(people, ticket.passenger) == people.end();
+    });
+  });
+}
+
 namespace {
 
 // Whether tickets that were printed before are missing or out of date.

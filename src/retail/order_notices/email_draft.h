@@ -2,6 +2,7 @@
 
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -47,6 +48,9 @@ struct draft {
   std::string time(leg_end const&, instant) const;  // by the clock of that station
   std::string train(leg_facts const&) const;        // "G1 Aton – Bton"
   std::string passenger(passenger_id) const;
+  std::string names(std::vector<passenger_id> const&) const;
+  // Whether the booking has, or had, other passengers than these.
+  bool has_others_than(std::vector<passenger_id> const&) const;
 };
 
 // The greeting, the subject and what happened.

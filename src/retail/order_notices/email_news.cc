@@ -188,6 +188,59 @@ std::vector<ticket_route> trains_in(booking_update const& update, letter_kind ki
   return out;
 }
 
+// Who the news of this kind is about on that train; empty if that is the whole party.
+std::string only_for(draft const& d, letter_kind kind, leg_facts const& train) {
+  auto people = std::vector<passenger_id>{};
+  for (auto const& news : d.update.news) {
+    auto const& order = d.update.order(news.order);
+    for (auto i = std::size_t{0}; news.kind == kind && i < order.routes.size(); ++i) {
+      auto const who = order.tickets.at(i).passenger;
+      if ((news.tickets >> i & 1U) != 0 && order.routes[i].current() == train &&
+          std::ranges::find(people, who) == people.end()) {
+        people.push_back(who);
+      }
+    }
+  }
+  return people.empty() || !d.has_others_than(people)
+             ? std::string{}
+             : d.say(" · 乘车人：{}", " · For {}", d.names(people));
+}
+
+// New tickets name their train by its scheduled time, at which a late one does not leave. Both are
+// empty otherwise.
+struct late_start {
+  std::string delay;
+  std::string departure;
+};
+
+late_start late_start_of(draft const& d, order_news const& news, ticket_route const& route) {
+  auto const delay = route.status.departure_delay;
+  if (!news.is_sale() || delay <= seconds{0}) {
+    return {};
+  }
+  auto const& from = route.current().from;
+  return {d.say(" · 晚点约{}", " · About {} late", outbound::local_duration(delay, d.in)),
+          d.say("，预计 {} 发车", ", expected to leave {}", d.time(from, from.at + delay))};
+}
+
+// A cancellation ends the booking's unpaid changes, perhaps in a record before the one that refunds
+// or moves its tickets. So they are found by their holds, which would still be running.
+void add_dropped_changes(draft& d) {
+  auto const& news = d.update.news.front();
+  if (news.kind != letter_kind::train_cancelled && news.kind != letter_kind::order_moved) {
+    return;
+  }
+  for (auto const& order : d.update.booking.orders) {
+    if (order.replaces && order.status == order_status::cancelled && !order.routes.empty() &&
+        order.created_at <= news.at && news.at < order.expires_at) {
+      d.add(
+          d.say("您尚未支付的改签（改乘 {}）已取消，无需再支付。",
+                "Your unpaid change to {} has been cancelled, and there is nothing to pay for it.",
+                local_journey(order.routes.front().current(), d.in)));
+    }
+  }
+}
+
 // The figure that the reader looks for first.
 std::string key_fact(draft const& d, letter_kind kind, leg_status const& status) {
   if (kind == letter_kind::platform_changed && !status.departure_platform.empty()) {
@@ -211,7 +264,8 @@ void add_news(draft& d) {
   d.content.subject = named.empty()
                           ? d.say("{}（{}）", "{} ({})", subject, d.reference())
                           : d.say("{}：{}{}（{}）", "{}: {}{} ({})", subject,
-                                  local_journey(named.front().current(), d.in),
+                                  local_journey(named.front().current(), d.in) +
+                                      late_start_of(d, first, named.front()).delay,
                                   named.size() > 1 ? d.say(" 等", " and more") : "", d.reference());
   d.add(d.say("您好！", "Hello,"));
   auto written = std::set<letter_kind>{};
@@ -219,7 +273,9 @@ void add_news(draft& d) {
     if (written.insert(news.kind).second) {
       d.add(headline_for(d, news).sentence);
       for (auto const& route : trains_in(d.update, news.kind)) {
-        d.add(local_journey(route.current(), d.in) + key_fact(d, news.kind, route.status),
+        auto const late = late_start_of(d, news, route);
+        d.add(local_journey(route.current(), d.in) + key_fact(d, news.kind, route.status) +
+                  late.delay + late.departure + only_for(d, news.kind, route.current()),
               block_style::highlight);
       }
     }
@@ -240,6 +296,7 @@ void add_news(draft& d) {
   if (auto const amount = returned_by(d.update); amount > minor_units{}) {
     d.add(d.say("退款金额为 {}。{}", "Your refund is {}. {}", d.money(amount), refund_route(d)));
   }
+  add_dropped_changes(d);
 }
 
 }  // namespace chepiao::booking_mail

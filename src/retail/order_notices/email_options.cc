@@ -2,6 +2,7 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "retail/order_notices/email_draft.h"
 
@@ -40,17 +41,64 @@ std::string new_route_offer(draft const& d, std::span<journey_leg const> open) {
                                             d.money(refunded)));
 }
 
-std::string party_names(draft const& d, party_journey const& journey) {
-  auto names = std::string{};
+std::vector<passenger_id> party_of(party_journey const& journey) {
+  auto out = std::vector<passenger_id>{};
   for (auto const& each : journey.passengers) {
-    names += (names.empty() ? "" : d.say("、", ", ")) + d.passenger(each.passenger);
+    out.push_back(each.passenger);
   }
-  return names;
+  return out;
 }
 
 std::string journey_name(draft const& d, party_journey const& journey) {
   return d.say("{}至{}", "{} to {}", d.station(journey.legs.front().route.current().from),
                d.station(journey.legs.back().route.current().to));
+}
+
+std::string broken_connection(draft const& d,
+                              party_journey const& journey,
+                              std::string const& trains) {
+  auto const is_paid = d.update.first_order().status != order_status::reserved;
+  if (auto const party = party_of(journey); d.has_others_than(party)) {
+    return d.say("{}的换乘已无法衔接，将赶不上 {}。",
+                 "The connection is broken for {}, who can no longer reach {}.", d.names(party),
+                 trains) +
+           (is_paid ? d.say("{}的这些车票尚未退票。",
+                            " Those tickets for {} have not been refunded.", d.names(party))
+                    : "");
+  }
+  return d.say("换乘已无法衔接，您将赶不上 {}。",
+               "Your connection is broken: you can no longer reach {}.", trains) +
+         (is_paid ? d.say("这些车票尚未退票。", " Those tickets have not been refunded.") : "");
+}
+
+// Why a journey that can still be made has offers. The email may be about something else.
+std::string reasons_for_offers(draft const& d, party_journey const& journey) {
+  auto out = std::string{};
+  for (auto const& leg : journey.legs) {
+    auto const& route = leg.route;
+    auto const delay = std::max(route.status.departure_delay, route.status.arrival_delay);
+    if (route.fee_free && delay > seconds{0}) {
+      out += d.say("{} 预计晚点约{}。", "{} is expected to be about {} late. ",
+                   d.train(route.current()), outbound::local_duration(delay, d.in));
+    } else if (route.fee_free && route.changed) {
+      out += d.say("{} 的运行时刻已调整。", "The schedule of {} has changed. ",
+                   d.train(route.current()));
+    }
+  }
+  return out;
+}
+
+std::string still_possible(draft const& d, party_journey const& journey) {
+  if (auto const party = party_of(journey); d.has_others_than(party)) {
+    return d.say("{0}仍可凭现有车票完成{1}的行程。如果该行程不再合适，也可以改乘或退票：",
+                 "{0} can still travel from {1} with their current tickets. If that journey no "
+                 "longer suits them:",
+                 d.names(party), journey_name(d, journey));
+  }
+  return d.say("{}的行程仍可凭现有车票乘车。如果该行程不再合适，也可以改乘或退票：",
+               "You can still travel from {} with your current tickets. If that journey no "
+               "longer suits you:",
+               journey_name(d, journey));
 }
 
 email_block options_card(draft const& d,
@@ -60,7 +108,7 @@ email_block options_card(draft const& d,
   auto const& start = open.front().route.current().from;
   auto out = email_block{.style = block_style::card,
                          .text = d.say("{}的可选方案（{}）", "{}: options for {}",
-                                       journey_name(d, journey), party_names(d, journey)),
+                                       journey_name(d, journey), d.names(party_of(journey))),
                          .rows = {{d.say("改乘", "New route"), new_route_offer(d, open)}}};
   if (offers.refund_with_return && journey.first_broken_leg()) {
     out.rows.push_back({d.say("返程安排", "Your return"),
@@ -68,20 +116,31 @@ email_block options_card(draft const& d,
                               "If the new route arrives too late for it, move your return first, "
                               "free of charge, on your booking page.")});
   }
+  // Beside a refund that is already made, an offer must not read as the sum of both.
+  auto const is_extra =
+      returned_by(d.update) > minor_units{} ||
+      std::ranges::find(journey.legs, leg_state::lost, &journey_leg::state) != journey.legs.end();
+  auto const on_top = [&](refund_offer const& offer) {
+    return d.say("除已退款项外可另退 {}", "{} back on top of what we have already refunded",
+                 d.money(offer.amount));
+  };
   if (auto const& offer = offers.refund) {
+    auto const amount =
+        is_extra ? on_top(*offer) : d.say("可退 {}", "{} back", d.money(offer->amount));
     out.rows.push_back(
         {d.say("退票", "Refund"),
-         d.say(
-             "退掉本段行程未使用的车票，可退 {}，不收手续费。请在 {} 前办理。",
-             "Give up the unused tickets of this journey and get {} back, without a fee, until {}.",
-             d.money(offer->amount), d.time(start, offer->until))});
+         d.say("退掉本段行程未使用的车票，{}，不收手续费。请在 {} 前办理。",
+               "Give up the unused tickets of this journey and get {}, without a fee, until {}.",
+               amount, d.time(start, offer->until))});
   }
   if (auto const& offer = offers.refund_with_return) {
+    auto const amount =
+        is_extra ? on_top(*offer) : d.say("共退 {}", "{} in all", d.money(offer->amount));
     out.rows.push_back({d.say("不再出行", "Cancel the trip"),
-                        d.say("连同返程及后续行程一并退票，共退 {}，不收手续费。请在 {} 前办理。",
-                              "Give up your return and later journeys as well and get {} in all, "
+                        d.say("连同返程及后续行程一并退票，{}，不收手续费。请在 {} 前办理。",
+                              "Give up your return and later journeys as well and get {}, "
                               "without a fee, until {}.",
-                              d.money(offer->amount), d.time(start, offer->until))});
+                              amount, d.time(start, offer->until))});
   }
   return out;
 }
@@ -93,15 +152,12 @@ bool add_options(draft& d) {
                                d.update.kind() == letter_kind::order_refunded;
   auto must_choose = false;
   auto has_refund = false;
-  auto const is_paid = d.update.first_order().status != order_status::reserved;
   auto journeys = d.update.booking.journeys;
   std::ranges::stable_sort(journeys, {},
                            [](party_journey const& each) { return !each.first_broken_leg(); });
   for (auto const& journey : journeys) {
     if (auto const trains = unreachable_trains(d, journey); !trains.empty()) {
-      d.add(d.say("换乘已无法衔接，您将赶不上 {}。",
-                  "Your connection is broken: you can no longer reach {}.", trains) +
-            (is_paid ? d.say("这些车票尚未退票。", " Those tickets have not been refunded.") : ""));
+      d.add(broken_connection(d, journey, trains));
     }
     auto const& offers = journey.remedies;
     auto const is_broken = journey.first_broken_leg().has_value();
@@ -110,10 +166,7 @@ bool add_options(draft& d) {
       continue;
     }
     if (!is_broken) {
-      d.add(d.say("{}的行程仍可凭现有车票乘车。如果该行程不再合适，也可以改乘或退票：",
-                  "You can still travel from {} with your current tickets. If that journey no "
-                  "longer suits you:",
-                  journey_name(d, journey)));
+      d.add(reasons_for_offers(d, journey) + still_possible(d, journey));
     }
     d.content.blocks.push_back(options_card(d, journey, *offers));
     must_choose = must_choose || is_broken;

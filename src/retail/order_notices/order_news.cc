@@ -116,7 +116,11 @@ std::vector<order_news> news_in(record const& decided) {
   for (auto const& each : decided.events) {
     std::visit(reader, each);
   }
-  return reader.take();
+  auto out = reader.take();
+  for (auto& news : out) {
+    news.at = decided.at;
+  }
+  return out;
 }
 
 }  // namespace chepiao

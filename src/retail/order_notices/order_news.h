@@ -24,6 +24,7 @@ struct order_news {
   std::optional<departure_id> departure = {};  // whose status or cancellation it follows from
   bool is_disrupted = false;                   // of waitlist_ended: its train is cancelled
   bool is_copy = false;                        // nothing happened: somebody asked for the email
+  instant at{};                                // of its record
 
   // Whether its order has just got its tickets.
   bool is_sale() const {

@@ -222,6 +222,84 @@ TEST_F(letters_about_orders, name_each_disrupted_journey_and_start_with_the_brok
   EXPECT_LT(text.find("Bton to Aton: options for Ines"), text.find("still travel"));
 }
 
+TEST_F(letters_about_orders, name_the_passengers_if_they_are_only_some_of_the_party) {
+  close();
+  buyers_.name = [](passenger_id id) { return id == passenger_id{7} ? "Ines" : "Hal"; };
+  open();
+  auto tickets = std::vector{test::ticket_from_to(0, 0, 1), test::ticket_from_to(1, 0, 1),
+                             test::ticket_from_to(0, 0, 1), test::ticket_from_to(1, 0, 1)};
+  tickets[2].passenger = tickets[3].passenger = passenger_id{9};
+  tickets[2].document = tickets[3].document = document_hash{10};
+  tickets[1].leg = tickets[3].leg = 1;
+  happens({order_reserved{.order = order_number(1),
+                          .account = kAlice,
+                          .money = {},
+                          .expires_at = {},
+                          .tickets = tickets},
+           departure_status_set{tickets[0].departure, {{7200, 7200}, {}}}});
+  auto const both = told_of({order_ticketed{order_number(1)}}).at(0);
+  EXPECT_TRUE(email_says(both, "Your connection is broken: you can no longer reach G2"));
+  EXPECT_FALSE(email_says(both, " · For "));
+  auto const one = told_of({tickets_refunded{order_number(1), {2, 3}, minor_units{2'000}}}).at(0);
+  EXPECT_TRUE(email_says(one, "G2 Bton – Cton, Sun 22 Nov 2026, 10:00 · For Hal"));
+  EXPECT_TRUE(email_says(one, "broken for Ines, who can no longer reach G2"));
+  EXPECT_TRUE(email_says(one, "Those tickets for Ines have not been refunded"));
+}
+
+TEST_F(letters_about_orders, say_that_an_offer_comes_on_top_of_a_refund) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto update = update_of(store_.find_booking(order_number(1)).value(),
+                          {{.kind = letter_kind::train_delayed, .order = order_number(1)}},
+                          *catalog_.current());
+  auto& journey = update.booking.journeys.at(0);
+  journey.remedies = journey_remedies{.refund_with_return =
+                                          refund_offer{.tickets = {}, .amount = minor_units{500}}};
+  auto const email = [&](outbound::language in) {
+    return booking_email(update, world_.schedule, buyers_, {"alice@example.org", in});
+  };
+  EXPECT_TRUE(email_says(email(outbound::language::en), "get ¥5.00 in all"));
+  journey.legs[0].state = leg_state::lost;
+  EXPECT_TRUE(email_says(email(outbound::language::en), "get ¥5.00 back on top of what"));
+  EXPECT_TRUE(email_says(email(outbound::language::zh), "可另退 ¥5.00"));
+}
+
+TEST_F(letters_about_orders, lead_with_the_delay_of_new_tickets_and_give_it_as_the_reason) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)},
+           departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{5400, 5400}, {}}},
+           order_affected{order_number(1), order_change::delayed, {0}, {0}, false}});
+  auto update = update_of(store_.find_booking(order_number(1)).value(),
+                          {{.kind = letter_kind::seats_found, .order = order_number(1)}},
+                          *catalog_.current());
+  update.booking.journeys.at(0).remedies = journey_remedies{};
+  auto const email = booking_email(update, world_.schedule, buyers_,
+                                   {"alice@example.org", outbound::language::en});
+  EXPECT_TRUE(outbound::text_of(email, "Rail").subject.contains("08:00 · About 1 h 30 min late"));
+  EXPECT_TRUE(email_says(email, "late, expected to leave Sun 22 Nov 2026, 09:30"));
+  EXPECT_TRUE(email_says(email, "expected to be about 1 h 30 min late. You can still travel"));
+}
+
+TEST_F(letters_about_orders, mention_the_unpaid_change_that_a_cancellation_drops) {
+  auto const cancellation = [&](std::uint64_t n, instant hold_ends) {
+    buy(n, kAlice);
+    told_of({order_ticketed{order_number(n)}});
+    happens({order_reserved{.order = order_number(n + 1),
+                            .account = kAlice,
+                            .money = {},
+                            .expires_at = hold_ends,
+                            .tickets = {test::ticket_from_to(1, 0, 1)},
+                            .replaces = exchange{.order = order_number(n), .tickets = {0}}}});
+    happens({order_cancelled{.order = order_number(n + 1), .cause = refund_cause::disruption}});
+    return told_of({tickets_refunded{
+                       order_number(n), {0}, minor_units{1'000}, {}, refund_cause::disruption}})
+        .at(0);
+  };
+  EXPECT_TRUE(email_says(cancellation(1, test::kMorning + seconds{600}),
+                         "Your unpaid change to G2 Bton – Cton, Sun 22 Nov 2026, 10:00 has been"));
+  EXPECT_FALSE(email_says(cancellation(3, test::kMorning), "unpaid change")) << "long over";
+}
+
 TEST_F(letters_about_orders, give_a_channel_the_offered_train_but_no_name_token_or_file) {
   is_channel_ = true;
   buy(1, kAlice);
