@@ -42,8 +42,9 @@ operations:
     route: GET /api/v1/bookings/{reference}/journeys/{journey_id}/alternatives
     summary: Find other routes for a journey
     description: Routes for the legs that are not travelled yet, by expected times and with seats for the whole party. Each has just been quoted,
-      but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. Of the routes that arrive
-      closest to the booked time, at most 12 are listed, or 64 with `date`.
+      but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. The routes closest to the
+      booked journey come first. Each minute between a route's arrival and the booked one counts once, each minute that it leaves earlier
+      than booked counts twice, and each change of trains counts as an hour. At most 12 are listed, or 64 with `date`.
     access: guest
     permission: {zh: 查询可改签的路线, en: Find other routes for a journey, roles: [customer]}
     priority: order_read
@@ -65,7 +66,7 @@ operations:
         description: "Another destination: a station's code or name, or a city."
         schema: {type: string, x-max-bytes: 256, x-empty: absent}
     responses:
-      200: &routes {description: "The routes, earliest arrival first.", schema: JourneyAlternatives}
+      200: &routes {description: "The routes, best first.", schema: JourneyAlternatives}
     errors: [Unauthenticated, NotFound, Conflict, Unprocessable, TooManyAttempts, Unavailable]
 
   quoteBookingRefund:

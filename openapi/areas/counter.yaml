@@ -30,7 +30,7 @@ operations:
     route: POST /api/v1/admin/counter/orders/{id}/cancel
     summary: Cancel an unpaid counter sale or change
     description: "Any other order is refused as `not_counter_order`. Refused for the caller's own order: `own_order`."
-    permission: {zh: 取消未支付的窗口订单, en: Cancel an unpaid counter sale, roles: [clerk]}
+    permission: {zh: 取消未支付的窗口订单或改签, en: Cancel an unpaid counter sale or change, roles: [clerk, support]}
     priority: money
     audit: status_only
     parameters: [OrderId, IdempotencyKey]

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "catalog/timetable/search.h"
 #include "sales/availability/live_timetable.h"
 #include "sales/command/expected_times.h"
 #include "sales/live_catalog/itinerary_of.h"
@@ -66,6 +67,17 @@ place_class_id comparable_class(std::span<journey_leg const> replaced, journey_l
   return std::ranges::max_element(replaced, {}, duration)->place_class;
 }
 
+// How far a route is from the booked legs. Leaving earlier weighs more than arriving later, since
+// the party may not be able to get to the station by then.
+milliseconds distance_from(std::span<journey_leg const> booked, alternative_route const& route) {
+  constexpr auto kEarlyStartWeight = 2;
+  constexpr auto kPerChange = milliseconds{std::chrono::hours{1}};
+  auto const early = booked.front().route.sold.from.at - expected_departure(route.legs[0].route);
+  auto const late = expected_arrival(route.legs.back().route) - booked.back().route.sold.to.at;
+  return kEarlyStartWeight * std::max<milliseconds>(early, {}) + std::chrono::abs(late) +
+         kPerChange * (std::ssize(route.legs) - 1);
+}
+
 class alternative_search {
  public:
   alternative_search(public_context const& c,
@@ -84,6 +96,10 @@ class alternative_search {
   std::vector<alternative_route> run() && {
     search_from(open_);
     if (auto const broken = journey_.first_broken_leg(); broken > open_) search_from(*broken);
+    auto const booked = std::span{journey_.legs}.subspan(open_);
+    std::ranges::stable_sort(found_, {}, [&](alternative_route const& each) {
+      return std::pair{distance_from(booked, each), each.replaced.size()};
+    });
     return std::move(found_);
   }
 
@@ -103,14 +119,30 @@ class alternative_search {
     auto const local = std::max(booked.at, question.not_before) + booked.utc_offset;
     auto const own_day = service_day{static_cast<std::int32_t>(
         std::chrono::floor<std::chrono::days>(local.time_since_epoch()).count())};
-    auto const live = live_timetable{c.schedule, c.catalog.limits, c.inventory.seats()};
     for (auto later = 0; later < (criteria_.date ? 1 : 2); ++later) {
       question.date = criteria_.date.value_or(own_day) + later;
       for (auto const& offer : offers_of(places_, c.catalog.prices(), c.inventory.seats(),
-                                         live.plan(c.version.plan, question, filter()), seats_)) {
+                                         ways_for(question), seats_)) {
         add(leg, offer);
       }
     }
+  }
+
+  // The planner leaves out a train that a faster one overtakes, but that train may be the closest
+  // to the booked one. So every direct train is added; add() drops the repeats.
+  std::vector<planned_journey> ways_for(journey_question const& question) const {
+    auto const& c = context_;
+    auto const live = live_timetable{c.schedule, c.catalog.limits, c.inventory.seats()};
+    auto const may_take = filter();
+    auto out = live.plan(c.version.plan, question, may_take);
+    for (auto const& train : journeys_to_catch(c.schedule, question.from, question.to,
+                                               question.date, question.not_before)) {
+      if (live.departs(train) >= question.not_before && live.runs(train) &&
+          may_take(train.departure, train.from, train.to)) {
+        out.push_back({.legs = {train}});
+      }
+    }
+    return out;
   }
 
   // When the party can board at this leg's station.
@@ -209,12 +241,7 @@ std::vector<alternative_route> alternative_routes(public_context const& c,
            c.schedule.find(leg.destination()) != nullptr;
   };
   if (!std::ranges::all_of(journey.legs, has_stations)) return {};
-  auto out = alternative_search{c, journey, criteria}.run();
-  auto const booked = journey.legs.back().route.sold.to.at;
-  std::ranges::stable_sort(out, {}, [&](alternative_route const& each) {
-    return std::chrono::abs(expected_arrival(each.legs.back().route) - booked);
-  });
-  return out;
+  return alternative_search{c, journey, criteria}.run();
 }
 
 }  // namespace chepiao::api::v1

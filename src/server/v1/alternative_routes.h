@@ -22,7 +22,7 @@ struct alternative_route {
 };
 
 // Routes with seats for the party, by expected times. They start at the first open leg, or keep the
-// trains before the first broken one. Those that arrive closest to the booked time come first.
+// trains before the first broken one. Those closest to the booked journey come first.
 std::vector<alternative_route> alternative_routes(public_context const&,
                                                   party_journey const&,
                                                   alternative_criteria const&);

@@ -7,7 +7,6 @@
 
 #include "catalog/fare/refusals.h"
 #include "catalog/timetable/local_dates.h"
-#include "sales/command/expected_times.h"
 #include "sales/command/refusals.h"
 #include "server/common/place_lookup.h"
 #include "server/v1/after_sale.h"
@@ -183,9 +182,6 @@ async_result<contract::JourneyAlternatives> quoted_alternatives(
     auto routes = alternative_routes(c, journey, criteria);
     routes.resize(
         std::min(routes.size(), criteria.date ? kAlternativesOfDateMax : kAlternativesMax));
-    std::ranges::stable_sort(routes, {}, [](alternative_route const& each) {
-      return std::pair{expected_arrival(each.legs.back().route), each.replaced.size()};
-    });
     return quote_routes(c, found, std::move(routes));
   };
   return c.run_on(pool_name::planners, std::move(plan))

@@ -35,6 +35,22 @@ class booking_shop : public testing::Test {
     add("G22", "Cton", "Dton", 11, 2);
     add("G31", "Cton", "Aton", 20);
     add("G32", "Bton", "Aton", 14);
+    // A line of its own, where G44 overtakes G43 and G47.
+    add("G41", "Eton", "Fton", 7);
+    add("G42", "Eton", "Fton", 9);
+    out.add({.number = "G43",
+             .stops = {"Eton", "Fton"},
+             .classes = {{.code = "second", .seats = 1}},
+             .departs_s = 10 * 3600,
+             .segment_s = 100 * 60});
+    add("G44", "Eton", "Fton", 11);
+    add("G45", "Eton", "Gton", 12);
+    add("G46", "Gton", "Fton", 13);
+    out.add({.number = "G47",
+             .stops = {"Eton", "Fton"},
+             .classes = {{.code = "second", .seats = 1}},
+             .departs_s = 10 * 3600 + 1800,
+             .segment_s = 200 * 60});
     out.rates["first"] = 160'000;
     out.after_sale = rulebook::built_in();
     out.finish();

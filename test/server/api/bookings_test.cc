@@ -112,6 +112,31 @@ TEST_F(bookings, offer_a_whole_new_route_for_a_missed_connection) {
   EXPECT_EQ(at(mended, "/money/paid/amount"), "6000");
 }
 
+TEST_F(bookings, offer_overtaken_trains_and_put_the_closest_route_first) {
+  auto const order = buy({ride("G42")});  // 09:00 to 09:30
+  cancel("G42");
+  auto const first_trains = [&] {
+    return each_of(get(alternatives_path(order) + "?date=2026-11-23"), "/alternatives",
+                   "/legs/0/service");
+  };
+  // They arrive at 11:30, 11:40, 13:50, 13:30 after a change, and 07:30.
+  EXPECT_EQ(first_trains(), "G44 G43 G47 G45 G41");
+  buy({ride("G43")});
+  cancel("G47");
+  EXPECT_EQ(first_trains(), "G44 G45 G41") << "neither a full train nor a cancelled one";
+}
+
+TEST_F(bookings, let_support_cancel_the_unpaid_change_that_it_started) {
+  auto const order = buy({ride("G1")});
+  staff = world.hire("helper", {.username = {}, .role = "support"});
+  auto const held = staff_post(booking_path(order) + "/changes",
+                               change_of(tickets_of(order), {ride("G2", 1, "first")}))
+                        .at("order");
+  EXPECT_EQ(at(held, "/status"), "RESERVED");
+  EXPECT_EQ(at(staff_post("counter/" + order_path(held) + "/cancel"), "/status"), "CANCELLED");
+  EXPECT_EQ(each_of(get(booking_path(order)), "/journeys/0/legs", "/service"), "G1");
+}
+
 TEST_F(bookings, keep_their_seats_on_a_full_last_train) {
   auto const order = buy({ride("G1"), ride("G11"), ride("G22")}, 2);
   delay("G1", 40);
