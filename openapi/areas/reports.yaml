@@ -8,8 +8,8 @@ operations:
   getSalesReport:
     route: GET /api/v1/admin/reports/sales
     summary: Report tickets and revenue by day of sale
-    description: "`totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded and fees. `by=train`
-      takes no channel, method or class. Each request is written to the audit log."
+    description: "`totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded, fees and
+      net_change_tickets. `by=train` takes no channel, method or class. Each request is written to the audit log."
     permission: {zh: 查看销售报表, en: See the sales report, roles: [finance, auditor]}
     audit: status_only
     queryName: ReportQuery
@@ -391,11 +391,15 @@ schemas:
       departure_id: {type: string}
       tickets:
         type: integer
-        description: "Tickets sold less tickets refunded; a change counts once. For load: the valid tickets of the departures."
+        description: "sold_tickets - refunded_tickets + net_change_tickets. For load: the valid tickets of the departures."
       orders: {type: integer, description: "Orders that were ticketed, without those of changes."}
       sold_tickets: {type: integer, description: Their tickets.}
       refunded_tickets: {type: integer, description: Tickets refunded.}
       changed_tickets: {type: integer, description: "Tickets given back in changes, also when the operator moved them."}
+      net_change_tickets:
+        type: integer
+        description: Tickets issued in changes, less changed_tickets. A change adds tickets if it has more legs than it replaces, or rebooks a
+          leg that was cancelled and refunded.
       gross: {$ref: Money, description: The prices of sold_tickets.}
       change_difference: {$ref: Money, description: "The prices of new tickets in changes, less those of the old ones."}
       refunded: {$ref: Money, description: What refunds gave back to buyers.}

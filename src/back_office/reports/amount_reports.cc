@@ -61,7 +61,8 @@ std::vector<amount_figure> amount_figures(report_request const& request) {
               changed_tickets,
               gross,
               refunded,
-              fees};
+              fees,
+              {kNetChangeTickets, &day_amounts::net_change_tickets}};
   }
 }
 

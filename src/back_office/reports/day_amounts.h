@@ -23,9 +23,8 @@ struct day_amounts {
   std::int64_t reversals = 0;
   std::int64_t late_payments = 0;
 
-  std::int64_t tickets() const {
-    return sold_tickets - refunded_tickets + replacement_tickets - changed_tickets;
-  }
+  std::int64_t net_change_tickets() const { return replacement_tickets - changed_tickets; }
+  std::int64_t tickets() const { return sold_tickets - refunded_tickets + net_change_tickets(); }
   // The movements of the ledger's accounts of these names.
   std::int64_t revenue() const { return gross + change_difference - refunded - refund_fees; }
   std::int64_t fees() const { return refund_fees + change_fees; }

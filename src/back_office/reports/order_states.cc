@@ -23,6 +23,23 @@ journey_ref get_journey(byte_reader& in) {
           .pair = in.get<std::uint64_t>()};
 }
 
+void put_ticket_set(byte_writer& out, ticket_set const& tickets) {
+  out.put(static_cast<std::uint32_t>(tickets.size()));
+  for (auto const& part : tickets) {
+    out.put(part.order.high);
+    out.put(part.order.low);
+    out.put(part.tickets);
+  }
+}
+
+ticket_set get_ticket_set(byte_reader& in) {
+  auto out = ticket_set(in.get<std::uint32_t>());
+  for (auto& part : out) {
+    part = {{in.get<std::uint64_t>(), in.get<std::uint64_t>()}, in.get<std::uint64_t>()};
+  }
+  return out;
+}
+
 std::vector<std::byte> encode_state(order_state const& order) {
   auto out = byte_writer{};
   out.reserve(64);
@@ -53,6 +70,13 @@ std::vector<std::byte> encode_state(order_state const& order) {
     out.put(order.waits->joined_on.has_value());
     out.put(order.waits->joined_on.value_or(service_day{}).days);
   }
+  // The rest is left out for most orders, and is missing in those that release 0.2.0 stored.
+  if (order.booking != order_id{} || !order.disrupted.empty()) {
+    out.put(order.booking.high);
+    out.put(order.booking.low);
+    put_ticket_set(out, order.disrupted);
+    put_ticket_set(out, order.replaces ? order.replaces->rebooks : ticket_set{});
+  }
   return out.take();
 }
 
@@ -81,10 +105,18 @@ order_state decode_state(std::span<std::byte const> bytes) {
   }
   if (in.get<bool>()) {
     auto request = order_state::waitlist_request{get_journey(in), in.get<std::uint16_t>(), {}};
-    if (in.get<bool>()) {
-      request.joined_on = service_day{in.get<std::int32_t>()};
+    auto const has_joined = in.get<bool>();
+    if (auto const day = service_day{in.get<std::int32_t>()}; has_joined) {
+      request.joined_on = day;
     }
     out.waits = request;
+  }
+  if (!in.at_end()) {
+    out.booking = {in.get<std::uint64_t>(), in.get<std::uint64_t>()};
+    out.disrupted = get_ticket_set(in);
+    if (auto rebooks = get_ticket_set(in); out.replaces) {
+      out.replaces->rebooks = std::move(rebooks);
+    }
   }
   return out;
 }

@@ -37,8 +37,12 @@ struct order_state {
   payment_method method{};
   service_day sold_on;
   std::vector<ticket> tickets;
-  std::optional<exchange> replaces;  // its `others` and `rebooks` are not stored
+  std::optional<exchange> replaces;  // its `others` are not stored
   std::optional<waitlist_request> waits;
+  order_id booking{};  // the booking's first order; none in that order itself
+  // Only in the first order: the booking's tickets that a disruption has freed or refunded, until
+  // the buyer refunds, changes or rebooks them.
+  ticket_set disrupted{};
 };
 
 inline constexpr auto kOrderStateSchema = R"sql(

@@ -27,6 +27,7 @@ inline constexpr report_field
     kSoldTickets{"sold_tickets", count, "售出票数", "Tickets sold"},
     kRefundedTickets{"refunded_tickets", count, "退票数", "Tickets refunded"},
     kChangedTickets{"changed_tickets", count, "改签票数", "Tickets changed"},
+    kNetChangeTickets{"net_change_tickets", count, "改签净增票数", "Net from changes"},
     kGross{"gross", money, "销售额", "Gross sales"},
     kChangeDifference{"change_difference", money, "改签差价", "Change difference"},
     kRefunded{"refunded", money, "退款额", "Refunded"},

@@ -30,6 +30,13 @@ std::int64_t share_of(std::int64_t amount, std::int64_t part, std::int64_t whole
   return whole == 0 ? 0 : static_cast<std::int64_t>(wide{amount} * part / whole);
 }
 
+void drop_tickets(ticket_set& from, ticket_set const& gone) {
+  for (auto& part : from) {
+    part.tickets &= ~mask_in(gone, part.order);
+  }
+  std::erase_if(from, [](order_tickets const& part) { return part.tickets == 0; });
+}
+
 // Each method books what the method of the same event in sales/booking/apply.cc transfers.
 class sales_sums final : public reporting_fold {
  public:
@@ -44,6 +51,7 @@ class sales_sums final : public reporting_fold {
   void apply(std::uint64_t, record const& entry) override {
     now_ = {entry.at, catalog_.current()->schedule().today(entry.at)};
     has_captured_ = false;
+    gives_up_disrupted_ = false;
     for (auto const& each : entry.events) {
       std::visit([this](auto const& e) { on(e); }, each);
     }
@@ -95,6 +103,15 @@ class sales_sums final : public reporting_fold {
     order.channel = e.channel;
     order.tickets = ticket_states(e.tickets);
     order.replaces = e.replaces;
+    if (auto const* const old = e.replaces ? orders_.find(e.replaces->order) : nullptr) {
+      order.booking = old->booking == order_id{} ? e.replaces->order : old->booking;
+    }
+  }
+
+  void on(order_affected const& e) {
+    if (auto* const order = e.fee_free.empty() ? nullptr : orders_.find(e.order)) {
+      add_to(disrupted_tickets(*order), order_tickets{e.order, ticket_mask(e.fee_free)});
+    }
   }
 
   void on(order_waitlisted const& e) {
@@ -162,6 +179,10 @@ class sales_sums final : public reporting_fold {
         book_changed(*other, ticket_indices(part.tickets));
       }
     }
+    auto& disrupted = disrupted_tickets(*old);
+    drop_tickets(disrupted,
+                 ticket_set_of({e.old_order, ticket_mask(order->replaces->tickets)}, e.others));
+    drop_tickets(disrupted, order->replaces->rebooks);
   }
 
   // The fee is shared among the tickets by their prices, without losing a minor unit.
@@ -170,6 +191,7 @@ class sales_sums final : public reporting_fold {
     if (order == nullptr) {
       return;
     }
+    auto const cause = note_refund(*order, e);
     auto fee_left = count(e.fee);
     auto worth_left = count(e.amount + e.fee);
     for (auto const index : e.tickets) {
@@ -179,8 +201,30 @@ class sales_sums final : public reporting_fold {
       fee_left -= fee;
       worth_left -= price;
       book(*order, ticket, {.refunded_tickets = 1, .refunded = price - fee, .refund_fees = fee},
-           std::to_underlying(e.cause));
+           std::to_underlying(cause));
     }
+  }
+
+  // Returns the cause to report. The journal calls every refund that a buyer asks for `asked`, also
+  // one that a disruption has made free.
+  refund_cause note_refund(order_state& order, tickets_refunded const& e) {
+    auto& disrupted = disrupted_tickets(order);
+    auto const tickets = order_tickets{e.order, ticket_mask(e.tickets)};
+    if (e.cause == refund_cause::disruption) {
+      add_to(disrupted, tickets);
+      return e.cause;
+    }
+    gives_up_disrupted_ = gives_up_disrupted_ || !disrupted.empty();
+    drop_tickets(disrupted, {tickets});
+    return e.cause == refund_cause::asked && e.fee == minor_units{} && gives_up_disrupted_
+               ? refund_cause::disruption
+               : e.cause;
+  }
+
+  // Those of the order's booking. An earlier release may have settled the first order on its own.
+  ticket_set& disrupted_tickets(order_state& order) {
+    auto* const first = order.booking == order_id{} ? nullptr : orders_.find(order.booking);
+    return (first != nullptr ? *first : order).disrupted;
   }
 
   void on(order_cancelled const& e) {
@@ -238,6 +282,8 @@ class sales_sums final : public reporting_fold {
   live_catalog const& catalog_;
   event_time now_;
   bool has_captured_ = false;  // in the record being applied
+  // The same. A buyer's refund is one record, with an event for each order of the booking.
+  bool gives_up_disrupted_ = false;
   order_states orders_;
   day_sums days_;
   journey_sums journeys_;

@@ -1,6 +1,7 @@
 // What each report says about a few sales. A segment of second class costs 100.37.
 
 #include <chrono>
+#include <map>
 
 #include <gtest/gtest.h>
 
@@ -114,6 +115,57 @@ TEST(report_of_a_booking, takes_back_changed_tickets_and_books_a_rebooking_as_it
   auto const report =
       sums.build({.kind = report_kind::channels, .days = {day, day}, .by = grouping::method});
   EXPECT_EQ(table_text(report.page), "sandbox 3 300 1 300 100 5\nstripe 1 100 0 0 0 0\n");
+}
+
+// Record by record, so that what the fold remembers of an order is stored in between.
+report report_of(std::vector<record> const& records, report_kind kind, grouping by) {
+  auto const world = test::report_world();
+  auto sums = test::reported_history{test::snapshot_of(world)};
+  for (auto n = std::size_t{1}; n <= records.size(); ++n) {
+    sums.follow(std::span{records}.first(n));
+  }
+  auto const day = world.schedule.today(test::kMorning);
+  return sums.build({.kind = kind, .days = {day, day}, .by = by});
+}
+
+TEST(report_of_a_booking, shows_the_tickets_that_changes_add) {
+  auto const totals =
+      report_of(test::changed_booking::history(), report_kind::sales, grouping::period).totals;
+  ASSERT_NE(std::ranges::find(totals.fields, "net_change_tickets", &report_field::name),
+            totals.fields.end());
+  EXPECT_EQ(test::column_sum(totals, "sold_tickets"), 3);
+  EXPECT_EQ(test::column_sum(totals, "refunded_tickets"), 3);
+  EXPECT_EQ(test::column_sum(totals, "net_change_tickets"), 2) << "a third leg, and a rebooking";
+  EXPECT_EQ(test::column_sum(totals, "tickets"), 2);
+}
+
+TEST(report_of_a_booking, counts_free_refunds_for_a_disruption_until_it_is_settled) {
+  namespace booking = test::changed_booking;
+  // Refunded tickets as "disruption/requested", after these further records.
+  auto const causes = [](booking::step last, std::vector<std::vector<event>> const& more) {
+    auto records = booking::history(last);
+    for (auto const& events : more) {
+      records.push_back(test::record_of(events));
+    }
+    auto counts = std::map<std::string, std::int64_t>{};
+    auto const refunds = report_of(records, report_kind::refunds, grouping::cause);
+    for (auto const& row : refunds.page.rows) {
+      counts[std::get<report_label>(row.at(0)).code] = std::get<std::int64_t>(row.at(1));
+    }
+    return std::to_string(counts["disruption"]) + "/" + std::to_string(counts["requested"]);
+  };
+  auto const refund = [](std::uint64_t n, std::uint8_t ticket, std::int64_t fee = 0) {
+    return tickets_refunded{
+        test::order_number(n), {ticket}, minor_units{100 - fee}, minor_units{fee}};
+  };
+  auto const freed = order_affected{test::order_number(1), order_change::delayed, {0}, {0}};
+  auto const only_late = order_affected{test::order_number(1), order_change::delayed, {0}, {}};
+  EXPECT_EQ(causes(booking::simple_change, {{freed}, {refund(1, 0), refund(2, 0)}}), "2/0");
+  EXPECT_EQ(causes(booking::simple_change, {{freed}, {refund(1, 0)}, {refund(2, 0)}}), "1/1");
+  EXPECT_EQ(causes(booking::simple_change, {{only_late}, {refund(1, 0)}}), "0/1");
+  EXPECT_EQ(causes(booking::loss, {{refund(2, 0)}}), "2/0") << "the return of a cancelled train";
+  EXPECT_EQ(causes(booking::loss, {{refund(2, 0, 5)}}), "1/1") << "it had a fee";
+  EXPECT_EQ(causes(booking::joint_refund, {}), "1/2") << "the lost ticket was rebooked";
 }
 
 TEST_F(report_contents, keep_currencies_apart) {

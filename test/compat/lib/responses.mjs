@@ -20,6 +20,7 @@ const growing = [
   [/^admin\/jobs$/, /^\.jobs$/],
   [/^admin\/agency\/settings$/, /^\.settings$/],
   [/^me\/notification-channels$/, /^\.kinds$/],
+  [/^admin\/reports\/sales\?/, /^\.columns$/],
 ]
 
 const matches = (rules, path) => (field) => rules.some(([pathPattern, fieldPattern]) => pathPattern.test(path) && fieldPattern.test(field))

@@ -3416,7 +3416,7 @@ export interface paths {
         };
         /**
          * Report tickets and revenue by day of sale
-         * @description `totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded and fees. `by=train` takes no channel, method or class. Each request is written to the audit log.
+         * @description `totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded, fees and net_change_tickets. `by=train` takes no channel, method or class. Each request is written to the audit log.
          */
         get: operations["getSalesReport"];
         put?: never;
@@ -4668,7 +4668,7 @@ export interface paths {
         };
         /**
          * Find other routes for a journey
-         * @description Routes for the legs that are not travelled yet, by expected times and with seats for the whole party. Each has just been quoted, but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. Of the routes that arrive closest to the booked time, at most 12 are listed, or 64 with `date`.
+         * @description Routes for the legs that are not travelled yet, by expected times and with seats for the whole party. Each has just been quoted, but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. The routes closest to the booked journey come first. Each minute between a route's arrival and the booked one counts once, each minute that it leaves earlier than booked counts twice, and each change of trains counts as an hour. At most 12 are listed, or 64 with `date`.
          */
         get: operations["listAlternatives"];
         put?: never;
@@ -11884,6 +11884,8 @@ export interface components {
             method?: components["schemas"]["ReportLabel"];
             /** @description Income without tax. */
             net?: components["schemas"]["Money"];
+            /** @description Tickets issued in changes, less changed_tickets. A change adds tickets if it has more legs than it replaces, or rebooks a leg that was cancelled and refunded. */
+            net_change_tickets?: number;
             /** @description Orders that were ticketed, without those of changes. */
             orders?: number;
             origin?: components["schemas"]["ReportLabel"] | null;
@@ -11915,7 +11917,7 @@ export interface components {
             tax?: components["schemas"]["Money"];
             /** @description The tax rate in thousandths. */
             tax_permille?: number;
-            /** @description Tickets sold less tickets refunded; a change counts once. For load: the valid tickets of the departures. */
+            /** @description sold_tickets - refunded_tickets + net_change_tickets. For load: the valid tickets of the departures. */
             tickets?: number;
             train?: string;
             /** @description requested - served. */
@@ -16192,7 +16194,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The routes, earliest arrival first. */
+            /** @description The routes, best first. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -23131,7 +23133,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The routes, earliest arrival first. */
+            /** @description The routes, best first. */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -7,9 +7,9 @@ export default {
     'segment-load': 'Load', 'unmet-demand': 'Unmet demand', 'tax': 'Tax',
   },
   about: {
-    'sales': 'Net tickets are those sold less those refunded; a change counts once. Revenue matches the ledger, and excludes fees. Refunds and changes count on the day they are made.',
+    'sales': 'Net tickets = tickets sold − tickets refunded + net from changes. Net from changes is the tickets that changes issued less those they took back, as when one leg becomes two, or a cancelled and refunded leg is rebooked. Revenue matches the ledger, and excludes fees. Refunds and changes count on the day they are made.',
     'revenue': 'Revenue = gross sales + change difference − refunded − refund fees. Income = revenue + fees. Reversals are shown apart, and not taken off.',
-    'refunds': 'Refunds and changes count on the day they are made. A late payment arrived after its order had ended, and goes back in full.',
+    'refunds': 'Refunds and changes count on the day they are made. Disruption includes the free refunds that passengers take while a journey of their booking is disrupted. A late payment arrived after its order had ended, and goes back in full.',
     'channels': 'Changes and refunds count for the channel and payment method of the original order.',
     'origin-destination': 'Net tickets between each pair of stations. Each leg of a journey with changes counts for its own pair.',
     'segment-load': 'Load is the share of seats taken, averaged over segments. Cancelled departures and those that never had a booking are left out. Choose a departure to see its segments.',
@@ -44,6 +44,7 @@ export default {
   fields: {
     from: 'Date', date: 'Date', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', origin: 'Origin', destination: 'Destination', train: 'Train',
     tickets: 'Net tickets', orders: 'Orders', sold_tickets: 'Tickets sold', refunded_tickets: 'Tickets refunded', changed_tickets: 'Tickets changed',
+    net_change_tickets: 'Net from changes',
     gross: 'Gross sales', change_difference: 'Change difference', refunded: 'Refunded', refund_fees: 'Refund fees', change_fees: 'Change fees', fees: 'Fees',
     revenue: 'Revenue', income: 'Income', reversals: 'Reversals', late_payments: 'Late payments',
     tax_permille: 'Tax rate', net: 'Net of tax', tax: 'Tax',

@@ -5,9 +5,9 @@ export default {
     'segment-load': '客座率', 'unmet-demand': '未满足需求', 'tax': '税额',
   },
   about: {
-    'sales': '净售票数已扣除退票，改签不重复计算。票款收入与账目一致，不含手续费。退票和改签计入办理当天。',
+    'sales': '净售票数 = 售出票数 − 退票数 + 改签净增票数。改签净增票数是改签出票数减去收回的原票数，例如一程改为两程，或停运退票后改乘其他车次。票款收入与账目一致，不含手续费。退票和改签计入办理当天。',
     'revenue': '票款收入 = 销售额 + 改签差价 − 退款额 − 退票费。总收入 = 票款收入 + 手续费。拒付及外部退款单独列出，未从中扣除。',
-    'refunds': '退票和改签计入办理当天。超时付款是订单结束后才到账、须全额退回的款项。',
+    'refunds': '退票和改签计入办理当天。行程受阻期间旅客办理的免费退票，计入“停运或调整”。超时付款是订单结束后才到账、须全额退回的款项。',
     'channels': '改签和退票计入原订单的渠道和支付方式。',
     'origin-destination': '各起讫站之间的净售票数。中转行程的每一程分别计算。',
     'segment-load': '客座率是各区间乘客数占定员的平均比例。从未有过预订的班次和已停运的班次不计入。选择一个班次可查看各区间。',
@@ -40,7 +40,7 @@ export default {
   frequencies: { daily: '每天', weekly: '每周', monthly: '每月' },
   fields: {
     from: '日期', date: '开行日期', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', origin: '出发站', destination: '到达站', train: '车次',
-    tickets: '净售票数', orders: '订单数', sold_tickets: '售出票数', refunded_tickets: '退票数', changed_tickets: '改签票数',
+    tickets: '净售票数', orders: '订单数', sold_tickets: '售出票数', refunded_tickets: '退票数', changed_tickets: '改签票数', net_change_tickets: '改签净增票数',
     gross: '销售额', change_difference: '改签差价', refunded: '退款额', refund_fees: '退票费', change_fees: '改签费', fees: '手续费',
     revenue: '票款收入', income: '总收入', reversals: '拒付及外部退款', late_payments: '超时付款',
     tax_permille: '税率', net: '不含税金额', tax: '税额',
