@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
+#include <boost/json.hpp>
 
 #include "contract/bookings.h"
 #include "contract/staff_orders.h"
@@ -100,12 +100,11 @@ std::string order_snapshot(request_context const& c) {
 std::string booking_snapshot(request_context const& c) {
   auto const booking = booking_in_path(c, std::nullopt);
   if (!booking) return "";
-  auto out = std::string{};
+  auto out = boost::json::object{};
   for (auto const& each : booking->orders) {
-    out += fmt::format(R"({}"{}":{})", out.empty() ? '{' : ',', to_text(reference_of(each.order)),
-                       state_text(each));
+    out[to_text(reference_of(each.order))] = boost::json::parse(state_text(each));
   }
-  return out + '}';
+  return boost::json::serialize(out);
 }
 
 void add_any_order_endpoints(endpoint_table& table) {
