@@ -60,7 +60,7 @@ await runCases({
       [['--gtfs-rt-url', 'ftp://127.0.0.1/feed'], /http or https URL/],
       [['--peer-listen', taken], /cannot listen on/],
       [['--host-lines', taken], /cannot listen on/],
-      [['--wire12306', '127.0.0.1:0', '--wire12306-certificate', broken, '--wire12306-key', broken], /certificate/],
+      [['--wire12306', '127.0.0.1:0', '--wire12306-certificate', broken, '--wire12306-key', broken], /cannot use the certificate .*broken\.pem/],
     ]) {
       const refused = node('refused', ...flags)
       await assert.rejects(refused.start().then(() => refused.kill()), /the server ended/, flags[0])

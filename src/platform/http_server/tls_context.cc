@@ -47,7 +47,9 @@ std::unique_ptr<ssl::context> make_tls_context(tls_files const& files) {
   try {
     load(*context, files);
   } catch (boost::system::system_error const& failure) {
-    throw std::system_error{failure.code(), failure.what()};
+    throw std::system_error{failure.code(), "cannot use the certificate " +
+                                                files.certificate_chain.string() +
+                                                " with the key " + files.private_key.string()};
   }
   return context;
 }
