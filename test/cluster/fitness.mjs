@@ -136,6 +136,13 @@ await runCases({
     cluster.sql("DELETE FROM chepiao.node WHERE name = 'old'")
     await until('it leads', () => leads(next))
     assert.equal(cluster.sql('SELECT format FROM chepiao.leader'), '2')
+
+    // An old node that missed the raise can never lead, so nobody waits for it.
+    cluster.sql("INSERT INTO chepiao.node VALUES ('old', '0.2.0', 1, '', '', 0, 0, 1, now() + interval '1 hour')")
+    await next.stop()
+    await next.start()
+    await until('it leads again', () => leads(next))
+    cluster.sql("DELETE FROM chepiao.node WHERE name = 'old'")
     leader = next
   },
 
@@ -159,6 +166,8 @@ await runCases({
       await until('the message', () => each.output.includes('database_behind'))
     }
     cluster.sql(`INSERT INTO ${journal} SELECT * FROM lost; UPDATE chepiao.leader SET node = '', address = '', renewals = renewals + 1`)
+    // It knew only the number of the row, which may be another by now.
+    await assert.rejects(leader.start(), /the server ended/)
     await witness.start()
     await until('it leads', () => leads(witness))
     leader = witness

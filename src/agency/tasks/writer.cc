@@ -11,6 +11,7 @@
 #include "agency/tasks/replay.h"
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
+#include "platform/db/postgres.h"
 #include "platform/db/transaction.h"
 #include "platform/journal/durable_write.h"
 
@@ -134,6 +135,7 @@ writer::figures writer::count() const {
 }
 
 void writer::run() {
+  postgres::let_reads_wait_for_locks(given_.db);
   given_.gate.belongs_to(std::this_thread::get_id(), [this] { ring(); });
   auto lock = std::unique_lock{mutex_};
   while (rest(lock)) {

@@ -49,14 +49,20 @@ void reset_settings_if_alone(sql::connection& db,
   }
 }
 
-// Why no node of this release may lead now; empty if one may.
-std::string election_obstacle(sql::connection& db, lease_options const& options) {
+// Why no node of this release may lead now; empty if one may. `contact` is how long the database
+// has answered: after an outage, the reports of live nodes are old too.
+std::string election_obstacle(sql::connection& db,
+                              lease_options const& options,
+                              std::chrono::nanoseconds contact) {
   if (options.needs_standby && !read_replication(db).is_satisfied()) {
     return "no node leads until the database has its synchronous standbys";
   }
+  if (read_lease(db).format == kClusterFormat) {
+    return {};
+  }
   // A new leader raises the format and migrates, which would stop the nodes of older releases.
   for (auto const& node : read_reports(db)) {
-    if (node.is_live() && node.format < kClusterFormat) {
+    if (node.format < kClusterFormat && (node.is_live() || contact < kLostAfter)) {
       return fmt::format("this node does not lead until {} is upgraded or stopped", node.name);
     }
   }
@@ -133,6 +139,7 @@ void membership::run(std::stop_token const& stop) {
     try {
       if (!db) {
         db = postgres::connect(options_.where, {.timeout = kMemberTimeout});
+        connected_at_ = boot_time();
       }
       if (!held_) {
         watch_lease(*db);
@@ -181,7 +188,7 @@ bool membership::may_lead(sql::connection& db) {
   if (!is_fit() || !own_report().is_ready || !find_problems(db, options_.fitness).empty()) {
     return false;
   }
-  auto const obstacle = election_obstacle(db, options_);
+  auto const obstacle = election_obstacle(db, options_, boot_time() - connected_at_);
   if (std::exchange(obstacle_, obstacle) != obstacle && !obstacle.empty()) {
     spdlog::warn("{}", obstacle);
   }

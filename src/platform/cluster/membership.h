@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -66,6 +67,7 @@ class membership {
   std::atomic<held_lease*> elected_{nullptr};
   std::atomic<bool> reaches_database_{true};
   std::atomic<bool> is_fit_{false};
+  std::chrono::nanoseconds connected_at_{};
   std::vector<std::string> problem_codes_;  // as logged last
   std::string obstacle_;                    // to an election, likewise
   std::string listed_name_;                 // of the last report

@@ -27,6 +27,12 @@ milliseconds set_timeout(sql::connection& db, milliseconds timeout) {
   return static_cast<postgres_connection&>(db.backend()).set_timeout(timeout);
 }
 
+void let_reads_wait_for_locks(sql::connection& db) {
+  if (db.speaks() == sql::dialect::postgres) {
+    static_cast<postgres_connection&>(db.backend()).let_reads_wait();
+  }
+}
+
 std::optional<int> schema_version(sql::connection& db) {
   if (db.query_text("SELECT to_regclass('schema_version')::text").empty()) {
     return std::nullopt;

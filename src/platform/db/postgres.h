@@ -71,6 +71,10 @@ bool is_away(database const&);
 // Changes connect_options::timeout, for work that is known to be slow. Returns the previous value.
 milliseconds set_timeout(sql::connection&, milliseconds);
 
+// For a thread that cannot go on without its reads: a query that meets a lock is logged and run
+// again. Writes still fail. Does nothing on SQLite, whose readers meet no locks.
+void let_reads_wait_for_locks(sql::connection&);
+
 // The last migration applied to the connection's schema; nothing if there was none.
 std::optional<int> schema_version(sql::connection&);
 

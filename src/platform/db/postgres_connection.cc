@@ -289,6 +289,21 @@ void postgres_connection::finish(statement_kind kind) {
 std::vector<result> postgres_connection::send_guarded(statement_kind kind,
                                                       std::span<command const> body,
                                                       std::string_view sql) {
+  while (true) {
+    try {
+      return send_once(kind, body, sql);
+    } catch (sql::error const& e) {
+      if (!do_reads_wait_ || kind != statement_kind::read || e.primary_code() != SQLITE_BUSY) {
+        throw;
+      }
+      report_failure("a query that is run again", e);
+    }
+  }
+}
+
+std::vector<result> postgres_connection::send_once(statement_kind kind,
+                                                   std::span<command const> body,
+                                                   std::string_view sql) {
   auto const is_alone = session_->state() == transaction_state::none;
   auto const needs_fence =
       is_alone && changes_data(kind) && !pass_fence_.empty() && !options_.is_read_only;

@@ -35,6 +35,7 @@ class postgres_connection final : public sql::connection_backend {
   result run_prepared(std::string_view source, translated_statement const&, wire_parameters const&);
 
   milliseconds set_timeout(milliseconds);
+  void let_reads_wait() { do_reads_wait_ = true; }
 
  private:
   milliseconds statement_limit() const;
@@ -49,6 +50,9 @@ class postgres_connection final : public sql::connection_backend {
   std::vector<result> send_guarded(statement_kind,
                                    std::span<command const> body,
                                    std::string_view sql);
+  std::vector<result> send_once(statement_kind,
+                                std::span<command const> body,
+                                std::string_view sql);
   // Throws the first failure, after it has made the connection usable again.
   void check(std::vector<result> const&, std::string_view sql, std::span<command const> recovery);
   void check_commit();
@@ -58,6 +62,7 @@ class postgres_connection final : public sql::connection_backend {
   connect_options options_;
   std::unique_ptr<session> session_;
   std::string pass_fence_;  // the statement; empty on an unfenced connection
+  bool do_reads_wait_ = false;
   std::int64_t changes_ = 0;
   std::map<std::string, std::shared_ptr<translated_statement const>, std::less<>> translations_;
   std::map<std::string, std::string> prepared_;  // names, by parameter types and source

@@ -25,12 +25,14 @@
 #include "server/cluster/follower.h"
 #include "server/cluster/leader_requirements.h"
 #include "server/cluster/peer_listener.h"
+#include "server/cluster/seen_rows.h"
 #include "server/listeners/grpc_listener.h"
 #include "server/listeners/host_name.h"
 #include "server/listeners/known_clients.h"
 #include "server/listeners/monitoring.h"
 #include "server/listeners/stop_signals.h"
 #include "server/settings/listen_address.h"
+#include "server/storage/file_mirror.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_list.h"
@@ -111,6 +113,9 @@ struct cluster_node::impl {
         options{std::move(lease)},
         member{options} {
     prepare_node_folder(folder, options.where, arguments.cluster.key_file);
+    mounted.emplace(folder, postgres_stores(), postgres::mount_options{.where = options.where});
+    require_seen_rows(folder, *journal::open_journal(folder));
+    pull_files(folder);
   }
   ~impl() { close_follower(); }
   impl(impl const&) = delete;
@@ -257,8 +262,6 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
                                         http::handler const& pages,
                                         stop_signals const& signals) {
   auto& own = *impl_;
-  own.mounted.emplace(own.folder, postgres_stores(),
-                      postgres::mount_options{.where = own.options.where});
   own.following = std::make_unique<follower>(config_of(own.folder, own.arguments), own.member);
   own.member.report_from([&own] {
     auto report = own.report(own.following->applied_seq(), own.following->catalog()->version,
@@ -296,7 +299,7 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
 }
 
 void cluster_node::prepare_to_lead(server_config& config) {
-  config.warm_state = impl_->following->hand_over();
+  config.take_warm_state = [this] { return impl_->following->hand_over(); };
   config.sales.snapshots_at_stop = false;  // the next leader would wait for it
 }
 

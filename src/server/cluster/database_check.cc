@@ -53,7 +53,9 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
     if (has_caches_of(arguments.data, found->id)) {
       auto const mounted =
           postgres::mount{arguments.data, postgres_stores(), {.where = options.where}};
-      require_seen_rows(arguments.data, *journal::open_journal(arguments.data));
+      if (auto const seq = find_lost_row(arguments.data, *journal::open_journal(arguments.data))) {
+        out.failures.push_back(describe(database_behind(*seq)));
+      }
     }
   } else {
     first_key_fingerprint(node.key_file);

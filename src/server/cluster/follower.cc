@@ -17,7 +17,6 @@
 #include "server/cluster/offered_payments.h"
 #include "server/cluster/peer_listener.h"
 #include "server/cluster/retry_after.h"
-#include "server/cluster/seen_rows.h"
 #include "server/common/cluster_refusals.h"
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
@@ -198,13 +197,8 @@ http::response follower::impl::metrics_response() const {
   return api::ops::metrics_response(list);
 }
 
-follower::follower(server_config config, cluster::membership const& member) {
-  try {
-    impl_ = std::make_unique<impl>(std::move(config), member);
-  } catch (journal::corrupt_journal const& e) {  // a snapshot is of another row
-    spdlog::error("{}", e.what());
-    throw database_behind(e.seq());
-  }
+follower::follower(server_config config, cluster::membership const& member)
+    : impl_{std::make_unique<impl>(std::move(config), member)} {
   impl_->journal.start();
   impl_->probe.start();
 }

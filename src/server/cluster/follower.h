@@ -19,7 +19,7 @@ class follower {
  public:
   // The data folder must be mounted without an epoch, and its files pulled. Loads the newest
   // snapshot and catches up in the background. Throws sql::error if the database is away, and
-  // database_behind() (seen_rows.h). The membership outlives it.
+  // journal::corrupt_journal if a snapshot is of another journal. The membership outlives it.
   follower(server_config, cluster::membership const&);
   // After the listeners that use routes() have stopped.
   ~follower();

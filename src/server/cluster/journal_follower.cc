@@ -6,7 +6,6 @@
 #include <variant>
 #include <vector>
 
-#include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
 #include "back_office/reporting/reporting_store.h"
@@ -26,12 +25,6 @@ constexpr auto kJournalPollInterval = milliseconds{50};
 constexpr auto kJournalRetryInterval = milliseconds{200};
 constexpr auto kJournalPollBytes = std::size_t{4} << 20U;
 constexpr auto kUnconfirmedRowsMax = 16;
-
-std::unique_ptr<journal::log> open_checked_journal(std::filesystem::path const& data_folder) {
-  auto log = journal::open_journal(data_folder);
-  require_seen_rows(data_folder, *log);
-  return log;
-}
 
 std::string made_snapshot_folder(module_environment const& env) {
   auto const folder = env.config.folder / "snapshots";
@@ -87,7 +80,7 @@ journal_follower::journal_follower(module_environment const& env,
     : env_{env},
       feed_{feed},
       waiter_{waiter},
-      log_{open_checked_journal(env.config.folder)},
+      log_{journal::open_journal(env.config.folder)},
       replica_{env.catalog.current(), *log_, env.time, local_files(), made_snapshot_folder(env)},
       stores_{std::make_unique<local_stores>(env)},
       catalog_{env},
@@ -130,7 +123,7 @@ api::replica_status journal_follower::status() const {
 
 std::optional<cluster::node_problem> journal_follower::problem() const {
   if (auto const seq = missing_seq_.load(); seq != 0) {
-    return cluster::node_problem{cluster::kDatabaseBehind, fmt::format("#{}", seq)};
+    return database_behind(seq);
   }
   return has_failed_ ? std::optional{cluster::node_problem{cluster::kCannotFollow, {}}}
                      : std::nullopt;

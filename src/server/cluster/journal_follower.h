@@ -26,7 +26,6 @@ namespace chepiao::app {
 // of the replica and the two stores.
 class journal_follower final : public server_module {
  public:
-  // Throws database_behind() (seen_rows.h), and sql::error.
   journal_follower(module_environment const&, live_feed&, api::position_waiter&);
   ~journal_follower() override;  // stop()
 

@@ -1,5 +1,6 @@
 #include "server/cluster/seen_rows.h"
 
+#include <stdexcept>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -7,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "platform/base/failure.h"
-#include "platform/cluster/fitness.h"
 #include "platform/db/open_database.h"
 #include "platform/journal/snapshot_folder.h"
 #include "platform/text/hex.h"
@@ -47,12 +47,13 @@ void remember_seen_row(std::filesystem::path const& data_folder, journal::positi
   }
 }
 
-void require_seen_rows(std::filesystem::path const& data_folder, journal::log& log) {
+std::optional<std::uint64_t> find_lost_row(std::filesystem::path const& data_folder,
+                                           journal::log& log) {
   if (auto const marker = read_marker(data_folder, kSeenRowMarker)) {
     auto rest = std::string_view{*marker};
     auto const seq = parse_integer<std::uint64_t>(take_field(rest, ' ')).value_or(0);
     if (auto const found = log.find(seq); !found || seen_row_text(*found) != *marker) {
-      throw database_behind(seq);
+      return seq;
     }
   }
   auto files = system_io{};
@@ -60,14 +61,25 @@ void require_seen_rows(std::filesystem::path const& data_folder, journal::log& l
   seen.push_back(projected_seq(data_folder));
   for (auto const seq : seen) {
     if (seq != 0 && !log.find(seq)) {
-      throw database_behind(seq);
+      return seq;
     }
+  }
+  return std::nullopt;
+}
+
+void require_seen_rows(std::filesystem::path const& data_folder, journal::log& log) {
+  if (auto const seq = find_lost_row(data_folder, log)) {
+    if (!read_marker(data_folder, kSeenRowMarker)
+             .value_or("")
+             .starts_with(fmt::format("{} ", *seq))) {
+      remember_seen_row(data_folder, {.seq = *seq});
+    }
+    throw std::runtime_error{describe(database_behind(*seq))};
   }
 }
 
-std::runtime_error database_behind(std::uint64_t missing_seq) {
-  return std::runtime_error{
-      cluster::describe({cluster::kDatabaseBehind, fmt::format("#{}", missing_seq)})};
+cluster::node_problem database_behind(std::uint64_t missing_seq) {
+  return {cluster::kDatabaseBehind, fmt::format("#{}", missing_seq)};
 }
 
 }  // namespace chepiao::app

@@ -2,8 +2,9 @@
 
 #include <cstdint>
 #include <filesystem>
-#include <stdexcept>
+#include <optional>
 
+#include "platform/cluster/fitness.h"
 #include "platform/journal/journal.h"
 
 // The guard against a database that has gone back in time, as after the promotion of a standby that
@@ -17,10 +18,14 @@ bool has_row(journal::log&, journal::position const&);
 // Makes later starts of the node require the row. A failure is logged.
 void remember_seen_row(std::filesystem::path const& data_folder, journal::position const&);
 
-// Throws database_behind() if the journal lacks the remembered row, or the last row of a snapshot
+// A row that the node has seen and the journal lacks: the remembered one, or the last of a snapshot
 // or of store.db. Changes nothing.
+std::optional<std::uint64_t> find_lost_row(std::filesystem::path const& data_folder, journal::log&);
+
+// Throws std::runtime_error for such a row, and remembers it: another leader may write a row of
+// that number later, and store.db has no hash to tell them apart.
 void require_seen_rows(std::filesystem::path const& data_folder, journal::log&);
 
-std::runtime_error database_behind(std::uint64_t missing_seq);
+cluster::node_problem database_behind(std::uint64_t missing_seq);
 
 }  // namespace chepiao::app

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -33,7 +34,8 @@ struct server_config {
   std::shared_ptr<stored_catalog const> stored =
       {};                       // null: the catalog is not from the data folder
   pipeline_options sales = {};  // its limits are replaced by the catalog's
-  std::shared_ptr<recovered_state> warm_state = {};  // see pipeline::parts
+  // For pipeline::parts. It is called as late as possible, since it ends the follower's seat maps.
+  std::function<std::shared_ptr<recovered_state>()> take_warm_state = {};
   identity_options accounts = {};
   guard_rules abuse_rules = {};
   api::public_facts facts = {};

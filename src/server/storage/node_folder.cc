@@ -152,8 +152,6 @@ void prepare_node_folder(std::filesystem::path const& folder,
     write_cache_owner(folder, found);
   }
   link_key(folder, key_file);
-  auto const mounted = postgres::mount{folder, postgres_stores(), {.where = where}};
-  pull_files(folder);
 }
 
 void refresh_node_folder(std::filesystem::path const& folder) {

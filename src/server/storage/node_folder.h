@@ -12,8 +12,8 @@
 namespace chepiao::app {
 
 // The first step of `serve --database`, with the folder locked and not mounted. Starts a new
-// installation in an empty database (fences included), checks the key, drops the caches from before
-// a restore, and copies the mirrored files. Several nodes may call it at once. Throws
+// installation in an empty database (fences included), checks the key, and drops the caches from
+// before a restore. Several nodes may call it at once. Throws
 // storage_error, postgres::connection_lost (worth another try), sql::error, std::system_error.
 void prepare_node_folder(std::filesystem::path const& folder,
                          postgres::database const&,

@@ -56,7 +56,7 @@ sales_module::sales_module(module_environment const& env,
               .files = local_files(),
               .snapshot_folder = (env.config.folder / "snapshots").string(),
               .quotas = first.quotas,
-              .warm_state = env.config.warm_state},
+              .warm_state = env.config.take_warm_state ? env.config.take_warm_state() : nullptr},
              with_limits(env.config.sales, first.limits)} {}
 
 void sales_module::backup(std::filesystem::path const& folder) {

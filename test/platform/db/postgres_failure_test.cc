@@ -179,6 +179,23 @@ TEST_F(postgres_failure, gives_up_on_a_lock_and_keeps_the_connection) {
   EXPECT_EQ(ids(), "1");
 }
 
+TEST_F(postgres_failure, lets_a_read_outwait_a_lock_if_asked_to) {
+  auto db = writer();
+  db.execute("SET lock_timeout = 1");
+  postgres::let_reads_wait_for_locks(db);
+  auto blocker = admin();
+  auto lock = transaction{blocker};
+  blocker.execute("LOCK items");
+  auto const failures = [] { return reported_failures().by_cause; };
+  auto const before = failures();
+  auto read =
+      std::async(std::launch::async, [&] { return db.query_text("SELECT count(*) FROM items"); });
+  while (failures() == before && read.wait_for(milliseconds{1}) != std::future_status::ready) {
+  }
+  lock.commit();
+  EXPECT_EQ(read.get(), "0");
+}
+
 TEST_F(postgres_failure, tells_a_database_that_is_away_from_a_wrong_url) {
   EXPECT_TRUE(postgres::is_away({.url = "postgresql://me@/db?host=/nonexistent"}));
   EXPECT_FALSE(postgres::is_away({.url = "postgresql://me:a@secret@/db"}));
