@@ -3,6 +3,7 @@
 // Usage: ./dev bench disruption [--tickets N] [--national DIR] [--rate HOLDS_PER_SECOND] [--smoke]
 import assert from 'node:assert/strict'
 import { readFileSync, statSync } from 'node:fs'
+import { setPriority } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
@@ -22,7 +23,7 @@ const { values: options } = parseArgs({
 })
 const plan = options.smoke
   ? { tickets: 3, rate: 200, lines: 2, secondsBefore: 0.3, secondsAfter: 1.5 }
-  : { tickets: Number(options.tickets), rate: Number(options.rate), lines: 300, secondsBefore: 10, secondsAfter: 20 }
+  : { tickets: Number(options.tickets), rate: Number(options.rate), lines: 300, secondsBefore: 10, secondsAfter: 12 }
 const [origin, junction, destination] = options.national ? ['北京南', '济南西', '上海虹桥'] : ['L0S0', 'L0S4', 'L0S8']
 const otherLine = options.national ? '广州南,武汉' : line(1, 16)
 
@@ -91,6 +92,8 @@ async function measure(server, client, sink, history) {
     '--connections', 256, '--rate', plan.rate, '--warm-up', 0, '--seconds', plan.secondsBefore + plan.secondsAfter, '--history', history])
   // The generator makes the file when its accounts are ready.
   await Promise.race([load.report, until('the load', () => statSync(history, { throwIfNoEntry: false }))])
+  // From here on this process is only the mail server, which would be on another machine. It needs a third of a core.
+  setPriority(19)
   await wait(plan.secondsBefore * 1000)
   const cancelledAt = now()
   await call('POST', `admin/departures/${departure}/cancel`, {})
