@@ -76,7 +76,8 @@ export async function oldRelease(trial, check) {
   const again = run('migrate', '--data', at('again'), '--to', second.url, '--key-file', key)
   check('it moves a third time with that state root', stateRoot(again) === stateRoot(moved), said(again))
   await checkResponses(trial, check, 'in the folder', at('back'))
-  await checkResponses(trial, check, 'on PostgreSQL', at('release-node'), '--database', second.url, '--key-file', key, '--allow-no-standby', '--lease-seconds', '600')
+  await checkResponses(trial, check, 'on PostgreSQL', at('release-node'), '--database', second.url, '--key-file', key, '--allow-no-standby', '--lease-seconds', '600',
+    '--clock-skew-seconds', '0') // the node has the fixture's clock
 
   second.sql('DELETE FROM chepiao_audit_log.entries WHERE number = (SELECT max(number) FROM chepiao_audit_log.entries)')
   const damaged = run('verify', '--database', second.url, '--key-file', key)
