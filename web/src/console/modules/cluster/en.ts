@@ -7,7 +7,7 @@ export default {
   embeddedText: 'Its data is in the data folder. To survive the loss of any one machine, move to PostgreSQL with chepiao migrate and start several nodes.',
   leader: 'Leader',
   epoch: 'Epoch {epoch}',
-  online: 'Nodes online',
+  online: 'Nodes in service',
   noFollower: 'No follower can take over',
   standbys: 'Synchronous standbys',
   noStandby: 'Losing the database’s machine loses data',
@@ -20,7 +20,7 @@ export default {
   catalog: 'Catalog version',
   seen: 'Last report',
   secondsAgo: '{seconds} s ago',
-  roles: { leader: 'Leader', follower: 'Follower', starting: 'Starting', unfit: 'Out of service', lost: 'Unreachable' },
+  roles: { leader: 'Leader', follower: 'Follower', starting: 'Starting', unfit: 'Unfit', lost: 'Unreachable' },
   problems: {
     clock_skew: 'Its clock differs from the database’s by {detail}.',
     name_taken: 'Another running node has the same name.',

@@ -5,7 +5,7 @@ export default {
   embeddedText: '数据保存在本机的数据目录中。如需在任何一台机器故障时都不丢数据，请用 chepiao migrate 迁移到 PostgreSQL，再启动多个节点。',
   leader: '主节点',
   epoch: '第 {epoch} 任',
-  online: '在线节点',
+  online: '可用节点',
   noFollower: '没有可接替的从节点',
   standbys: '数据库同步备库',
   noStandby: '数据库主机故障会丢失数据',
