@@ -14,7 +14,7 @@ inline constexpr auto kFollower = std::to_array<refusal_row>({
     {"not_leader", 503, "本节点不是主节点", "This node is not the leader"},
     {"catching_up", 503, "本节点正在同步数据，请稍后重试",
      "This node is still catching up. Please try again in a moment"},
-    {"node_unfit", 503, "本节点的时钟、设置或数据与集群不符，详见 chepiao cluster status",
+    {"node_unfit", 503, "本节点的时钟、设置或数据与集群不符，请查看集群状态",
      "This node's clock, settings or data do not fit the cluster. See chepiao cluster status"},
 });
 
