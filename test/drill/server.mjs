@@ -53,8 +53,8 @@ export function importLine(data, options) {
 // Drills are about stock and journal: a few travellers buy again and again.
 const anybody = ['--documents', 'any', '--cancellations-per-day', '0', '--unguarded']
 
-// The lease is long, so that a stalled machine does not end the server.
-const onlyNode = ['--allow-no-standby', '--lease-seconds', '60']
+// The lease is long, so that a stalled machine does not end the server. Some drills give it a test clock.
+const onlyNode = ['--allow-no-standby', '--lease-seconds', '60', '--clock-skew-seconds', '0']
 
 export class Server {
   constructor(data, ...settings) {
