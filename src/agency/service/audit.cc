@@ -1,11 +1,41 @@
 #include "agency/service/audit.h"
 
+#include <utility>
+
 #include "agency/dispatch/codec.h"
 #include "agency/dispatch/dispatcher.h"
+#include "agency/tasks/replay.h"
 #include "platform/base/bytes.h"
+#include "platform/journal/recovery.h"
+#include "platform/journal/snapshot_file.h"
 #include "platform/journal/sqlite_log.h"
 
 namespace chepiao::api {
+namespace {
+
+// Applies the rows after `at`, and moves `at` to the last of them.
+std::optional<std::string> flaw_after(journal::log& log,
+                                      journal::position& at,
+                                      agency::dispatcher& state) {
+  try {
+    if (at.seq > 0) {
+      journal::require_row(log, at.seq, at.hash, "the verifier's state");
+    }
+    log.read_after(at.seq, [&](journal::row const& row) {
+      if (row.kind == journal::row_kind::data) {
+        bureau::apply_all(state, agency::decode(row.payload));
+      }
+      at = journal::position_of(row);
+    });
+    return state.flaw();
+  } catch (journal::corrupt_journal const& e) {
+    return e.what();
+  } catch (corrupt_bytes const& e) {
+    return e.what();
+  }
+}
+
+}  // namespace
 
 std::optional<std::string> flaw_of_agencies(std::filesystem::path const& data_folder) {
   auto const folder = data_folder / "agency";
@@ -15,23 +45,30 @@ std::optional<std::string> flaw_of_agencies(std::filesystem::path const& data_fo
   try {
     auto log = journal::sqlite_log{folder};
     log.check_file();
+    auto at = journal::position{};
     auto state = agency::dispatcher{};
-    log.read_after(0, [&](journal::row const& row) {
-      if (row.kind != journal::row_kind::data) {
-        return;
-      }
-      for (auto const& record : agency::decode(row.payload)) {
-        for (auto const& event : record.events) {
-          state.apply(event, record.at);
-        }
-      }
-    });
-    return state.flaw();
+    return flaw_after(log, at, state);
   } catch (journal::corrupt_journal const& e) {
     return e.what();
   } catch (corrupt_bytes const& e) {
     return e.what();
   }
+}
+
+// The state is a snapshot of the dispatcher, which forgets finished tasks when the journal says so.
+std::optional<std::string> resume_agency_audit(journal::log& log, std::vector<std::byte>& state) {
+  auto at = journal::position{};
+  auto dispatcher = agency::dispatcher{};
+  if (!state.empty()) {
+    auto const saved = parse_snapshot(state);
+    at = saved.at;
+    dispatcher = std::move(*bureau::state_in({}, saved.state));
+  }
+  auto flaw = flaw_after(log, at, dispatcher);
+  if (!flaw) {
+    state = to_bytes(snapshot{.at = at, .state = bureau::snapshot_of(dispatcher, at).state});
+  }
+  return flaw;
 }
 
 }  // namespace chepiao::api
