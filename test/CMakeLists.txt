@@ -24,6 +24,7 @@ set(sales/event LINKS proto)
 set(sales/inventory SLOW wished_seats.leave_no_child_alone_*:wished_seats.serve_letters_*)
 set(sales/pipeline SLOW crowd.of_ten_thousand_*)
 set(sales/quota LINKS bid_prices INPUTS docs)
+set(sales/verify INPUTS test/compat)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
 
 chepiao_shared_program(platform platform/base platform/cluster platform/db platform/http_client platform/http_proxy

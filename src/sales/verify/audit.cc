@@ -1,6 +1,13 @@
 #include "sales/verify/audit.h"
 
+#include <algorithm>
+#include <span>
+#include <tuple>
+
 #include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
+#include "platform/journal/recovery.h"
+#include "platform/journal/snapshot_file.h"
 #include "sales/event/record.h"
 #include "sales/verify/catalog_check.h"
 #include "sales/verify/hall_check.h"
@@ -8,18 +15,35 @@
 #include "sales/verify/money_check.h"
 #include "sales/verify/order_check.h"
 #include "sales/verify/promo_check.h"
+#include "sales/verify/retention.h"
 #include "sales/verify/seat_check.h"
+#include "sales/verify/state_codec.h"
 
 namespace chepiao {
 namespace {
 
+// Raise it when a member changes its meaning, or a new rule must see old rows. A change of the
+// members' types is noticed without it.
+constexpr auto kStateVersion = std::uint32_t{1};
+
 class auditor {
  public:
-  void read(journal::row const&);
-  void stop_at(std::uint64_t seq, char const* code, std::string const& why);
+  void read_to_end(journal::log&, audit_progress const&);
   audit_report finish();
+  journal::position const& position() const { return position_; }
+
+  // Without the findings: only a clean state is saved.
+  static auto members(auto& self) {
+    auto& [report, found, seats, orders, keys, money, halls, promos, catalog, last, swept_at,
+           position] = self;
+    return std::tie(report, seats, orders, keys, money, halls, promos, catalog, last, swept_at,
+                    position);
+  }
 
  private:
+  void read(journal::row const&);
+  void stop_at(std::uint64_t seq, char const* code, std::string const& why);
+  void sweep_if_due(instant now);
   void fold(record const&);
   void fold(departure_opened const& e, instant) { seats_.open(e, found_); }
   void fold(order_reserved const& e, instant at) {
@@ -47,7 +71,7 @@ class auditor {
     seats_.close(e, at, found_);
     orders_.closed(e);
   }
-  void fold(orders_settled const& e, instant) { orders_.settled(e, keys_, seats_, found_); }
+  void fold(orders_settled const& e, instant at) { orders_.settled(e, at, keys_, seats_, found_); }
   void fold(tickets_changed const& e, instant) {
     orders_.changed(e, seats_, found_);
     halls_.changed(e);
@@ -77,11 +101,11 @@ class auditor {
   void fold(payment_ended const& e, instant) { money_.ended(e, found_); }
   void fold(payout_settled const& e, instant) { money_.paid_out(e, found_); }
   void fold(reversal_recorded const& e, instant) { money_.reversed(e, found_); }
-  void fold(payments_forgotten const& e, instant) { money_.forgotten(e, found_); }
+  void fold(payments_forgotten const& e, instant at) { money_.forgotten(e, at, found_); }
   void fold(balance_changed const&, instant) {}
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }
-  void fold(hall_closed const& e, instant) { halls_.closed(e, found_); }
+  void fold(hall_closed const& e, instant at) { halls_.closed(e, at, found_); }
   void fold(catalog_activated const& e, instant) {
     catalog_.activated(e, found_);
     report_.catalog = std::to_underlying(e.version);
@@ -111,12 +135,33 @@ class auditor {
   promo_check promos_;
   catalog_check catalog_;
   instant last_{instant::min()};
+  instant swept_at_{};
+  journal::position position_;  // of the last row read
 };
+
+void auditor::read_to_end(journal::log& log, audit_progress const& progress) {
+  try {
+    if (position_.seq > 0) {
+      journal::require_row(log, position_.seq, position_.hash, "the verifier's state");
+    }
+    log.read_after(position_.seq, [&](journal::row const& r) {
+      read(r);
+      if (progress) {
+        progress(r.seq);
+      }
+    });
+  } catch (journal::corrupt_journal const& e) {
+    stop_at(e.seq(), "chain_broken", e.what());
+  } catch (corrupt_bytes const& e) {
+    stop_at(std::max(position_.seq, std::uint64_t{1}), "records_unreadable", e.what());
+  }
+}
 
 void auditor::read(journal::row const& r) {
   found_.at(r.seq, 0);
   ++report_.rows;
   report_.last_seq = r.seq;
+  position_ = journal::position_of(r);
   if (r.kind == journal::row_kind::epoch_begin) {
     ++report_.epochs;
   }
@@ -140,6 +185,7 @@ void auditor::fold(record const& r) {
   report_.events += r.events.size();
   found_.demand(!r.events.empty(), "record_without_events", "");
   catalog_.record_begins(r, found_);
+  orders_.record_begins(r, found_);
   for (auto const& one : r.events) {
     std::visit([&](auto const& e) { fold(e, r.at); }, one);
   }
@@ -151,6 +197,19 @@ void auditor::fold(record const& r) {
     orders_.told(*r.result, r.identity ? keys_.use(*r.identity, r.at, found_) : 0, found_);
   }
   orders_.pack();
+  sweep_if_due(r.at);
+}
+
+// Sweeps follow the journal's time alone, so a resumed audit forgets exactly what one pass does.
+void auditor::sweep_if_due(instant now) {
+  if (now <= swept_at_ || now - swept_at_ < kAuditSweepInterval) {
+    return;
+  }
+  swept_at_ = now;
+  orders_.sweep(now);
+  seats_.sweep(now);
+  money_.sweep(now);
+  halls_.sweep(now);
 }
 
 void auditor::stop_at(std::uint64_t seq, char const* code, std::string const& why) {
@@ -169,28 +228,56 @@ audit_report auditor::finish() {
   report_.returned_minor = orders_.returned_minor();
   report_.findings_total = found_.total();
   report_.findings = found_.take();
-  return std::move(report_);
+  return report_;
+}
+
+// Releases whose states differ in version or in layout do not read each other's.
+digest256 state_format() {
+  auto out = byte_writer{};
+  out.put(kStateVersion);
+  state_codec::write_layout(out, auditor{});
+  return sha256_of(out.bytes());
+}
+
+std::vector<std::byte> save(auditor const& from) {
+  auto out = byte_writer{};
+  out.put_bytes(state_format());
+  state_codec::write(out, from);
+  return to_bytes(snapshot{.at = from.position(), .state = out.bytes()});
+}
+
+auditor load(std::span<std::byte const> state) {
+  auto in = byte_reader{parse_snapshot(state).state};
+  auto const format = state_format();
+  if (!std::ranges::equal(in.get_bytes(format.size()), format)) {
+    throw corrupt_bytes{"the verifier's state was written by another release"};
+  }
+  auto out = auditor{};
+  state_codec::read(in, out);
+  if (!in.at_end()) {
+    throw corrupt_bytes{"the verifier's state has bytes left over"};
+  }
+  return out;
 }
 
 }  // namespace
 
 audit_report audit(journal::log& log, audit_progress const& progress) {
   auto reader = auditor{};
-  auto seq = std::uint64_t{1};
-  try {
-    log.read_after(0, [&](journal::row const& r) {
-      seq = r.seq;
-      reader.read(r);
-      if (progress) {
-        progress(r.seq);
-      }
-    });
-  } catch (journal::corrupt_journal const& e) {
-    reader.stop_at(e.seq(), "chain_broken", e.what());
-  } catch (corrupt_bytes const& e) {
-    reader.stop_at(seq, "records_unreadable", e.what());
-  }
+  reader.read_to_end(log, progress);
   return reader.finish();
+}
+
+audit_report resume_audit(journal::log& log,
+                          std::vector<std::byte>& state,
+                          audit_progress const& progress) {
+  auto reader = state.empty() ? auditor{} : load(state);
+  reader.read_to_end(log, progress);
+  auto report = reader.finish();
+  if (report.clean()) {
+    state = save(reader);
+  }
+  return report;
 }
 
 }  // namespace chepiao

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -10,7 +11,8 @@
 #include "sales/verify/findings.h"
 
 // An independent check of a journal: it reads the rows and folds the records with rules of its own.
-// It shares no code with the engine, so that a mistake there does not hide itself.
+// It shares no code with the engine, so that a mistake there does not hide itself. Its
+// memory depends on what is live, not on the journal's length: see retention.h.
 
 namespace chepiao {
 
@@ -42,5 +44,11 @@ using audit_progress = std::function<void(std::uint64_t seq)>;
 // Reads the whole journal. A break of the chain is a finding like any other, and the last one.
 // Throws only what the log throws for other reasons (I/O).
 audit_report audit(journal::log&, audit_progress const& = {});
+
+// Continues from `state`, which an earlier call left, or from the first row if it is empty, up to
+// the log's end. If the report is clean, `state` is replaced by the state at report.last_seq. The
+// report covers the whole journal. Throws corrupt_bytes, before it reads any row, for a state that
+// this release cannot read.
+audit_report resume_audit(journal::log&, std::vector<std::byte>& state, audit_progress const& = {});
 
 }  // namespace chepiao

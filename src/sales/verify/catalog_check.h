@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
@@ -19,6 +20,11 @@ class catalog_check {
   void revised(departure_revised const&, bool loses_places, findings&) const;
   void cancelled(departure_cancelled const&, findings&) const;
   void affected(order_affected const&, findings&);
+
+  static auto members(auto& self) {
+    auto& [version, following, notified] = self;
+    return std::tie(version, following, notified);
+  }
 
  private:
   catalog_version version_{};

@@ -18,6 +18,7 @@ struct audit_finding {
   std::size_t record = 0;  // within the row, from 0
   std::string code;        // stable: "seat_sold_twice" ...
   std::string detail;      // for people
+  friend bool operator==(audit_finding const&, audit_finding const&) = default;
 };
 
 // Where the audit stands, and what it found so far.

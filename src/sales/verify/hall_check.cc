@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sales/verify/retention.h"
+
 namespace chepiao {
 
 void hall_check::opened(hall_opened const& e, findings& out) {
@@ -9,7 +11,8 @@ void hall_check::opened(hall_opened const& e, findings& out) {
              std::to_string(e.sale));
 }
 
-void hall_check::closed(hall_closed const& e, findings& out) {
+void hall_check::closed(hall_closed const& e, instant at, findings& out) {
+  used_[e.sale].last_event_at = at;
   out.demand(halls_.erase(e.sale) == 1, "sale_unknown", std::to_string(e.sale));
 }
 
@@ -26,14 +29,19 @@ bool hall_check::is_let_in(departure_id id,
   });
 }
 
-void hall_check::use(order_id order, std::optional<hall_admission> const& shown, findings& out) {
+void hall_check::use(order_id order,
+                     std::optional<hall_admission> const& shown,
+                     instant at,
+                     findings& out) {
   if (shown) {
-    out.demand(used_.insert(*shown).second, "admission_used_twice", to_text(order));
+    auto& used = used_[shown->sale];
+    used.last_event_at = at;
+    out.demand(used.numbers.insert(shown->number).second, "admission_used_twice", to_text(order));
   }
 }
 
 void hall_check::reserved(order_reserved const& e, instant at, findings& out) {
-  use(e.order, e.admitted, out);
+  use(e.order, e.admitted, at, out);
   for (auto const& t : e.tickets) {
     if (!is_let_in(t.departure, e.admitted, at)) {
       not_let_in_.push_back(e.order);
@@ -43,7 +51,7 @@ void hall_check::reserved(order_reserved const& e, instant at, findings& out) {
 }
 
 void hall_check::waitlisted(order_waitlisted const& e, instant at, findings& out) {
-  use(e.order, e.admitted, out);
+  use(e.order, e.admitted, at, out);
   for (auto const& wish : e.wishes) {
     out.demand(is_let_in(wish.departure, e.admitted, at), "sold_past_the_waiting_room",
                to_text(e.order));
@@ -68,6 +76,12 @@ void hall_check::record_ends(findings& out) {
   }
   not_let_in_.clear();
   excused_.clear();
+}
+
+void hall_check::sweep(instant now) {
+  std::erase_if(used_, [&](auto const& entry) {
+    return !halls_.contains(entry.first) && entry.second.last_event_at <= now - kAuditRetention;
+  });
 }
 
 }  // namespace chepiao

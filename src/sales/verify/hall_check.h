@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <tuple>
 #include <vector>
 
 #include "sales/event/record.h"
@@ -14,20 +15,31 @@ namespace chepiao {
 class hall_check {
  public:
   void opened(hall_opened const&, findings&);
-  void closed(hall_closed const&, findings&);
+  void closed(hall_closed const&, instant at, findings&);
   void reserved(order_reserved const&, instant at, findings&);
   void waitlisted(order_waitlisted const&, instant at, findings&);
   // Who paid too late gets the same seats again, and whom the operator moves is not asked.
   void received(payment_received const&);
   void changed(tickets_changed const&);
   void record_ends(findings&);
+  // Forgets the admissions of closed waiting rooms. They no longer give a right to anything.
+  void sweep(instant now);
+
+  static auto members(auto& self) {
+    auto& [halls, used, excused, not_let_in] = self;
+    return std::tie(halls, used, excused, not_let_in);
+  }
 
  private:
-  void use(order_id, std::optional<hall_admission> const&, findings&);
+  struct admissions {
+    std::set<std::uint32_t> numbers;
+    instant last_event_at{};
+  };
+  void use(order_id, std::optional<hall_admission> const&, instant at, findings&);
   bool is_let_in(departure_id, std::optional<hall_admission> const&, instant at) const;
 
   std::map<std::uint64_t, hall_opened> halls_;
-  std::set<hall_admission> used_;
+  std::map<std::uint64_t, admissions> used_;  // by sale
   std::set<order_id> excused_;  // of this record
   std::vector<order_id> not_let_in_;
 };

@@ -15,18 +15,20 @@ std::array<std::uint64_t, 2> words_of(command_id id) {
 
 }  // namespace
 
-std::uint32_t key_check::use(command_identity const& identity, instant at, findings& out) {
+std::uint64_t key_check::use(command_identity const& identity, instant at, findings& out) {
   auto const name = [&] { return "command " + to_hex(identity.id.value); };
   auto const [high, low] = words_of(identity.id);
-  auto const is_it = [&](auto n) { return in_order_[n - first_number_].id == identity.id; };
+  auto const is_it = [&](std::uint32_t n) {
+    return in_order_[n - static_cast<std::uint32_t>(first_number_)].id == identity.id;
+  };
   if (numbers_.find(high, low, is_it)) {
     out.add("command_decided_twice", name());
     return 0;
   }
   out.demand(at > forgotten_up_to_, "key_already_forgotten", name);
-  auto const number = static_cast<std::uint32_t>(first_number_ + in_order_.size());
+  auto const number = first_number_ + in_order_.size();
   in_order_.push_back({.at = at, .id = identity.id});
-  numbers_.insert(high, low, number);
+  numbers_.insert(high, low, static_cast<std::uint32_t>(number));
   return number;
 }
 
@@ -36,7 +38,7 @@ void key_check::forget(keys_forgotten const& e, instant at, findings& out) {
   forgotten_up_to_ = std::max(forgotten_up_to_, e.up_to);
   while (!in_order_.empty() && in_order_.front().at <= e.up_to) {
     auto const [high, low] = words_of(in_order_.front().id);
-    numbers_.erase(high, low, first_number_++);
+    numbers_.erase(high, low, static_cast<std::uint32_t>(first_number_++));
     in_order_.pop_front();
   }
 }

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "sales/verify/retention.h"
+
 namespace chepiao {
 
 money_check::payment* money_check::find(payment_id id, findings& out) {
@@ -96,7 +98,7 @@ void money_check::reversed(reversal_recorded const& e, findings& out) {
   p->payouts.erase(payout);
 }
 
-void money_check::forgotten(payments_forgotten const& e, findings& out) {
+void money_check::forgotten(payments_forgotten const& e, instant at, findings& out) {
   for (auto const id : e.payments) {
     if (auto* const p = find(id, out)) {
       auto missing = p->amount - p->paid_out;
@@ -106,8 +108,16 @@ void money_check::forgotten(payments_forgotten const& e, findings& out) {
       auto const is_back = !p->goes_back || missing == 0;
       out.demand(p->is != state::open && is_back, "payment_forgotten_too_early", to_text(id));
       p->is = state::forgotten;
+      p->forgotten_at = at;
     }
   }
+}
+
+void money_check::sweep(instant now) {
+  std::erase_if(payments_, [&](auto const& entry) {
+    return entry.second.is == state::forgotten &&
+           entry.second.forgotten_at <= now - kAuditRetention;
+  });
 }
 
 void money_check::closed(day_closed const& e, findings& out) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
@@ -20,10 +21,16 @@ class money_check {
   void ended(payment_ended const&, findings&);
   void paid_out(payout_settled const&, findings&);
   void reversed(reversal_recorded const&, findings&);
-  void forgotten(payments_forgotten const&, findings&);
+  void forgotten(payments_forgotten const&, instant at, findings&);
   // The books add up, and nobody is owed less than nothing.
   void closed(day_closed const&, findings&);
   void record_ends(findings&);
+  void sweep(instant now);  // drops forgotten payments
+
+  static auto members(auto& self) {
+    auto& [payments, last_closed, expected_capture] = self;
+    return std::tie(payments, last_closed, expected_capture);
+  }
 
  private:
   enum class state : std::uint8_t { open, received, ended, forgotten };
@@ -38,6 +45,7 @@ class money_check {
     bool was_covered = false;  // a payout was reduced because of reversals
     state is = state::open;
     bool goes_back = false;
+    instant forgotten_at{};
   };
   struct expected {
     order_id order;

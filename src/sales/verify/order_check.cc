@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <variant>
+
+#include "sales/verify/retention.h"
 
 namespace chepiao {
 namespace {
@@ -39,12 +42,27 @@ order_check::order* order_check::find(order_id id, findings& out) {
   return found;
 }
 
+void order_check::record_begins(record const& r, findings& out) const {
+  auto const check_new = [&](order_id id) {
+    // reserved() and waitlisted() report an id that is still in the table.
+    out.demand(!forgotten_ids_.is_reused(id, r) || orders_.number_of(id), "order_made_twice", id);
+  };
+  for (auto const& e : r.events) {
+    if (auto const* const hold = std::get_if<order_reserved>(&e)) {
+      check_new(hold->order);
+    } else if (auto const* const waiting = std::get_if<order_waitlisted>(&e)) {
+      check_new(waiting->order);
+    }
+  }
+}
+
 void order_check::reserved(order_reserved const& e, instant at, seat_check& seats, findings& out) {
   auto const name = e.order;
   out.demand(!e.tickets.empty() && e.tickets.size() <= kTicketsMax, "order_without_tickets", name);
   out.demand(e.expires_at > at, "hold_without_time", name);
   auto fresh = order{.status = order_status::reserved,
                      .expires_at = e.expires_at,
+                     .id_has_time = forgotten_order_ids::begins_with_time(e.order, at),
                      .account = e.account,
                      .tickets = e.tickets,
                      .replaces = {},
@@ -109,7 +127,10 @@ void order_check::begin_change(
 void order_check::end_change(order& o) {
   if (o.replaces) {
     for (auto const& part : o.replaces->parts()) {
-      orders_.find(part.order)->changing_to = {};
+      // It may have been settled too early, and forgotten since.
+      if (auto* const old = orders_.find(part.order)) {
+        old->changing_to = {};
+      }
     }
     o.replaces.reset();
   }
@@ -118,8 +139,10 @@ void order_check::end_change(order& o) {
 std::int64_t order_check::worth(ticket_set const& tickets) {
   auto sum = std::int64_t{0};
   for (auto const& id : ticket_ids_in(tickets)) {
-    auto const& held = orders_.find(id.order)->tickets;
-    sum += id.index < held.size() ? count(held[id.index].price) : 0;
+    auto const* const old = orders_.find(id.order);
+    if (old != nullptr && id.index < old->tickets.size()) {
+      sum += count(old->tickets[id.index].price);
+    }
   }
   return sum;
 }
@@ -274,6 +297,7 @@ void order_check::waitlisted(order_waitlisted const& e, instant at, findings& ou
   auto fresh = order{.status = order_status::init,
                      .expires_at = e.pay_by,
                      .price = count(e.deposit),
+                     .id_has_time = forgotten_order_ids::begins_with_time(e.order, at),
                      .account = e.account,
                      .tickets = {},
                      .replaces = {},
@@ -483,6 +507,7 @@ bool order_check::is_over(order const& o, seat_check const& seats) {
 }
 
 void order_check::settled(orders_settled const& e,
+                          instant at,
                           key_check const& keys,
                           seat_check& seats,
                           findings& out) {
@@ -501,11 +526,12 @@ void order_check::settled(orders_settled const& e,
       }
     }
     o->settled = true;
+    o->expires_at = at;
     o->tickets = {};
   }
 }
 
-void order_check::told(recorded_result const& r, std::uint32_t key, findings& out) {
+void order_check::told(recorded_result const& r, std::uint64_t key, findings& out) {
   if (auto* const o = find(r.order, out)) {
     out.demand(o->status == r.status && o->refunded == r.refunded, "told_another_state", r.order);
     o->last_key = std::max(o->last_key, key);
@@ -517,6 +543,17 @@ void order_check::record_ends(findings& out) {
     out.demand(orders_.find(id)->status != order_status::paid, "paid_without_tickets", id);
   }
   paid_in_record_.clear();
+}
+
+void order_check::sweep(instant now) {
+  auto const new_numbers = orders_.forget_settled(now - kAuditRetention, forgotten_ids_);
+  for (auto& [departure, numbers] : orders_on_) {
+    for (auto& number : numbers) {
+      number = new_numbers[number];
+    }
+    std::erase(numbers, order_table::kForgotten);
+  }
+  std::erase_if(orders_on_, [](auto const& entry) { return entry.second.empty(); });
 }
 
 }  // namespace chepiao

@@ -1,11 +1,13 @@
 #pragma once
 
 #include <cstdint>
+#include <tuple>
 #include <unordered_map>
 #include <vector>
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
+#include "sales/verify/forgotten_order_ids.h"
 #include "sales/verify/key_check.h"
 #include "sales/verify/order_table.h"
 #include "sales/verify/seat_check.h"
@@ -15,6 +17,8 @@ namespace chepiao {
 // Orders go through their states in order, money adds up, and a caller was told what is.
 class order_check {
  public:
+  // Before the record's events are folded.
+  void record_begins(record const&, findings&) const;
   void reserved(order_reserved const&, instant at, seat_check&, findings&);
   void cancelled(order_cancelled const&, seat_check&, findings&);
   void expired(order_expired const&, instant at, seat_check&, findings&);
@@ -35,17 +39,23 @@ class order_check {
   void affected(order_affected const&, findings&);
   void closed(departure_closed const&);
   // Nothing may happen to them any more; the keys that answered with them are gone.
-  void settled(orders_settled const&, key_check const&, seat_check&, findings&);
+  void settled(orders_settled const&, instant at, key_check const&, seat_check&, findings&);
   // After all events of the record. `key` is the number of its idempotency key, or 0.
-  void told(recorded_result const&, std::uint32_t key, findings&);
+  void told(recorded_result const&, std::uint64_t key, findings&);
   // A record ends: nothing may be left between two states.
   void record_ends(findings&);
   void pack() { orders_.pack(); }  // between records
+  void sweep(instant now);  // likewise; forgets settled orders
 
   std::size_t size() const { return orders_.size(); }
   std::size_t in_status(order_status status) const { return orders_.in_status(status); }
   std::int64_t captured_minor() const { return captured_; }
   std::int64_t returned_minor() const { return returned_; }
+
+  static auto members(auto& self) {
+    auto& [orders, forgotten_ids, orders_on, paid_in_record, captured, returned] = self;
+    return std::tie(orders, forgotten_ids, orders_on, paid_in_record, captured, returned);
+  }
 
  private:
   using order = audited_order;
@@ -73,6 +83,7 @@ class order_check {
   static bool is_over(order const&, seat_check const&);
 
   order_table orders_;
+  forgotten_order_ids forgotten_ids_;
   // Numbers of the orders that have had a ticket or a wish for a departure, until it closes.
   std::unordered_map<departure_id, std::vector<std::uint32_t>> orders_on_;
   std::vector<order_id> paid_in_record_;

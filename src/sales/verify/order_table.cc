@@ -1,6 +1,7 @@
 #include "sales/verify/order_table.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace chepiao {
@@ -60,10 +61,58 @@ void order_table::pack() {
   touched_.clear();
 }
 
+std::vector<std::uint32_t> order_table::forget_settled(instant by, forgotten_order_ids& ids) {
+  auto old = std::exchange(*this, {});
+  old.numbers_ = {};
+  forgotten_ = std::move(old.forgotten_);
+  auto new_numbers = std::vector<std::uint32_t>{};
+  new_numbers.reserve(old.rows_.size());
+  // Rows are freed as they are copied, so that the table is never in memory twice.
+  for (; !old.rows_.empty(); old.rows_.pop_front()) {
+    auto stored = old.rows_.front();
+    auto const forget = [&](auto const& o) {
+      if (!o.settled || o.expires_at > by) {
+        return false;
+      }
+      ++forgotten_[o.status];
+      if (o.id_has_time) {
+        ids.add(stored.id);
+      }
+      return true;
+    };
+    if (stored.unpacked == kPacked ? forget(stored) : forget(old.unpacked_[stored.unpacked])) {
+      new_numbers.push_back(kForgotten);
+      continue;
+    }
+    if (stored.unpacked != kPacked) {
+      auto& order = old.unpacked_[stored.unpacked];
+      attach_unpacked(stored) = std::move(order);
+    }
+    auto const first_ticket =
+        std::exchange(stored.first_ticket, static_cast<std::uint32_t>(tickets_.size()));
+    std::copy_n(old.tickets_.begin() + first_ticket, stored.tickets, std::back_inserter(tickets_));
+    new_numbers.push_back(static_cast<std::uint32_t>(rows_.size()));
+    numbers_.insert(stored.id.high, stored.id.low, new_numbers.back());
+    rows_.push_back(stored);
+  }
+  return new_numbers;
+}
+
+std::size_t order_table::size() const {
+  auto total = rows_.size();
+  for (auto const& [status, orders] : forgotten_) {
+    total += orders;
+  }
+  return total;
+}
+
 std::size_t order_table::in_status(order_status status) const {
-  return static_cast<std::size_t>(std::ranges::count_if(rows_, [&](row const& each) {
+  auto const remembered = std::ranges::count_if(rows_, [&](row const& each) {
     return (each.unpacked == kPacked ? each.status : unpacked_[each.unpacked].status) == status;
-  }));
+  });
+  auto const forgotten = forgotten_.find(status);
+  return static_cast<std::size_t>(remembered) +
+         (forgotten == forgotten_.end() ? 0 : forgotten->second);
 }
 
 audited_order& order_table::attach_unpacked(row& stored) {
@@ -89,6 +138,7 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.checked_in = stored.checked_in;
   out.fee_free = stored.fee_free;
   out.settled = stored.settled;
+  out.id_has_time = stored.id_has_time;
   out.last_key = stored.last_key;
   out.account = stored.account;
   out.tickets.clear();
@@ -123,6 +173,7 @@ void order_table::pack(audited_order const& o, row& out) {
   out.checked_in = static_cast<std::uint16_t>(o.checked_in);
   out.fee_free = static_cast<std::uint16_t>(o.fee_free);
   out.settled = o.settled;
+  out.id_has_time = o.id_has_time;
   out.last_key = o.last_key;
   out.account = o.account;
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {

@@ -3,17 +3,20 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 #include "sales/event/record.h"
+#include "sales/verify/forgotten_order_ids.h"
 #include "sales/verify/row_index.h"
 
 namespace chepiao {
 
 struct audited_order {
   order_status status{};
-  instant expires_at{};
+  instant expires_at{};  // of its hold; once it is settled, the time at which it was
   std::int64_t price = 0;
   std::int64_t paid = 0;        // by money or by tickets that were changed for these
   std::int64_t given_back = 0;  // to the buyer and kept as fees
@@ -23,7 +26,8 @@ struct audited_order {
   std::uint64_t checked_in = 0;
   std::uint64_t fee_free = 0;
   bool settled = false;
-  std::uint32_t last_key = 0;  // number of the newest key that answers with it; 0: none
+  bool id_has_time = false;
+  std::uint64_t last_key = 0;  // number of the newest key that answers with it; 0: none
   account_id account{};
   // Only the departure, class, stops, place, seat and price of a ticket outlast pack().
   std::vector<held_ticket> tickets;
@@ -32,8 +36,9 @@ struct audited_order {
   order_id changing_to;                       // {}: none of its tickets is about to be changed
 };
 
-// Every order of a journal, in about 85 bytes and 20 for each ticket. An order is unpacked while a
-// record is about it. One that waits, is being changed or is unusually large stays unpacked.
+// The live and recently settled orders, in about 92 bytes and 20 for each ticket. An order is
+// unpacked while a record is about it. One that waits, is being changed or is unusually large stays
+// unpacked.
 class order_table {
  public:
   // Orders are numbered from 0 as they are added.
@@ -46,8 +51,19 @@ class order_table {
   audited_order* find(order_id);
   void pack();
 
-  std::size_t size() const { return rows_.size(); }
+  // Removes the orders that were settled by that time, and numbers the rest anew. Returns the new
+  // number for each old one. Call it after pack().
+  static constexpr auto kForgotten = ~std::uint32_t{0};
+  std::vector<std::uint32_t> forget_settled(instant by, forgotten_order_ids&);
+
+  // Both include the forgotten orders.
+  std::size_t size() const;
   std::size_t in_status(order_status) const;
+
+  static auto members(auto& self) {
+    auto& [rows, tickets, numbers, unpacked, free_unpacked, touched, forgotten] = self;
+    return std::tie(rows, tickets, numbers, unpacked, free_unpacked, touched, forgotten);
+  }
 
  private:
   static constexpr auto kPacked = ~std::uint32_t{0};
@@ -55,10 +71,10 @@ class order_table {
     order_id id;
     account_id account{};
     instant expires_at{};
+    std::uint64_t last_key = 0;
     std::int32_t price = 0;
     std::int32_t paid = 0;
     std::int32_t given_back = 0;
-    std::uint32_t last_key = 0;
     std::uint32_t first_ticket = 0;
     std::uint32_t unpacked = kPacked;  // position in unpacked_
     std::uint16_t refunded = 0;
@@ -69,6 +85,7 @@ class order_table {
     std::uint8_t tickets = 0;
     order_status status{};
     bool settled = false;
+    bool id_has_time = false;
   };
   struct ticket {
     departure_id departure;
@@ -89,7 +106,8 @@ class order_table {
   row_index numbers_;
   std::deque<audited_order> unpacked_;
   std::vector<std::uint32_t> free_unpacked_;
-  std::vector<std::uint32_t> touched_;  // numbers, since pack()
+  std::vector<std::uint32_t> touched_;             // numbers, since pack()
+  std::map<order_status, std::size_t> forgotten_;  // how many, by their last status
 };
 
 }  // namespace chepiao

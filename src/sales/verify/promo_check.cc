@@ -53,14 +53,17 @@ void promo_check::reserved(order_reserved const& e, instant at, findings& out) {
              "promo_code_overused_by_account", name);
   out.demand(is_valid_for(used.definition, e, at), "promo_code_not_valid", name);
   out.demand(is_due_discount(terms, e, e.promo->discount), "discount_of_another_amount", name);
-  unpaid_.emplace(e.order, std::pair{&used, e.account});
+  unpaid_.emplace(e.order, std::pair{e.promo->code, e.account});
 }
 
 void promo_check::ended(order_id order) {
   if (auto const found = unpaid_.find(order); found != unpaid_.end()) {
-    auto const [used, account] = found->second;
-    --used->uses;
-    --used->uses_by_account[account];
+    auto const& [name, account] = found->second;
+    auto& used = codes_.at(name);
+    --used.uses;
+    if (--used.uses_by_account[account] == 0) {
+      used.uses_by_account.erase(account);
+    }
     unpaid_.erase(found);
   }
 }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "sales/event/record.h"
@@ -18,6 +19,11 @@ class promo_check {
   void paid(order_id order) { unpaid_.erase(order); }
   void ended(order_id);  // cancelled or expired
 
+  static auto members(auto& self) {
+    auto& [codes, unpaid] = self;
+    return std::tie(codes, unpaid);
+  }
+
  private:
   struct code {
     promo_code_defined definition;
@@ -26,7 +32,7 @@ class promo_check {
   };
 
   std::map<std::string, code> codes_;
-  std::map<order_id, std::pair<code*, account_id>> unpaid_;
+  std::map<order_id, std::pair<std::string, account_id>> unpaid_;  // with its code
 };
 
 }  // namespace chepiao

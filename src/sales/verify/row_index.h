@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 namespace chepiao {
@@ -26,6 +27,11 @@ class row_index {
   }
   void insert(std::uint64_t high, std::uint64_t low, std::uint32_t row);
   void erase(std::uint64_t high, std::uint64_t low, std::uint32_t row);  // which must be there
+
+  static auto members(auto& self) {
+    auto& [cells, size] = self;
+    return std::tie(cells, size);
+  }
 
  private:
   static constexpr auto kEmpty = std::uint32_t{0};

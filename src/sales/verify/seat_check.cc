@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "sales/verify/retention.h"
+
 namespace chepiao {
 namespace {
 
@@ -51,9 +53,12 @@ void seat_check::open(departure_opened const& e, findings& out) {
     set_route(fresh, *e.route);
     out.demand(fresh.stations.size() == e.stops, "route_malformed", name);
   }
-  auto& there = departures_[e.departure];
+  auto const had_closed = is_closed(e.departure);
+  auto const [entry, is_new] = departures_.try_emplace(e.departure);
+  auto& there = entry->second;
+  auto const closes_at_before = is_new ? forgotten_.last_closes_at : there.closes_at;
   // A catalog version can move a train that has run to a later hour.
-  out.demand(!there.closed || (e.route && e.closes_at > there.closes_at),
+  out.demand(!had_closed || (e.route && e.closes_at > closes_at_before),
              "departure_opened_after_its_end", name);
   if (!there.uses.empty() || !there.seatless.empty()) {
     out.add("departure_opened_twice", name + ", which has live tickets");
@@ -139,6 +144,10 @@ void seat_check::revise(departure_revised const& e, findings& out) {
              "successor_on_another_day", name);
   auto const stays_withdrawn = old->withdrawn && e.runs_from == e.runs_to;
   departures_.erase(e.departure);
+  if (forgotten_.may_include(e.departure)) {
+    // However old its day is, it is still open and must not be taken for a forgotten one.
+    departures_.try_emplace(e.successor);
+  }
   open({.departure = e.successor,
         .stops = static_cast<std::uint16_t>(e.route.run.stops.size()),
         .layout = e.layout,
@@ -256,12 +265,26 @@ void seat_check::close(departure_closed const& e, instant at, findings& out) {
     out.demand(there->closes_at != instant{} && at >= there->closes_at, "departure_closed_early",
                "departure " + to_text(e.departure));
     there->closed = true;
+    there->closed_at = at;
   }
 }
 
 bool seat_check::is_closed(departure_id id) const {
   auto const found = departures_.find(id);
-  return found != departures_.end() && found->second.closed;
+  return found != departures_.end() ? found->second.closed : forgotten_.may_include(id);
+}
+
+void seat_check::sweep(instant now) {
+  forgotten_.count += std::erase_if(departures_, [&](auto const& entry) {
+    auto const& [id, there] = entry;
+    if (!there.closed || there.closed_at > now - kClosedDepartureRetention || !there.uses.empty() ||
+        !there.seatless.empty()) {
+      return false;
+    }
+    forgotten_.last_day = std::max(forgotten_.last_day.value_or(id.day), id.day);
+    forgotten_.last_closes_at = std::max(forgotten_.last_closes_at, there.closes_at);
+    return true;
+  });
 }
 
 bool seat_check::carries(held_ticket const& t) const {

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <tuple>
 #include <unordered_map>
 #include <vector>
 
@@ -46,9 +48,16 @@ class seat_check {
   // As take, also for who travels where it is not run any more and was not moved yet.
   void reseat(held_ticket const&, ticket_id, findings&);
   void give(held_ticket const&, ticket_id, findings&);
+  // Forgets departures that closed long ago and have no ticket left.
+  void sweep(instant now);
 
-  std::size_t departures() const { return departures_.size(); }
+  std::size_t departures() const { return departures_.size() + forgotten_.count; }
   std::size_t taken() const { return taken_; }
+
+  static auto members(auto& self) {
+    auto& [departures, taken, forgotten] = self;
+    return std::tie(departures, taken, forgotten);
+  }
 
  private:
   struct seatless_ticket {
@@ -72,6 +81,14 @@ class seat_check {
     seat_uses blocks{};
     bool withdrawn = false;  // cancelled by a catalog version, which a later one may undo
     bool sales_closed = false;
+    instant closed_at{};
+  };
+  struct forgotten_departures {
+    std::size_t count = 0;
+    std::optional<service_day> last_day;
+    instant last_closes_at{};
+
+    bool may_include(departure_id id) const { return last_day && id.day <= *last_day; }
   };
   opened* find_open(departure_id, findings&);
   static void set_route(opened&, dated_itinerary const&);
@@ -84,6 +101,7 @@ class seat_check {
 
   std::unordered_map<departure_id, opened> departures_;
   std::size_t taken_ = 0;
+  forgotten_departures forgotten_;
 };
 
 }  // namespace chepiao

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -71,6 +72,11 @@ class seat_uses {
       *this = {};
     }
     return before - uses_.size();
+  }
+
+  static auto members(auto& self) {
+    auto& [seats, uses] = self;
+    return std::tie(seats, uses);
   }
 
  private:

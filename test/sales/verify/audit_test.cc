@@ -9,6 +9,7 @@
 #include "sales/engine/engine.h"
 #include "sales/event/record.h"
 #include "test/sales/read_model/changed_booking.h"
+#include "test/sales/verify/resumed_audit.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
@@ -71,6 +72,7 @@ audit_report audit_of(std::vector<record> const& records) {
     auto const one = std::vector{r};
     log.append(std::max(r.at, log.end().at), 1, encode(one));
   }
+  EXPECT_TRUE(test::resumes_like_one_pass(log, 1));
   return audit(log);
 }
 
@@ -512,6 +514,7 @@ TEST(audit, finds_nothing_in_what_the_engine_decides) {
   EXPECT_GT(report.returned_minor, 0);
   EXPECT_EQ(report.tickets_live, machine.count().live_tickets);
   EXPECT_EQ(report.keys, machine.count().keys);
+  EXPECT_TRUE(test::resumes_like_one_pass(log, 50));
 }
 
 }  // namespace
