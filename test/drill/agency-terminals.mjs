@@ -1,7 +1,6 @@
 // Simple terminals, calls right after a restart, screenshots, and the administration of terminals.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Caller, newId, signedHeaders } from './agency-caller.mjs'
 import { Agency } from './agency-office.mjs'
 import { day } from './client.mjs'
@@ -67,14 +66,6 @@ async function simpleWork(check, { agency, pc, submit, task }) {
   return issued
 }
 
-// On a cluster, the first signed call after a start is repeated while it is refused as too early.
-async function afterStart(server, call) {
-  for (const until = Date.now() + 60_000; ; await sleep(500)) {
-    const answer = await call()
-    if (!server.database || answer.code !== 42901 || Date.now() > until) return answer
-  }
-}
-
 async function restart(check, { agency, server, pc, submit, task }, issued) {
   const key = await agency.told('POST', `${admin}/members/owner/keys`, { name: 'raw', tier: 'raw' })
   const caller = new Caller(server.port, 'owner', key)
@@ -84,9 +75,8 @@ async function restart(check, { agency, server, pc, submit, task }, issued) {
   await server.kill()
   await server.start()
   const replays = [await pc.send(poll), await caller.send(question)].map(({ code }) => code)
-  // A cluster's new leader knows no nonces, and refuses whatever its predecessor may have accepted.
-  check('calls from before a crash cannot be replayed', replays.join() === (server.database ? '42901,42901' : '40901,40901'), replays.join())
-  const [taken, status] = [await afterStart(server, () => pc.poll()), await afterStart(server, () => caller.ask('task_status', { task_id: issued }))]
+  check('calls from before a crash cannot be replayed', replays.join() === '40901,40901', replays.join())
+  const [taken, status] = [await pc.poll(), await caller.ask('task_status', { task_id: issued })]
   check('terminals and users are served at once after it', taken.data?.taskId === waiting && status.data?.statusCode === 'MANUAL', shown([taken, status]))
   caller.close()
   await pc.report(waiting, 'DONE', { result: { pnr: 'HX3K9', tickets: ['999-1234567890'] } })
@@ -150,7 +140,7 @@ async function administration(check, { agency, server, pc }) {
   check('a stopping server answers long polls', (await Promise.all(polls)).every(({ code, data }) => code === 0 && data === null))
   await server.start()
   const old = await agency.told('GET', `${pc.path}?deleted=true`)
-  check('its PID is free again, and its history keeps its name', (await afterStart(server, () => successor.poll())).code === 0 && old.name === '柜台 1' && old.status === 'deleted' && old.produced_pnrs.length === 1, shown(old))
+  check('its PID is free again, and its history keeps its name', (await successor.poll()).code === 0 && old.name === '柜台 1' && old.status === 'deleted' && old.produced_pnrs.length === 1, shown(old))
 }
 
 export async function drill(check) {

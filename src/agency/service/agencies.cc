@@ -70,6 +70,7 @@ void agency_service::end_long_polls() {
 }
 
 void agency_service::stop() {
+  rooms_->nonces.stop();
   rooms_->changes.close();
   rooms_->mailer.stop();
   rooms_->tasks.stop();

@@ -12,7 +12,6 @@
 #include "identity/accounts/key_keeper.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
-#include "platform/db/mount.h"
 
 namespace chepiao::api {
 namespace {
@@ -36,24 +35,26 @@ std::filesystem::path made(agency_parts const& with) {
   return folder;
 }
 
-signing::verifier_terms terms_of(offices::back_office const& back,
-                                 journal::log const& log,
-                                 agency_parts const& with,
+// When the last process before this one ended at the latest. The clock may have been set back.
+instant end_of_last_run(journal::log const& log, clock const& time) {
+  return log.end().seq > 0 ? std::max(time.now(), log.end().at) : instant{};
+}
+
+signing::verifier_terms terms_of(agency_cloud const& all,
                                  std::string_view nonce_file,
                                  std::size_t nonces) {
-  auto const now = with.time.now();
-  auto const window = back.now()->settings->value(offices::setting::signing_window);
+  auto const& with = all.with;
+  auto const window = all.back.now()->settings->value(offices::setting::signing_window);
   auto out = signing::verifier_terms{.window = seconds{window}, .nonces_max = nonces};
-  if (log.end().seq > 0) {                             // there was a process before this one
-    out.remembers_from = std::max(now, log.end().at);  // the clock may have been set back since
-  }
-  if (postgres::find_mount(with.data_folder)) {  // a local log lacks what other leaders accepted
+  if (auto const shared_from = all.nonces.remembers_from()) {
+    out.remembers_from = *shared_from;
     return out;
   }
+  out.remembers_from = end_of_last_run(all.log, with.time);
   out.log = signing::nonce_log_options{.file = with.data_folder / "agency" / nonce_file,
-                                       .run = log.end().epoch + 1,
+                                       .run = all.log.end().epoch + 1,
                                        .boot = signing::current_boot_id(),
-                                       .now = now};
+                                       .now = with.time.now()};
   return out;
 }
 
@@ -96,8 +97,9 @@ agency_cloud::agency_cloud(agency_parts parts)
       callbacks{back},
       planned{*this},
       caretakers{back, with.people.access(), with.time},
-      users{terms_of(back, log, with, "user-nonces", kUserNonces)},
-      terminals{terms_of(back, log, with, "terminal-nonces", kTerminalNonces)},
+      nonces{with.data_folder / "agency", with.time, end_of_last_run(log, with.time)},
+      users{terms_of(*this, "user-nonces", kUserNonces)},
+      terminals{terms_of(*this, "terminal-nonces", kTerminalNonces)},
       quota{with.chance},
       traces{with.data_folder / "agency", seal},
       screens{traces, back.watch, with.time.now()},

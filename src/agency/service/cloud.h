@@ -18,6 +18,7 @@
 #include "agency/service/planned_tasks.h"
 #include "agency/service/screen_images.h"
 #include "agency/service/screen_log.h"
+#include "agency/service/shared_nonces.h"
 #include "agency/service/signed_callbacks.h"
 #include "agency/service/task_fares.h"
 #include "agency/service/trace_file.h"
@@ -46,6 +47,7 @@ struct agency_cloud {
   cloud::office_caretakers caretakers;
 
   // Of who asks: programs of users, and terminals. Before the bureau, which begins an epoch.
+  cloud::shared_nonces nonces;
   signing::verifier users;
   signing::verifier terminals;
   cloud::call_quota quota;

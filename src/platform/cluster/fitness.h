@@ -14,7 +14,7 @@
 namespace chepiao::cluster {
 
 // The connections that a node opens at most.
-inline constexpr auto kLeaderConnections = 24;
+inline constexpr auto kLeaderConnections = 25;
 inline constexpr auto kFollowerConnections = 4;
 
 inline constexpr auto kClockSkew = "clock_skew";

@@ -33,17 +33,36 @@ result<signing::claim> terminal_claim_of(http::request const& request) {
   return out;
 }
 
+wire_no terminal_refusal_of(signing::fault why) {
+  auto const& row = signing::row_of(why);
+  return row.answer_code == 40101
+             ? wire_no_of(refusal_code::unauthenticated)
+             : wire_no{.code = row.answer_code, .msg = std::string{row.text_zh}};
+}
+
 }  // namespace
 
-std::shared_ptr<terminal_call> terminal_call::begin(agency_cloud& all,
-                                                    http::request const& request,
-                                                    std::unique_ptr<http::responder> to) {
-  auto call = std::shared_ptr<terminal_call>{new terminal_call{all, std::move(to)}};
+void terminal_call::begin(agency_cloud& all,
+                          http::request request,
+                          std::unique_ptr<http::responder> to,
+                          handler handle) {
+  auto const call = pointer{new terminal_call{all, std::move(to)}};
   if (auto const no = call->check(request)) {
     call->answer({.code = no->code, .msg = no->msg});
-    return nullptr;
+    return;
   }
-  return call;
+  all.nonces.store(call->nonce_digest_, [&all, call, handle, request = std::move(request)](
+                                            std::optional<signing::fault> why) {
+    if (why) {
+      auto const no = terminal_refusal_of(*why);
+      call->answer({.code = no.code, .msg = no.msg});
+      return;
+    }
+    all.back.watch.heard_from(call->id_, all.with.time.now());
+    if (auto const taken = handle(all, request, call); !taken) {
+      call->refuse(taken.error());
+    }
+  });
 }
 
 std::optional<http::response> terminal_call::refuse_at_headers(agency_cloud& all,
@@ -75,12 +94,10 @@ std::optional<wire_no> terminal_call::check(http::request const& request) {
   auto const why =
       all_.terminals.check(*said, owner ? &*owner : nullptr, signing::call_kind::once, now);
   if (why) {
-    auto const code = signing::row_of(*why).answer_code;
-    return code == 40101 ? wire_no_of(refusal_code::unauthenticated)
-                         : wire_no{.code = code, .msg = std::string{signing::row_of(*why).text_zh}};
+    return terminal_refusal_of(*why);
   }
   id_ = *id;
-  all_.back.watch.heard_from(id_, now);
+  nonce_digest_ = signing::nonce_book::digest_of(said->key, said->request_id);
   return std::nullopt;
 }
 

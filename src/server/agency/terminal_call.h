@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <exception>
 #include <memory>
 #include <optional>
@@ -20,10 +21,11 @@ class terminal_call {
  public:
   using pointer = std::shared_ptr<terminal_call>;
 
-  // Null when it was refused, and is answered already.
-  static std::shared_ptr<terminal_call> begin(agency_cloud&,
-                                              http::request const&,
-                                              std::unique_ptr<http::responder>);
+  // Answers the call, or returns a refusal. Must not block.
+  using handler = result<void> (*)(agency_cloud&, http::request const&, pointer const&);
+
+  // Refuses the call, or runs the handler once the signature is checked and the nonce is stored.
+  static void begin(agency_cloud&, http::request, std::unique_ptr<http::responder>, handler);
 
   // For http::route::admit: refuses a request whose headers already show that it is no terminal's.
   // The signature covers the body, so it is checked only by begin().
@@ -54,21 +56,15 @@ class terminal_call {
   std::unique_ptr<http::responder> to_;
   agency::terminal_id id_{};
   std::string nonce_;
+  std::uint64_t nonce_digest_ = 0;
 };
 
-// Binds a handler that runs once the signature is checked. It answers the call, or returns a
-// refusal.
 template <typename Operation>
-void add_terminal_call(endpoint_table& table,
-                       result<void> (*handle)(agency_cloud&,
-                                              http::request const&,
-                                              terminal_call::pointer const&)) {
+void add_terminal_call(endpoint_table& table, terminal_call::handler handle) {
   auto& all = *table.environment->leader->agencies;
   table.add_raw<Operation>(
-      [&all, handle](http::request const& request, reply_to reply) {
-        auto const call = terminal_call::begin(all, request, std::move(reply));
-        if (!call) return;
-        if (auto const taken = handle(all, request, call); !taken) call->refuse(taken.error());
+      [&all, handle](http::request&& request, reply_to reply) {
+        terminal_call::begin(all, std::move(request), std::move(reply), handle);
       },
       [&all](http::request const& head) { return terminal_call::refuse_at_headers(all, head); });
 }

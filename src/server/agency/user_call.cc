@@ -64,6 +64,18 @@ std::shared_ptr<user_call> user_call::begin(agency_cloud& all,
   return call;
 }
 
+void user_call::store_nonce(std::shared_ptr<user_call> const& call, std::function<void()> next) {
+  call->all_.nonces.store(signing::nonce_book::digest_of(call->said_.key, call->said_.request_id),
+                          [call, next = std::move(next)](std::optional<signing::fault> why) {
+                            if (!why) {
+                              next();
+                              return;
+                            }
+                            auto const no = call->refused(*why);
+                            call->answer({.code = no.code, .msg = no.msg});
+                          });
+}
+
 // One token of the key's bucket. Only calls that are believed get here.
 bool user_call::has_room(offices::config_desk::caller const& caller) {
   auto const records = all_.back.now();

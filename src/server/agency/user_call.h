@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -26,6 +27,10 @@ class user_call {
                                           http::request const&,
                                           signing::call_kind,
                                           std::unique_ptr<http::responder>);
+
+  // For a call of kind `once`: refuses it, or runs `next` once its nonce is stored. `next` must not
+  // block.
+  static void store_nonce(std::shared_ptr<user_call> const&, std::function<void()> next);
 
   account_id user() const { return note_.user; }
   // What signs the callback of what is asked for here.

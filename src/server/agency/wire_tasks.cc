@@ -206,7 +206,9 @@ void tell_status(agency_cloud& all,
                  std::unique_ptr<http::responder> reply) {
   auto const call = user_call::begin(all, request, signing::call_kind::once, std::move(reply));
   if (call) {
-    later(all, urgency::order_read, call, [&all, call] { tell(all, call); });
+    user_call::store_nonce(call, [&all, call] {
+      later(all, urgency::order_read, call, [&all, call] { tell(all, call); });
+    });
   }
 }
 

@@ -128,8 +128,8 @@ export class Actions {
     this.ledger.tasks.push({ id: response.body.task_id, name })
   }
 
-  // Each attempt is signed anew, because a nonce is good once. A new leader does not know the used nonces, and refuses
-  // timestamps from its first ten seconds. This terminal's clock is that far ahead, or it would sit out most faults.
+  // Each attempt is signed anew, because a nonce is good once. A cluster that was just migrated refuses timestamps
+  // from its first ten seconds. This terminal's clock is that far ahead, so that the drill need not wait.
   async #callAsTerminal(target, fields) {
     const { id, secret } = this.fixture.terminal
     const body = JSON.stringify({ terminal_id: Number(id), ...fields })
