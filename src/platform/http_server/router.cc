@@ -36,6 +36,10 @@ void router::add(std::size_t route_index) {
   if (!added.pattern.starts_with('/')) {
     throw std::invalid_argument{"route pattern must start with '/': " + added.pattern};
   }
+  if (added.method == kAnyMethod) {
+    catch_alls_.push_back(route_index);
+    return;
+  }
   auto at = std::size_t{0};
   for (auto rest = std::string_view{added.pattern}; !rest.empty();) {
     auto const [segment, after] = split(rest);
@@ -114,6 +118,18 @@ router::outcome router::choose(node const& at,
 }
 
 router::outcome router::find(std::string_view method, std::string_view path) const {
+  auto found = find_exact(method, path);
+  if (!std::holds_alternative<match>(found)) {
+    for (auto const index : catch_alls_) {
+      if (path.starts_with(routes_[index].pattern)) {
+        return match{.found = &routes_[index], .captures = {}};
+      }
+    }
+  }
+  return found;
+}
+
+router::outcome router::find_exact(std::string_view method, std::string_view path) const {
   if (!path.starts_with('/')) {
     return no_match{};
   }

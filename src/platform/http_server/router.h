@@ -14,6 +14,10 @@ namespace chepiao::http {
 // captures are never empty. Immutable once built, so any thread may ask.
 class router {
  public:
+  // The method of a catch-all route, whose pattern is a prefix. It takes the requests below that
+  // prefix which no other route takes.
+  static constexpr auto kAnyMethod = "*";
+
   struct match {
     route const* found;  // lives as long as the router
     std::vector<std::string> captures;
@@ -44,12 +48,14 @@ class router {
   std::size_t descend(std::size_t at,
                       std::string_view rest,
                       std::vector<std::string_view>& captures) const;
+  outcome find_exact(std::string_view method, std::string_view path) const;
   outcome choose(node const&,
                  std::string_view method,
                  std::vector<std::string_view> const& captures) const;
 
   std::vector<route> routes_;
   std::vector<node> nodes_;
+  std::vector<std::size_t> catch_alls_;
 };
 
 }  // namespace chepiao::http

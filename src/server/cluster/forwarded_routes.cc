@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "platform/base/clock.h"
+#include "platform/http_server/router.h"
 #include "server/agency/wire_answer.h"
 #include "server/cluster/journal_position.h"
 #include "server/common/answers.h"
@@ -64,6 +65,10 @@ std::vector<http::route> forwarded_routes(std::vector<http::route> const& local,
            .admit = operation.body_max > kBodyBytesMax ? require_credentials : nullptr}));
     }
   }
+  routes.push_back({.method = http::router::kAnyMethod,
+                    .pattern = "/api/",
+                    .handle = forward,
+                    .body_max = kBodyBytesMax});
   return routes;
 }
 

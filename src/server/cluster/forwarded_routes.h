@@ -7,7 +7,8 @@
 namespace chepiao::api {
 
 // A route to `forward` for each operation of the OpenAPI document that is not among `local`. Each
-// takes a body at least as large as the leader's route does.
+// takes a body at least as large as the leader's route does. A last one takes all other paths
+// below /api/, which a leader of another release may know.
 std::vector<http::route> forwarded_routes(std::vector<http::route> const& local,
                                           http::handler const& forward);
 

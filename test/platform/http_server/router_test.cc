@@ -29,6 +29,15 @@ TEST(router, finds_a_literal_path) {
   EXPECT_EQ(pattern_of(routes, "GET", "/"), "GET /");
 }
 
+TEST(router, gives_a_catch_all_what_no_other_route_below_its_prefix_takes) {
+  auto const routes = router{{{.method = router::kAnyMethod, .pattern = "/api/", .handle = {}},
+                              {.method = "GET", .pattern = "/api/orders", .handle = {}}}};
+  EXPECT_EQ(pattern_of(routes, "GET", "/api/orders"), "GET /api/orders");
+  EXPECT_EQ(pattern_of(routes, "PUT", "/api/orders"), "* /api/");
+  EXPECT_EQ(pattern_of(routes, "GET", "/api/orders/1/later"), "* /api/");
+  EXPECT_EQ(pattern_of(routes, "GET", "/apiary"), "");
+}
+
 TEST(router, captures_in_order) {
   auto const routes = three_routes();
   auto const outcome = routes.find("POST", "/orders/ab c/payments/2");
