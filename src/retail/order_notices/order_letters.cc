@@ -30,6 +30,7 @@ using outbound::letter_kind;
 constexpr auto kNewsMax = std::size_t{262'144};  // some 40 MB
 constexpr auto kNewsAtOnce = std::size_t{256};
 constexpr auto kRowsUntold = std::uint64_t{4096};
+constexpr auto kUnqueuedRecordsMax = std::size_t{16'384};  // a row may hold thousands
 // The order store waits for more to come, too; to ask it to hurry would cost the sale.
 constexpr auto kRetryInterval = milliseconds{100};
 constexpr auto kPauseAfterRefusal = milliseconds{1000};
@@ -96,6 +97,7 @@ struct order_letters::impl {
   std::size_t queued = 0;          // news in it
   std::uint64_t seen = 0;          // the newest row
   std::uint64_t queued_up_to = 0;  // the newest that was put in the queue
+  std::size_t records_since = 0;   // in the rows after that
   bool has_started = false;
   bool has_given_up = false;
   bool is_stopping = false;
@@ -293,7 +295,10 @@ void order_letters::on_durable(std::uint64_t seq, shared_records const& records)
   }
   impl_->seen = seq;
   // A start reads what comes after the newest row that was told: it is to be little.
-  if (row.count > 0 || seq - impl_->queued_up_to >= kRowsUntold) {
+  impl_->records_since += records->size();
+  if (row.count > 0 || seq - impl_->queued_up_to >= kRowsUntold ||
+      impl_->records_since >= kUnqueuedRecordsMax) {
+    impl_->records_since = 0;
     impl_->queued_up_to = seq;
     impl_->queued += row.count;
     impl_->queue.push_back(std::move(row));

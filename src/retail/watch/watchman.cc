@@ -16,6 +16,7 @@ namespace chepiao {
 namespace {
 
 constexpr auto kSleepMax = milliseconds{1'000};  // the wall clock may be set
+constexpr auto kBeginTimeout = milliseconds{500};
 constexpr auto kShortRest = seconds{1};
 constexpr auto kLongRest = seconds{30};
 // Quotas let go of seats, and fares change, by the clock alone.
@@ -101,8 +102,13 @@ watchman::watchman(parts with)
     : with_{std::move(with)}, orders_{with_.sales, sales::order_source::watch} {}
 
 void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_out) {
-  auto left = with_.records.watching();
   auto const lock = std::lock_guard{mutex_};
+  // Whatever an attempt that failed has made.
+  while (!jobs_.empty()) {
+    take_out(jobs_.begin()->first);
+  }
+  changes_.clear();
+  auto left = with_.records.watching();
   follow_catalog();
   auto ordered = std::vector<order_step>{};
   auto waiting = std::vector<std::pair<place_in_line, std::optional<order_view>>>{};
@@ -128,6 +134,11 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
     find_again(place, order);
   }
   write_changes();
+  beginning_.set_value();
+}
+
+bool watchman::has_begun(milliseconds timeout) const {
+  return begun_.wait_for(timeout) == std::future_status::ready;
 }
 
 void watchman::follow_catalog() {
@@ -232,6 +243,9 @@ void watchman::end(place_in_line place, watch_news why, std::optional<order_id> 
 }
 
 result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish) {
+  if (!has_begun(kBeginTimeout)) {
+    return refuse(refusal_code::overloaded);
+  }
   auto const now = with_.time.now();
   auto job = watch_job{.id = id,
                        .account = account,
@@ -271,6 +285,9 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
 }
 
 result<void> watchman::stop(account_id account, watch_id id) {
+  if (!has_begun(kBeginTimeout)) {
+    return refuse(refusal_code::overloaded);
+  }
   auto const lock = std::lock_guard{mutex_};
   take_answers();  // its deposit may have been paid a moment ago
   auto const found = places_.find(id);
@@ -306,6 +323,9 @@ std::vector<watch_job> watchman::jobs_of(account_id account) const {
 }
 
 std::size_t watchman::watching() const {
+  if (!has_begun(milliseconds{0})) {  // begin() holds the mutex
+    return 0;
+  }
   auto const lock = std::lock_guard{mutex_};
   return jobs_.size();
 }

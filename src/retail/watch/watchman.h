@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <future>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -81,7 +82,8 @@ class watchman final : public durable_listener {
     std::optional<order_id> order = {};      // the job's among its account's, by is_order_of()
     std::optional<order_view> waiting = {};  // the latest by is_waiting_order_of()
   };
-  // Takes up the jobs that were left. After the pipeline has started, before anything else here.
+  // Takes up the jobs that were left. After the pipeline has started, and before work(). Until then
+  // add() and stop() wait a little, and are refused as overloaded. If it throws, call it again.
   void begin(std::function<found_out(account_id, watch_id)> const& find_out);
 
   // Any thread; blocks on the disk, and throws sql::error. The caller draws the id; asked again
@@ -119,6 +121,7 @@ class watchman final : public durable_listener {
     std::vector<watched_trip> replacements = {};  // of trips whose connection is broken
   };
 
+  bool has_begun(milliseconds timeout) const;
   void follow_catalog();
   void follow_delays(live_job&) const;
   void find_options(place_in_line, live_job&);
@@ -159,6 +162,8 @@ class watchman final : public durable_listener {
   parts with_;
   sales::order_service orders_;
   std::function<void()> wake_;
+  std::promise<void> beginning_;
+  std::shared_future<void> const begun_ = beginning_.get_future();
   mutable std::mutex mutex_;
   shared_catalog catalog_;  // the version that work() saw last
   std::map<place_in_line, live_job> jobs_;

@@ -8,6 +8,7 @@
 
 #include "identity/accounts/customer_directory.h"
 #include "platform/base/await_result.h"
+#include "platform/base/failure.h"
 #include "retail/order_notices/watch_letter.h"
 #include "retail/payment/bill_check.h"
 #include "retail/waiting_room/sale_gate.h"
@@ -55,19 +56,43 @@ watch_module::watch_module(module_environment const& env,
   scheduler.on_work([this] { runner_.ring(); });
 }
 
+// Resuming takes several reads for each job, so sales do not wait for it.
 void watch_module::start() {
-  scheduler.begin([this](account_id account, watch_id job) { return recover(account, job); });
   if (env_.overrides.with_timers) {
-    runner_.start([this] { return scheduler.work(); });
+    runner_.start([this] { return work(); });
+  } else {
+    resume_jobs();
   }
 }
 
+milliseconds watch_module::work() {
+  if (!has_resumed_) {
+    try {
+      resume_jobs();
+    } catch (std::exception const& e) {
+      report_failure("resuming the watch jobs", e);
+      return seconds{1};
+    }
+  }
+  return scheduler.work();
+}
+
 // A job may have got its order just before the last shutdown. The order store knows, once it has
-// caught up with the journal.
-watchman::found_out watch_module::recover(account_id account, watch_id job) {
+// caught up with the journal. From the first question on, the scheduler hears of new orders itself.
+void watch_module::resume_jobs() {
   constexpr auto kTimeout = seconds{60};
+  auto has_waited = false;
+  scheduler.begin([&](account_id account, watch_id job) {
+    if (!std::exchange(has_waited, true)) {
+      read_model_.projection.wait_for(sales_.figures().durable_seq, kTimeout);
+    }
+    return recover(account, job);
+  });
+  has_resumed_ = true;
+}
+
+watchman::found_out watch_module::recover(account_id account, watch_id job) {
   constexpr auto kOrdersMax = std::size_t{100};
-  read_model_.projection.wait_for(sales_.figures().durable_seq, kTimeout);
   auto out = watchman::found_out{.is_account_gone = !accounts_.username_of(account)};
   for (auto const& each : read_model_.orders->orders_of(account, "", kOrdersMax).orders) {
     if (is_order_of(each.order, job)) {

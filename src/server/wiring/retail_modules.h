@@ -35,6 +35,8 @@ class watch_module final : public server_module {
   watchman scheduler;
 
  private:
+  void resume_jobs();
+  milliseconds work();
   watchman::found_out recover(account_id, watch_id);
   template <typename News>
   bool notify(timetable const&, News const&, outbound::letter_kind);
@@ -44,6 +46,7 @@ class watch_module final : public server_module {
   read_model_module& read_model_;
   identity& accounts_;
   notify_module& notify_;
+  bool has_resumed_ = false;
   // A busy sale wakes it with every flush; the pause limits it to 200 runs a second.
   bell_thread runner_{"watch", {.pause = milliseconds{5}}};
 };

@@ -559,6 +559,13 @@ TEST_F(letters_about_orders, are_not_written_to_everybody_about_everything) {
   EXPECT_TRUE(told_of({order_expired{.order = order_number(2)}}).empty()) << "nobody paid";
 }
 
+TEST_F(letters_about_orders, store_their_position_after_many_records_without_news) {
+  projected_->on_durable(++seq_, test::shared({}));
+  letters_->on_durable(seq_, test::shared(std::vector<record>(20'000)));
+  newest_news_ = seq_;
+  EXPECT_TRUE(told().empty());
+}
+
 TEST_F(letters_about_orders, are_written_once_though_the_journal_is_read_again) {
   buy(1, kAlice);
   EXPECT_EQ(told_of({order_ticketed{order_number(1)}}).size(), 1U);

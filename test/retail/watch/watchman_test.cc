@@ -164,6 +164,21 @@ TEST_F(watched_sale, knows_its_order_when_the_engine_has_forgotten_the_key) {
   EXPECT_TRUE(is_ordered(1));
 }
 
+TEST_F(watched_sale, takes_no_job_until_it_has_begun_and_begins_again_after_a_failure) {
+  auto const first = add(1, wish());
+  add(2, wish());
+  auto again = watchman{{.catalog = *catalog, .sales = *sales, .records = *records, .time = time}};
+  again.on_work([] {});
+  EXPECT_THROW(again.begin([&](account_id, watch_id id) {
+    return id == first ? watchman::found_out{} : throw std::runtime_error{"locked"};
+  }),
+               std::runtime_error);
+  EXPECT_EQ(again.stop(account_id{1}, first).error().code, refusal_code::overloaded);
+  again.begin([](account_id, watch_id) { return watchman::found_out{}; });
+  EXPECT_EQ(again.watching(), 2U);
+  EXPECT_TRUE(again.stop(account_id{1}, first));
+}
+
 TEST_F(watched_sale, says_once_why_it_cannot_buy_and_tries_again) {
   buy(1, 1, 1);  // and does not pay
   add(1, wish());
