@@ -41,20 +41,22 @@ export class Stack {
   }
 
   /**
-   * `prepare` fills `initialData` while the database starts. `flags` go to every node.
+   * `prepare` fills `initialData` while the database starts. `prepareNode` runs before each node starts. `flags` go to every node.
    * `partitionable` puts a proxy on every link, and `hastyAlerts` shortens the alerts' waiting times.
    */
-  async start({ prepare, flags = [], partitionable = false, hastyAlerts = false }) {
+  async start({ prepare, prepareNode, flags = [], partitionable = false, hastyAlerts = false }) {
     const { database, nodes, kafka } = this
     await Promise.all([database.start({ partitionable }), kafka?.start(), prepare()])
     await this.processes.output(this.program, ['migrate', '--data', this.initialData, '--to', database.url().replace(`:${database.password}`, '')], {
       env: { PGPASSWORD: database.password },
+      timeout: 1_800_000,
     })
     const common = ['--key-file', this.keyFile, '--proxy', '127.0.0.1', '--site', `http://127.0.0.1:${this.balancerPort}`]
     for (const node of nodes) {
       await node.configure(database, [...common, ...(kafka ? ['--kafka', kafka.brokers] : []), ...flags], { partitionable })
-      node.start()
+      await prepareNode?.(node)
     }
+    for (const node of nodes) node.start()
     await Promise.all([startHaproxy(this), this.prometheus?.start(this, { hastyAlerts })])
     await this.untilHealthy()
     await until('HAProxy', async () => (await statusOf(this.balancerPort, '/api/v1/settings')) === 200)
