@@ -44,6 +44,7 @@ chepiao_suite(cluster/database-start SECONDS 20 COMMAND node test/cluster/databa
 chepiao_suite(cluster/fitness PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/fitness.mjs)
 chepiao_suite(cluster/followers PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/followers.mjs)
 chepiao_suite(cluster/leadership PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/leadership.mjs)
+chepiao_suite(cluster/takeover PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/takeover.mjs)
 
 foreach(drill IN ITEMS agency-tasks agency-terminals counter durable-requests guest-checkout reports watch-jobs)
   chepiao_suite(postgres/drill-${drill} PROGRAMS chepiao SECONDS 20

@@ -7,6 +7,8 @@ export class Proxy {
   #held = { requests: undefined, responses: undefined }
   /** Called with the bytes that clients send, before they are passed on. */
   onRequest = () => {}
+  /** Likewise for the server's bytes. */
+  onResponse = () => {}
 
   /** Resolves to a proxy on a free port, `port`, in front of the loopback port `target`. */
   static async open(target) {
@@ -25,6 +27,7 @@ export class Proxy {
   #accept(client, target) {
     const server = connect({ port: target, host: '127.0.0.1', allowHalfOpen: true, noDelay: true })
     client.on('data', (bytes) => this.onRequest(bytes))
+    server.on('data', (bytes) => this.onResponse(bytes))
     for (const [from, to, direction] of [[client, server, 'requests'], [server, client, 'responses']]) {
       from.unref()
       from.on('data', (bytes) => this.#pass(direction, () => to.writable && to.write(bytes)))

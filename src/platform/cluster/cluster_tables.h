@@ -54,6 +54,7 @@ struct node_report {
   std::uint64_t applied_seq = 0;
   std::uint64_t catalog_version = 0;
   bool is_ready = false;
+  bool is_lagging = false;               // not stored: only the node itself goes by it
   std::int64_t format = kClusterFormat;  // the newest that it reads
   std::string instance;                  // tells apart running nodes of one name
   std::string settings;

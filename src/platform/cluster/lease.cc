@@ -50,7 +50,12 @@ void lease_watch::observe(lease_row const& row, std::chrono::nanoseconds now) {
 }
 
 bool lease_watch::has_lapsed(std::chrono::nanoseconds now) const {
-  return unchanged_since_ && (row_.node.empty() || now - *unchanged_since_ >= row_.length);
+  return has_lapsed_for(milliseconds{0}, now);
+}
+
+bool lease_watch::has_lapsed_for(milliseconds grace, std::chrono::nanoseconds now) const {
+  auto const length = row_.node.empty() ? milliseconds{0} : row_.length;
+  return unchanged_since_ && now - *unchanged_since_ >= length + grace;
 }
 
 std::optional<won_lease> claim_lease(sql::connection& db,

@@ -19,7 +19,7 @@ namespace chepiao::cluster {
 struct lease_options {
   postgres::database where;
   std::string node;
-  milliseconds length{3000};
+  milliseconds length{2000};
   bool needs_standby = true;
   std::string instance;  // see node_report
   fitness_rules fitness;
@@ -31,6 +31,8 @@ class lease_watch {
   // `now` is taken after the row was read, so that it is later than the holder's own count began.
   void observe(lease_row const&, std::chrono::nanoseconds now);
   bool has_lapsed(std::chrono::nanoseconds now) const;
+  // The same, for at least `grace`.
+  bool has_lapsed_for(milliseconds grace, std::chrono::nanoseconds now) const;
   lease_row const& row() const { return row_; }
 
  private:

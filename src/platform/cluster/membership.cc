@@ -185,10 +185,16 @@ void membership::watch_lease(sql::connection& db) {
 
 bool membership::may_lead(sql::connection& db) {
   // The last report may be from before an outage, and of another database server.
-  if (!is_fit() || !own_report().is_ready || !find_problems(db, options_.fitness).empty()) {
+  auto const report = own_report();
+  if (!is_fit() || !report.is_ready || !find_problems(db, options_.fitness).empty()) {
     return false;
   }
-  auto const obstacle = election_obstacle(db, options_, boot_time() - connected_at_);
+  auto obstacle = election_obstacle(db, options_, boot_time() - connected_at_);
+  // It would have to catch up before it sells. After one more lease, no better node is coming.
+  if (obstacle.empty() && report.is_lagging &&
+      !watch_.has_lapsed_for(options_.length, boot_time())) {
+    obstacle = "this node is behind, and leaves the lease to others until it has caught up";
+  }
   if (std::exchange(obstacle_, obstacle) != obstacle && !obstacle.empty()) {
     spdlog::warn("{}", obstacle);
   }

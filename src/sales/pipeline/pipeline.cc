@@ -119,8 +119,11 @@ void pipeline::impl::stop() {
   }
   decide_thread.join();
   flush_thread.join();
+  if (!options.snapshots_at_stop) {
+    return;  // a successor may be waiting, so only the destructor waits for one that is under way
+  }
   snapshots.stop();
-  if (options.snapshots_at_stop && !dead && !no_room && journal_bytes > bytes_at_snapshot) {
+  if (!dead && !no_room && journal_bytes > bytes_at_snapshot) {
     decider.attach_state();
     snapshots.write(*decider.seal().state, given.log.end());
   }

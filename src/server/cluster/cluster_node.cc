@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <fstream>
 #include <optional>
+#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
@@ -208,7 +209,10 @@ struct cluster_node::impl {
     grpc.reset();
     metrics_listener.reset();
     listener.reset();
-    following.reset();
+    // Its end waits for a snapshot that is being written, and a new leader has ports to open.
+    if (following) {
+      follower_end = std::jthread{[last = std::move(following)]() mutable { last.reset(); }};
+    }
   }
 
   serve_arguments const& arguments;
@@ -227,6 +231,7 @@ struct cluster_node::impl {
   std::unique_ptr<api::rpc::server> grpc;
   std::unique_ptr<http::server> listener;
   std::unique_ptr<http::server> metrics_listener;
+  std::jthread follower_end;
 };
 
 std::unique_ptr<cluster_node> cluster_node::open(serve_arguments const& arguments,
@@ -266,6 +271,7 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
   own.member.report_from([&own] {
     auto report = own.report(own.following->applied_seq(), own.following->catalog()->version,
                              own.following->is_ready());
+    report.is_lagging = own.following->is_lagging();
     if (auto problem = own.following->problem()) {
       report.problems.push_back(*std::move(problem));
     }
@@ -324,7 +330,7 @@ std::shared_ptr<void> cluster_node::accept_peers(server& backend,
                                                           : given.peer_address);
   own.is_leading = true;
   spdlog::info("node {} leads in epoch {}", own.options.node, own.member.lease()->epoch());
-  own.close_follower();  // last, because it waits for a snapshot that is being written
+  own.close_follower();
   own.member.report_from([&own, &backend] {
     return own.report(backend.sales.writer.figures().durable_seq,
                       backend.catalog.current()->version, true);

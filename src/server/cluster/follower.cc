@@ -184,6 +184,9 @@ http::response follower::impl::metrics_response() const {
   list.gauge("chepiao_follower_data_age_seconds",
              "Time since this follower last saw the end of the journal.",
              std::chrono::duration<double>{status.age}.count());
+  list.gauge("chepiao_follower_lagging",
+             "1 while this follower's engine or a read model is more than a second behind.",
+             std::uint64_t{journal.is_lagging() ? 1U : 0U});
   list.counter("chepiao_forwarded_requests_total", "Requests for the leader, by outcome.",
                "outcome", by_outcome);
   list.gauge("chepiao_forwarded_requests_in_flight",
@@ -239,6 +242,10 @@ std::optional<cluster::node_problem> follower::problem() const {
 
 bool follower::is_ready() const {
   return impl_->journal.status().is_ready;
+}
+
+bool follower::is_lagging() const {
+  return impl_->journal.is_lagging();
 }
 
 std::uint64_t follower::applied_seq() const {

@@ -26,7 +26,7 @@ class follower {
   follower(follower const&) = delete;
   follower& operator=(follower const&) = delete;
 
-  // The same methods and patterns as api_routes().
+  // The methods and patterns of api_routes(), and a catch-all for other API paths.
   std::vector<http::route> const& routes() const;
   // For /metrics. Before the listener starts.
   void report_listener(std::function<http::server_figures()>);
@@ -41,6 +41,8 @@ class follower {
 
   // It has reached the journal's end once, and has the catalog version in force.
   bool is_ready() const;
+  // Its engine or a read model is more than a second behind the journal.
+  bool is_lagging() const;
   std::optional<cluster::node_problem> problem() const;
   std::uint64_t applied_seq() const;
   shared_catalog catalog() const;  // that searches use now

@@ -24,6 +24,7 @@ namespace {
 constexpr auto kJournalPollInterval = milliseconds{50};
 constexpr auto kJournalRetryInterval = milliseconds{200};
 constexpr auto kJournalPollBytes = std::size_t{4} << 20U;
+constexpr auto kFollowerLagMax = milliseconds{1000};
 constexpr auto kUnconfirmedRowsMax = 16;
 
 std::string made_snapshot_folder(module_environment const& env) {
@@ -84,7 +85,8 @@ journal_follower::journal_follower(module_environment const& env,
       replica_{env.catalog.current(), *log_, env.time, local_files(), made_snapshot_folder(env)},
       stores_{std::make_unique<local_stores>(env)},
       catalog_{env},
-      chain_{chain_after(*log_, std::min(replica_.position().seq, stores_->projected_at_start))} {
+      chain_{chain_after(*log_, std::min(replica_.position().seq, stores_->projected_at_start))},
+      earlier_end_{kFollowerLagMax} {
   for (auto const& note : replica_.notes()) {
     spdlog::warn("{}", note);
   }
@@ -119,6 +121,13 @@ api::replica_status journal_follower::status() const {
           .applied_seq = seq,
           .age = std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() -
                                                   saw_end_at_.load())};
+}
+
+bool journal_follower::is_lagging() const {
+  auto const guard = std::lock_guard{stores_mutex_};
+  return !stores_ || status().age > kFollowerLagMax ||
+         std::min(stores_->read_model.projection.applied_seq(), stores_->reporting.applied_seq()) <
+             due_seq_;
 }
 
 std::optional<cluster::node_problem> journal_follower::problem() const {
@@ -229,6 +238,8 @@ void journal_follower::apply(journal::row const& row) {
 void journal_follower::publish_progress() {
   applied_seq_ = replica_.position().seq;
   waiter_.advance_to(replica_.position().seq);
+  earlier_end_.observe(log_->end().seq, std::chrono::steady_clock::now());
+  due_seq_ = earlier_end_.seq();
 }
 
 // Keeps the copies recent, so that a takeover has few files to fetch.

@@ -13,6 +13,7 @@
 #include "platform/runtime/bell_thread.h"
 #include "sales/pipeline/replica.h"
 #include "sales/read_model/live_feed.h"
+#include "server/cluster/delayed_position.h"
 #include "server/cluster/followed_catalog.h"
 #include "server/cluster/local_reads.h"
 #include "server/cluster/position_waiter.h"
@@ -35,6 +36,7 @@ class journal_follower final : public server_module {
 
   // Any thread.
   api::replica_status status() const;
+  bool is_lagging() const;
   std::optional<cluster::node_problem> problem() const;
   void add_metrics(telemetry::metric_list&) const;
   void poll_now() { poller_.ring(); }
@@ -61,11 +63,13 @@ class journal_follower final : public server_module {
   followed_catalog catalog_;
   journal::chain chain_;  // starts at the replica or at store.db, whichever is further behind
   bool is_database_away_ = false;
+  delayed_position earlier_end_;
 
   std::atomic<bool> has_failed_ = false;
   std::atomic<std::uint64_t> missing_seq_ = 0;  // a row that the database has lost; 0: none
   std::atomic<bool> is_ready_ = false;
   std::atomic<std::uint64_t> applied_seq_ = 0;
+  std::atomic<std::uint64_t> due_seq_ = 0;  // of earlier_end_
   std::atomic<std::chrono::steady_clock::time_point> saw_end_at_{std::chrono::steady_clock::now()};
 
   // The pause bounds how often waiting requests can make it poll.

@@ -13,7 +13,7 @@ struct cluster_settings {
   std::string node;          // empty: the host's name and the port
   std::string peer_listen;   // empty: any free port on the host of --listen
   std::string peer_address;  // empty: where it listens
-  int lease_seconds = 3;
+  int lease_seconds = 2;
   int clock_skew_seconds = 5;  // 0: not checked
 };
 

@@ -46,6 +46,18 @@ TEST(lease_watch, does_not_wait_for_a_released_lease) {
   EXPECT_TRUE(watch.has_lapsed(10s));
 }
 
+TEST(lease_watch, counts_a_grace_from_the_lapse_or_the_release) {
+  auto watch = lease_watch{};
+  watch.observe(held_by_a(7), 10s);
+  EXPECT_FALSE(watch.has_lapsed_for(2s, 14'999ms));
+  EXPECT_TRUE(watch.has_lapsed_for(2s, 15s));
+  auto released = held_by_a(8);
+  released.node = "";
+  watch.observe(released, 20s);
+  EXPECT_FALSE(watch.has_lapsed_for(2s, 21'999ms));
+  EXPECT_TRUE(watch.has_lapsed_for(2s, 22s));
+}
+
 TEST(lease_deadline, ends_the_process_once_it_has_passed) {
   set_lease_deadline(boot_time() + 1h);
   require_lease();

@@ -1,5 +1,7 @@
 // A replica's state becomes that of a pipeline.
 
+#include <latch>
+#include <semaphore>
 #include <utility>
 #include <vector>
 
@@ -57,6 +59,52 @@ TEST_F(hand_over, is_refused_by_a_journal_that_has_lost_rows) {
   sell_in(shorter, 5);
   auto log = journal::memory_log{shorter.disk};
   EXPECT_THROW(resume(state_after(18), log), journal::corrupt_journal);
+}
+
+// Files whose writes wait until they are let through.
+class held_io final : public io {
+ public:
+  std::optional<std::vector<std::byte>> read(std::filesystem::path const& path,
+                                             std::uint64_t max) override {
+    return files_.read(path, max);
+  }
+  void write_atomic(std::filesystem::path const& path, std::span<std::byte const> bytes) override {
+    reached.release();
+    let_through.wait();
+    files_.write_atomic(path, bytes);
+  }
+  std::vector<std::string> list(std::filesystem::path const& folder) override {
+    return files_.list(folder);
+  }
+  void remove(std::filesystem::path const& path) override { files_.remove(path); }
+  void create_folders(std::filesystem::path const& /*folder*/) override {}
+
+  std::counting_semaphore<> reached{0};
+  std::latch let_through{1};
+
+ private:
+  test::memory_io files_;
+};
+
+TEST_F(hand_over, does_not_wait_for_the_snapshot_that_the_old_leader_is_writing) {
+  auto files = held_io{};
+  auto log = journal::memory_log{things.disk};
+  auto options = test::life::with_limits({}, things);
+  options.snapshot_every_bytes = 1;
+  options.snapshots_at_stop = false;
+  auto sales = pipeline{{.schedule = {things.world, &things.world->schedule},
+                         .prices = {things.world, &things.world->prices},
+                         .log = log,
+                         .time = things.time,
+                         .files = files,
+                         .snapshot_folder = "/snapshots"},
+                        options};
+  sales.start();
+  EXPECT_TRUE(test::submit(sales, test::keyed(21, test::hold_of(21))).get());
+  files.reached.acquire();
+  sales.stop();
+  EXPECT_EQ(sales.figures().snapshots, 0U);
+  files.let_through.count_down();
 }
 
 }  // namespace
