@@ -4,6 +4,7 @@
 #include "sim/demand.h"
 #include "sim/journal_fold.h"
 #include "sim/stage.h"
+#include "test/sales/verify/resumed_audit.h"
 
 // How each life of the process begins, and how the story ends.
 
@@ -106,6 +107,8 @@ void stage::demand_end() {
          report.findings.empty() ? "something"
                                  : report.findings[0].code + ": " + report.findings[0].detail);
   demand(report.records == observer_.records(), "the audit read another number of records");
+  demand(test::resumes_like_one_pass(server_->log(), report.rows / 3 + 1),
+         "a resumed audit differs from one pass");
   history_.records = report.records;
 }
 

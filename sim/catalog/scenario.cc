@@ -24,6 +24,7 @@
 #include "sim/demand.h"
 #include "sim/journal_fold.h"
 #include "sim/steps.h"
+#include "test/sales/verify/resumed_audit.h"
 
 namespace chepiao::sim::catalog {
 namespace {
@@ -452,6 +453,8 @@ class scenario {
     demand(report.clean(), "the verifier finds {}: {}",
            report.clean() ? "" : report.findings.front().code,
            report.clean() ? "" : report.findings.front().detail);
+    demand(test::resumes_like_one_pass(log, report.rows / 3 + 1),
+           "a resumed audit differs from one pass");
     demand(report.captured_minor - report.returned_minor == model_.money_kept(),
            "the railway keeps {}, but has earned {}", report.captured_minor - report.returned_minor,
            model_.money_kept());
