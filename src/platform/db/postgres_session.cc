@@ -8,6 +8,7 @@
 #include <poll.h>
 
 #include "platform/db/postgres_errors.h"
+#include "platform/db/spare_connections.h"
 
 namespace chepiao::postgres {
 namespace {
@@ -39,7 +40,7 @@ transaction_state state_of(PGconn const* handle) {
 }  // namespace
 
 session::session(std::string const& url, milliseconds timeout)
-    : handle_{open_handle(url, timeout)}, timeout_{timeout} {
+    : handle_{take_or_open_handle(url, timeout)}, timeout_{timeout} {
   PQsetNoticeReceiver(handle_.get(), note_warning, &warning_);
   if (PQsetnonblocking(handle_.get(), 1) != 0 || PQenterPipelineMode(handle_.get()) == 0) {
     give_up_with_libpq_error();

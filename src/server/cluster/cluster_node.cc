@@ -20,6 +20,7 @@
 #include "platform/cluster/membership.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/mount.h"
+#include "platform/db/spare_connections.h"
 #include "platform/ip/trusted_proxies.h"
 #include "platform/journal/open_journal.h"
 #include "platform/text/hex.h"
@@ -48,6 +49,8 @@ constexpr auto kFollowerGrace = milliseconds{200};
 // A starting node keeps its port closed for a lease and this long while it sees no leader, so that
 // the first requests to a new cluster are not refused.
 constexpr auto kLeaderWait = seconds{5};
+// A takeover opens at least so many, and sales wait for them.
+constexpr auto kTakeoverConnections = 20;
 constexpr auto kDatabaseRetry = milliseconds{500};
 
 // Other machines cannot connect to "any address".
@@ -225,6 +228,7 @@ struct cluster_node::impl {
   std::vector<std::unique_ptr<http::port_reservation>> leader_ports;
   cluster::membership member;
   std::optional<postgres::mount> mounted;
+  std::optional<postgres::spare_connections> spares;
   std::unique_ptr<follower> following;
   system_io files;
   std::optional<bureau::standby_snapshots> agency_snapshots;
@@ -295,6 +299,7 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
       return false;
     }
   }
+  own.spares.emplace(own.options.where.url, kTakeoverConnections);
   own.stop_following();
   own.mounted.reset();
   own.mounted.emplace(own.folder, postgres_stores(),
@@ -330,6 +335,7 @@ std::shared_ptr<void> cluster_node::accept_peers(server& backend,
                                                           : given.peer_address);
   own.is_leading = true;
   spdlog::info("node {} leads in epoch {}", own.options.node, own.member.lease()->epoch());
+  own.spares.reset();
   own.close_follower();
   own.member.report_from([&own, &backend] {
     return own.report(backend.sales.writer.figures().durable_seq,
