@@ -61,18 +61,22 @@ export async function loseDisk(drill, leader, round) {
   victim.start()
 }
 
-/** Followers first and the leader last, as in an upgrade. */
-export async function restartInTurn({ stack, workload, report, options }, leader) {
+/** SIGTERM during writes, and a new start once sales go on. */
+export async function restart({ stack, workload, report }, node) {
+  const wasLeader = await node.leads()
+  workload.burst()
+  const signalledAt = performance.now()
+  await node.stop()
+  await workload.timeToNextSale()
+  if (wasLeader) report.measure('handover', performance.now() - signalledAt)
+  node.start()
+  await stack.untilHealthy()
+}
+
+/** Followers first and the leader last. */
+export async function restartInTurn(drill, leader) {
+  const { stack, workload, report } = drill
   const failures = workload.failures.length
-  for (const node of [...stack.nodes.filter((each) => each !== leader), leader]) {
-    node.program = options.upgradeTo ?? node.program
-    workload.burst()
-    const signalledAt = performance.now()
-    await node.stop()
-    await workload.timeToNextSale()
-    if (node === leader) report.measure('handover', performance.now() - signalledAt)
-    node.start()
-    await stack.untilHealthy()
-  }
+  for (const node of [...stack.nodes.filter((each) => each !== leader), leader]) await restart(drill, node)
   report.note('a rolling restart fails no repeated request', workload.failures.slice(failures))
 }

@@ -10,7 +10,7 @@ const USAGE = `usage: ./dev drill cluster [--short] [OPTION...]
   --leader-faults N  --primary-kills N  --partitions N  --disk-losses N  --broker-kills N  --rolling-restarts N  --unfenced
                            the faults; if any is given, the others are left out
   --stacks N               divide the faults among N clusters that run at the same time
-  --upgrade-to PROGRAM     the program that a rolling restart changes to
+  --upgrade-to PROGRAM     the first rolling restart upgrades to it, from an older cluster format
   --without kafka,prometheus
   --seed N                 the order of the faults and the clients' choices
   --summary FILE           write the results as JSON`

@@ -3,6 +3,12 @@ import { killPrimary } from './database-faults.mjs'
 import { killBroker } from './event-stream.mjs'
 import { freezeLeader, killLeader, killLeaderDuringRefund, loseDisk, restartInTurn } from './node-faults.mjs'
 import * as cuts from './partitions.mjs'
+import { upgrade } from './upgrade.mjs'
+
+function restartOrUpgrade(drill, leader) {
+  const { upgradeTo = drill.stack.program } = drill.options
+  return (upgradeTo === drill.stack.program ? restartInTurn : upgrade)(drill, leader)
+}
 
 // Each option takes its faults in turn.
 const FAULTS = {
@@ -14,7 +20,7 @@ const FAULTS = {
   ],
   'disk-losses': [loseDisk],
   'broker-kills': [killBroker],
-  'rolling-restarts': [restartInTurn],
+  'rolling-restarts': [restartOrUpgrade],
 }
 
 /** A shuffled list of {fault, round}. */
