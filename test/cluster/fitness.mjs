@@ -113,6 +113,7 @@ await runCases({
     await assertUnfit(fast, 'fast', 'clock_skew', /^\+7\d{3} s$/)
     await assertUnfit(slow, 'slow', 'clock_skew', /^-7\d{3} s$/)
     await assertUnfit(stray, 'stray', 'settings_differ', /^hold-seconds, sandbox$/)
+    assert.match(stray.output, /accept-settings stray`/)
     await leader.stop()
     await assertNobodyIsElected('stray')
     for (const each of [fast, slow]) await each.stop().then(() => removeClockFiles(each.process.pid))

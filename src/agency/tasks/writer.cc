@@ -11,6 +11,7 @@
 #include "agency/tasks/replay.h"
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/db/postgres.h"
 #include "platform/db/transaction.h"
 #include "platform/journal/durable_write.h"
@@ -135,7 +136,7 @@ writer::figures writer::count() const {
 }
 
 void writer::run() {
-  postgres::let_reads_wait_for_locks(given_.db);
+  postgres::let_reads_wait(given_.db);
   given_.gate.belongs_to(std::this_thread::get_id(), [this] { ring(); });
   auto lock = std::unique_lock{mutex_};
   while (rest(lock)) {
@@ -193,12 +194,12 @@ milliseconds writer::nap() const {
   return pause;
 }
 
-// Terminals spoke while it was busy with something else, a snapshot or a schedule, and nobody
-// listened: as after a restart they have their full time again.
+// Terminals spoke while it was busy with a snapshot or a schedule, or the leader was paused, and
+// nobody listened: as after a restart they have their full time again.
 void writer::resume_after_pause() {
   auto const now = std::chrono::steady_clock::now();
   auto const before = std::exchange(looked_at_, now);
-  if (before && now - *before > kDeafAfter + kSleepMax) {
+  if (is_paused() || (before && now - *before > kDeafAfter + kSleepMax)) {
     given_.state.resume(now_);
   }
 }

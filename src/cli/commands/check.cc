@@ -164,7 +164,9 @@ class setup_check {
     auto without_sign_on = arguments_;  // its file is reported with that part
     without_sign_on.sign_on.reset();
     auto const config = config_of(arguments_.data, without_sign_on);
-    print("ok", fmt::format("\"{}\" in {}", config.facts.operator_name, money_.text()));
+    print("ok", catalog || arguments_.cluster.database.empty()
+                    ? fmt::format("\"{}\" in {}", config.facts.operator_name, money_.text())
+                    : "this folder has no timetable yet; the node reads it from the database");
     if (arguments_.agency_only) {
       return;  // it writes no invoices
     }

@@ -37,7 +37,7 @@ void print_cluster(cluster::cluster_status const& status) {
   }
   for (auto const& node : status.nodes) {
     for (auto const& problem : node.problems) {
-      fmt::print("\n{}: {}\n", node.name, describe(problem));
+      fmt::print("\n{}: {}\n", node.name, describe(problem, node.name));
     }
   }
 }

@@ -1,4 +1,5 @@
 #include <filesystem>
+#include <functional>
 #include <memory>
 
 #include <fmt/format.h>
@@ -6,12 +7,14 @@
 #include <sys/stat.h>
 
 #include "identity/accounts/first_administrator.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/crypto/hash.h"
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"
 #include "platform/text/hex.h"
 #include "server/cluster/cluster_node.h"
+#include "server/cluster/lease_gate.h"
 #include "server/cluster/peer_listener.h"
 #include "server/control/console.h"
 #include "server/control/control.h"
@@ -151,12 +154,13 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   }
   auto routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
   if (node) {
-    routes = with_journal_position(std::move(routes), backend.sales.writer);
+    routes = with_journal_position(api::with_lease_gate(std::move(routes)), backend.sales.writer);
   }
   auto listener = http::server{options, monitor.public_routes(routes), pages};
   backend.handlers.resources().http_figures = [&] { return listener.figures(); };
   if (node) {
     node->close_follower(backend);
+    allow_pauses(true);
   }
   listener.start();
   options.port = listener.port();
@@ -164,7 +168,8 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto const address = url_of({options.host, options.port}, options.tls.has_value());
   auto const site = arguments.site.empty() ? address : arguments.site;
   auto const others = other_servers{
-      .wire = open_wire12306(arguments, folder.path(), backend, routes, site, monitor),
+      .wire = open_wire12306(arguments, folder.path(), backend, routes, site, monitor,
+                             node ? api::with_lease_gate : route_middleware{std::identity{}}),
       .lines = open_host_lines(arguments, folder.path(), *backend.agencies.state()),
       .grpc = open_grpc(arguments, monitor.public_routes(routes)),
       .metrics = monitor.open_private_listener(routes)};
@@ -179,6 +184,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
                                     arguments.agency_only ? "agency" : "console", *token)
                       : "");
     spdlog::info("stopping on signal {}", signals.wait());
+    allow_pauses(false);  // stopping would wait for the database
   }
   backend.jobs.stop();  // a running job may take minutes, and sales go on meanwhile
   if (companion != nullptr) {

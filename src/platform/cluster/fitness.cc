@@ -30,8 +30,8 @@ constexpr auto kProblemTexts = std::to_array<problem_text>({
      "另一个运行中的节点使用了相同的名称，请用 --node 区分"},
     {kSettingsDiffer,
      "these settings differ from the cluster's; correct them, or make them the cluster's with "
-     "`chepiao cluster accept-settings NODE`",
-     "这些设置与集群不一致；请更正，或用 chepiao cluster accept-settings 将其设为集群的设置"},
+     "`chepiao cluster accept-settings {}`",
+     "这些设置与集群不一致；请更正，或用 chepiao cluster accept-settings {} 将其设为集群的设置"},
     {kTooFewConnections,
      "the database allows fewer connections than a leader needs; raise max_connections, or the "
      "limit of the role or database",
@@ -66,11 +66,15 @@ milliseconds clock_skew(sql::connection& db) {
 
 }  // namespace
 
-std::string describe(node_problem const& problem) {
+std::string describe(node_problem const& problem, std::string_view node) {
   auto out =
       problem.detail.empty() ? problem.code : fmt::format("{} ({})", problem.code, problem.detail);
   auto const* const text = std::ranges::find(kProblemTexts, problem.code, &problem_text::code);
-  return text == kProblemTexts.end() ? out : fmt::format("{}: {} ({})", out, text->en, text->zh);
+  if (text == kProblemTexts.end()) {
+    return out;
+  }
+  return fmt::format("{}: {} ({})", out, fmt::format(fmt::runtime(text->en), node),
+                     fmt::format(fmt::runtime(text->zh), node));
 }
 
 std::vector<std::string> differing_settings(std::string_view ours, std::string_view theirs) {

@@ -30,8 +30,8 @@ struct node_problem {
   friend bool operator==(node_problem const&, node_problem const&) = default;
 };
 
-// The code, the detail, and what to do in English and Chinese.
-std::string describe(node_problem const&);
+// The code, the detail, and what to do in English and Chinese. `node` is the one that has it.
+std::string describe(node_problem const&, std::string_view node = "NODE");
 
 struct fitness_rules {
   seconds clock_skew_max{0};  // 0: the clock is not checked

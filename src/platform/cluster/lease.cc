@@ -5,6 +5,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/failure.h"
 #include "platform/base/lease_deadline.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
@@ -12,7 +13,7 @@
 namespace chepiao::cluster {
 namespace {
 
-// The holder renews at least every sixth of the length, and gives up a sixth before a candidate
+// The holder renews at least every sixth of the length, and pauses a sixth before a candidate
 // acts.
 constexpr auto kLeaseParts = 6;
 constexpr auto kRenewalPauseMax = milliseconds{500};
@@ -23,29 +24,22 @@ UPDATE leader SET epoch = greatest(epoch, (SELECT max(epoch) FROM fence)) + 1, n
   address = '', renewals = 0, length_ms = ?4, format = ?5, renewed_at = clock_timestamp()
 WHERE epoch = ?1 AND renewals = ?2 AND format <= ?5 RETURNING epoch)";
 
+// A database that lacks an acknowledged renewal may lack acknowledged orders too.
 constexpr auto kRenew = R"(
 UPDATE leader SET renewals = renewals + 1, address = ?2, renewed_at = clock_timestamp()
-WHERE epoch = ?1 RETURNING length(current_setting('synchronous_standby_names'))::bigint)";
-
-void renew(sql::connection& db,
-           lease_options const& options,
-           std::uint64_t epoch,
-           std::string const& address) {
-  auto query = db.prepare(kRenew);
-  if (!fill(query, epoch, address).step()) {
-    postgres::end_process("another node took the lease");
-  }
-  if (options.needs_standby && query.integer(0) == 0) {
-    postgres::end_process("the database no longer waits for a synchronous standby");
-  }
-}
+WHERE epoch = ?1 AND renewals >= ?3 AND node = ?4
+RETURNING renewals, length(current_setting('synchronous_standby_names'))::bigint)";
 
 }  // namespace
 
 void lease_watch::observe(lease_row const& row, std::chrono::nanoseconds now) {
   if (!unchanged_since_ || row.epoch != row_.epoch || row.renewals != row_.renewals) {
     unchanged_since_ = now;
+    has_restarted_ = false;
+  } else if (now - observed_at_ > row.length * 2 / 3 && !std::exchange(has_restarted_, true)) {
+    unchanged_since_ = now;
   }
+  observed_at_ = now;
   row_ = row;
 }
 
@@ -122,33 +116,58 @@ void held_lease::extend_from(std::chrono::nanoseconds sent) const {
   set_lease_deadline(sent + options_.length - options_.length / kLeaseParts);
 }
 
+void held_lease::renew(sql::connection& db, std::string const& address) {
+  auto query = db.prepare(kRenew);
+  auto const sent = boot_time();
+  if (!fill(query, epoch_, address, renewals_, options_.node).step()) {
+    postgres::end_process(read_lease(db).epoch > epoch_
+                              ? "another node took the lease"
+                              : "the database has lost writes that it had acknowledged");
+  }
+  renewals_ = query.integer(0);
+  if (options_.needs_standby && query.integer(1) == 0) {
+    log_repeating_error("the database no longer waits for a synchronous standby");
+    expire_lease_deadline();
+  } else {
+    extend_from(sent);
+  }
+}
+
 void held_lease::renew_until(std::stop_token const& stop) {
   auto db = std::optional<sql::connection>{};
   auto lock = std::unique_lock{mutex_};
   while (!stop.stop_requested()) {
     auto const address = address_;
     lock.unlock();
+    // From now, because a slow renewal leaves little of its lease.
+    auto const next = std::chrono::steady_clock::now() +
+                      std::min(options_.length / kLeaseParts, kRenewalPauseMax);
     try {
       if (!db) {
         db = postgres::connect(options_.where, {.timeout = options_.length});
       }
-      auto const sent = boot_time();
-      renew(*db, options_, epoch_, address);
-      extend_from(sent);
+      renew(*db, address);
     } catch (sql::error const& e) {
-      spdlog::warn("the lease was not renewed: {}", e.what());
+      report_failure("renewing the lease", e);
       db.reset();
     }
     lock.lock();
-    changed_.wait_for(lock, stop, std::min(options_.length / kLeaseParts, kRenewalPauseMax),
-                      [&] { return address_ != address; });
+    changed_.wait_until(lock, stop, next, [&] { return address_ != address; });
   }
 }
 
 // The renewer may be waiting for an answer that never comes.
 void held_lease::watch_until(std::stop_token const& stop) const {
+  auto was_paused = false;
   while (!stop.stop_requested()) {
-    require_lease();
+    if (is_paused() != was_paused) {
+      was_paused = !was_paused;
+      if (was_paused) {
+        spdlog::error("the leader pauses: it answers 503 until it can renew its lease");
+      } else {
+        spdlog::info("the leader resumes in epoch {}", epoch_);
+      }
+    }
     std::this_thread::sleep_for(kWatchdogPause);
   }
 }

@@ -26,6 +26,7 @@ struct lease_options {
 };
 
 // A candidate's view of the lease: it has lapsed once the row was unchanged for its whole length.
+// The count starts again after an outage, so that a leader which shared it can renew first.
 class lease_watch {
  public:
   // `now` is taken after the row was read, so that it is later than the holder's own count began.
@@ -38,6 +39,8 @@ class lease_watch {
  private:
   lease_row row_;
   std::optional<std::chrono::nanoseconds> unchanged_since_;
+  std::chrono::nanoseconds observed_at_{};
+  bool has_restarted_ = false;  // only once, or a slow database would prevent every takeover
 };
 
 struct won_lease {
@@ -50,8 +53,9 @@ struct won_lease {
 // Throws sql::error; the lease may then be ours or not, and lapses unused.
 std::optional<won_lease> claim_lease(sql::connection&, lease_options const&, lease_row const& seen);
 
-// Renews a lease until it is released. If that fails for too long, or the database stops waiting
-// for a standby, the process exits with code 70 (lease_deadline.h).
+// Renews a lease until it is released. While that fails, or the database does not wait for a
+// standby, the leader is paused (lease_deadline.h). The process exits with code 70 once another
+// node has taken over, or the database has lost a renewal.
 class held_lease {
  public:
   held_lease(lease_options, won_lease);
@@ -68,12 +72,14 @@ class held_lease {
 
  private:
   void extend_from(std::chrono::nanoseconds) const;
+  void renew(sql::connection&, std::string const& address);
   void renew_until(std::stop_token const&);
   void watch_until(std::stop_token const&) const;
   void stop_renewing();
 
   lease_options const options_;
   std::uint64_t const epoch_;
+  std::int64_t renewals_ = 0;  // as last acknowledged; for the renewer only
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::string address_;

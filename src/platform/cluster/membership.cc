@@ -8,7 +8,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
+#include <sqlite3.h>
 
+#include "platform/base/failure.h"
 #include "platform/base/lease_deadline.h"
 #include "platform/db/transaction.h"
 
@@ -67,6 +69,21 @@ std::string election_obstacle(sql::connection& db,
     }
   }
   return {};
+}
+
+// The holder's renewal locks the row for as long as it waits for a standby. That is no outage.
+std::optional<won_lease> claim_unless_locked(sql::connection& db,
+                                             lease_options const& options,
+                                             lease_row const& seen) {
+  try {
+    return claim_lease(db, options, seen);
+  } catch (sql::error const& e) {
+    if (e.primary_code() != SQLITE_BUSY) {
+      throw;
+    }
+    log_repeating_error("the lease has lapsed, but a lock or a waiting commit delays the takeover");
+    return std::nullopt;
+  }
 }
 
 }  // namespace
@@ -176,7 +193,7 @@ void membership::watch_lease(sql::connection& db) {
   if (!may_lead(db)) {
     return;
   }
-  if (auto const won = claim_lease(db, options_, row)) {
+  if (auto const won = claim_unless_locked(db, options_, row)) {
     held_ = std::make_unique<held_lease>(options_, *won);
     elected_.store(held_.get());
     spdlog::info("node {} won the lease of epoch {}", options_.node, won->epoch);
@@ -219,7 +236,7 @@ void membership::note_problems(std::vector<node_problem> const& problems) {
   for (auto const& each : problems) {
     codes.push_back(each.code);
     if (std::ranges::count(problem_codes_, each.code) == 0) {
-      spdlog::error("node {} is unfit: {}", options_.node, describe(each));
+      spdlog::error("node {} is unfit: {}", options_.node, describe(each, options_.node));
     }
   }
   if (codes.empty() && !problem_codes_.empty()) {

@@ -56,13 +56,15 @@ replication_state replication_of(std::string_view setting, std::span<std::string
 }
 
 replication_state read_replication(sql::connection& db) {
-  // A role without pg_monitor sees the name of each standby, but not its state.
-  auto query = db.prepare(R"(
+  auto standbys = std::vector<std::string>{};
+  // A provider may hide the view. Without pg_monitor, it shows each standby's name but no state.
+  if (db.query_text("SELECT has_table_privilege('pg_stat_replication', 'SELECT')") == "1") {
+    auto query = db.prepare(R"(
 SELECT application_name FROM pg_stat_replication
 WHERE coalesce(sync_state, 'sync') IN ('sync', 'quorum'))");
-  auto standbys = std::vector<std::string>{};
-  while (query.step()) {
-    standbys.emplace_back(query.text(0));
+    while (query.step()) {
+      standbys.emplace_back(query.text(0));
+    }
   }
   return replication_of(db.query_text("SELECT current_setting('synchronous_standby_names')"),
                         standbys);

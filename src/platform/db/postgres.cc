@@ -14,6 +14,8 @@ namespace chepiao::postgres {
 
 connection_lost::connection_lost(std::string const& what) : sql::error{SQLITE_IOERR, what} {}
 
+unavailable::unavailable(std::string const& what) : sql::error{SQLITE_BUSY, what} {}
+
 deposed::deposed(std::string const& what) : sql::error{SQLITE_READONLY, what} {}
 
 sql::connection connect(database const& where, connect_options const& options) {
@@ -27,7 +29,7 @@ milliseconds set_timeout(sql::connection& db, milliseconds timeout) {
   return static_cast<postgres_connection&>(db.backend()).set_timeout(timeout);
 }
 
-void let_reads_wait_for_locks(sql::connection& db) {
+void let_reads_wait(sql::connection& db) {
   if (db.speaks() == sql::dialect::postgres) {
     static_cast<postgres_connection&>(db.backend()).let_reads_wait();
   }

@@ -38,10 +38,19 @@ class deposed : public sql::error {
   explicit deposed(std::string const& what);
 };
 
-// What happens in place of those two exceptions.
+// The leader is paused or has lost this connection. Nothing was written, an open transaction is
+// rolled back, and a later statement connects again. It is SQLITE_BUSY, like a lock.
+class unavailable : public sql::error {
+ public:
+  explicit unavailable(std::string const& what);
+};
+
+// What happens in place of connection_lost and deposed.
 enum class on_doubt : std::uint8_t {
   throw_error,
-  // Exit code 70. Callers take an exception to mean that nothing was stored, which may be untrue.
+  // For a leader, whose callers take an exception to mean that nothing was stored. It exits with
+  // code 70 when it is deposed or a commit's outcome is unknown, so a commit waits for as long as
+  // the lease's renewals do. Any other loss is `unavailable`, if pauses are allowed.
   end_process,
 };
 
@@ -61,7 +70,7 @@ struct connect_options {
   milliseconds timeout{10'000};
 };
 
-// Connects to the primary. Throws connection_lost, whatever `doubt` says.
+// Connects to the primary. Throws connection_lost, or what `doubt` says.
 sql::connection connect(database const&, connect_options const& = {});
 
 // After a failure to connect: whether waiting may help, because no server answers or none is the
@@ -71,9 +80,9 @@ bool is_away(database const&);
 // Changes connect_options::timeout, for work that is known to be slow. Returns the previous value.
 milliseconds set_timeout(sql::connection&, milliseconds);
 
-// For a thread that cannot go on without its reads: a query that meets a lock is logged and run
-// again. Writes still fail. Does nothing on SQLite, whose readers meet no locks.
-void let_reads_wait_for_locks(sql::connection&);
+// For a thread that cannot go on without its reads: a query that meets a lock or `unavailable` is
+// logged and run again, unless its transaction was lost. Writes still fail. Does nothing on SQLite.
+void let_reads_wait(sql::connection&);
 
 // The last migration applied to the connection's schema; nothing if there was none.
 std::optional<int> schema_version(sql::connection&);

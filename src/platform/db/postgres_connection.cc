@@ -5,11 +5,13 @@
 #include <iterator>
 #include <numeric>
 #include <stdexcept>
+#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
 #include <sqlite3.h>
 
+#include "platform/base/lease_deadline.h"
 #include "platform/db/postgres_errors.h"
 #include "platform/db/postgres_statement.h"
 
@@ -19,6 +21,9 @@ namespace {
 constexpr auto kCachedStatementsMax = std::size_t{512};
 // libpq sends a pipeline of more than 8 KiB in several writes.
 constexpr auto kSingleWriteBytes = std::int64_t{4096};
+
+// So that a caller which repeats what met a lock does not spin while the database is away.
+constexpr auto kUnavailableDelay = milliseconds{100};
 
 constexpr auto kBeginWrite = command{.sql = "BEGIN READ WRITE"};
 constexpr auto kCommit = command{.sql = "COMMIT"};
@@ -106,9 +111,33 @@ postgres_connection::postgres_connection(database where, connect_options options
 }
 
 void postgres_connection::connect() {
-  if (session_) {
+  if (!is_leaders()) {
+    if (!session_) {
+      open_session();
+    }
     return;
   }
+  // A commit that is never sent is not in doubt.
+  if (is_paused()) {
+    fail_unavailable("the leader is paused until it can renew its lease");
+  }
+  // After a pause the primary may be another server, and the old one may never answer.
+  if (session_ && pauses_before_session_ == pauses_ended() && !session_->is_closed()) {
+    return;
+  }
+  if (transaction_ != transaction_kind::none) {
+    fail_unavailable("lost the connection to PostgreSQL during a transaction");
+  }
+  close_session();
+  try {
+    open_session();
+  } catch (connection_lost const& e) {
+    fail_unavailable(e.what());
+  }
+}
+
+void postgres_connection::open_session() {
+  pauses_before_session_ = pauses_ended();
   // A fenced connection is read-only by default, so that a write that was taken for a read fails
   // instead of bypassing the fence.
   auto const settings = fmt::format(
@@ -116,20 +145,75 @@ void postgres_connection::connect() {
       options_.is_read_only || options_.fenced.has_value(), statement_limit().count(),
       lock_limit(options_.timeout).count());
   auto opened = std::make_unique<session>(where_.url, options_.timeout);
-  auto const results = opened->exchange(std::array{command{.sql = settings.c_str()}});
-  if (!results.front().is_ok()) {
-    opened->give_up(fmt::format("cannot set up the session; PostgreSQL 14 or newer is needed: {}",
-                                describe(results.front())));
+  auto pipeline = std::vector{command{.sql = settings.c_str()}};
+  for (auto const& each : session_settings_) {
+    pipeline.push_back({.sql = each.c_str()});
   }
-  opened->set_doubt(options_.doubt);
+  auto const results = opened->exchange(pipeline);
+  if (auto const failure = std::ranges::find_if(results, &result::has_failed);
+      failure != results.end()) {
+    opened->give_up(fmt::format("cannot set up the session; PostgreSQL 14 or newer is needed: {}",
+                                describe(*failure)));
+  }
   session_ = std::move(opened);
 }
 
-// A query that is merely slow must not end the process, so the server stops it before the client's
-// timeout. That is safe only where nothing is committed. Zero means no limit.
+void postgres_connection::close_session() {
+  session_.reset();
+  prepared_.clear();
+}
+
+void postgres_connection::fail_unavailable(std::string const& why) {
+  if (!are_pauses_allowed()) {
+    end_process(fmt::format("the leader is starting or stopping: {}", why));
+  }
+  close_session();
+  std::this_thread::sleep_for(kUnavailableDelay);
+  throw unavailable{why};
+}
+
+std::vector<result> postgres_connection::exchange(std::span<command const> commands, bool commits) {
+  try {
+    auto results = session_->exchange(
+        commands, commits && is_leaders() ? wait_limit::stall : wait_limit::timeout);
+    // When the wait for the standby is cancelled, the server only warns and then reports success.
+    if (commits && !session_->warning().empty()) {
+      session_->give_up(
+          fmt::format("PostgreSQL warned at a commit (SQLSTATE {}); it may not be durable",
+                      session_->warning()));
+    }
+    return results;
+  } catch (connection_lost const& e) {
+    if (!is_leaders()) {
+      throw;
+    }
+    if (commits) {
+      end_process(fmt::format("the outcome of a commit is unknown: {}", e.what()));
+    }
+    fail_unavailable(e.what());
+  }
+}
+
+template <typename Run>
+result postgres_connection::repeating_reads(statement_kind kind, Run const& run) {
+  while (true) {
+    try {
+      return run();
+    } catch (sql::error const& e) {
+      auto const is_transaction_lost = !session_ && transaction_ != transaction_kind::none;
+      if (!do_reads_wait_ || kind != statement_kind::read || e.primary_code() != SQLITE_BUSY ||
+          is_transaction_lost) {
+        throw;
+      }
+      report_failure("a query that is run again", e);
+    }
+  }
+}
+
+// A query that is merely slow must not outlive its connection, so the server stops it before the
+// client's timeout. That is safe only where nothing is committed. Zero means no limit.
 milliseconds postgres_connection::statement_limit() const {
-  return options_.is_read_only && options_.doubt == on_doubt::end_process ? options_.timeout * 4 / 5
-                                                                          : milliseconds{0};
+  return options_.is_read_only && is_leaders() ? options_.timeout * 4 / 5 : milliseconds{0};
 }
 
 milliseconds postgres_connection::set_timeout(milliseconds timeout) {
@@ -143,7 +227,7 @@ milliseconds postgres_connection::set_timeout(milliseconds timeout) {
 
 void postgres_connection::execute(std::string const& sql) {
   for (auto const& next : translate(sql)) {
-    run_once(next, {});
+    repeating_reads(next.kind, [&] { return run_once(next, {}); });
   }
 }
 
@@ -191,7 +275,7 @@ std::string postgres_connection::conflict_clause(std::string const& table) {
 void postgres_connection::forget_prepared() {
   if (!prepared_.empty()) {
     prepared_.clear();
-    check(session_->exchange(std::array{command{.sql = "DEALLOCATE ALL"}}), "DEALLOCATE ALL", {});
+    check(exchange(std::array{command{.sql = "DEALLOCATE ALL"}}), "DEALLOCATE ALL", {});
   }
 }
 
@@ -201,6 +285,12 @@ result postgres_connection::run_prepared(std::string_view source,
   if (statement.kind != statement_kind::read && statement.kind != statement_kind::write) {
     return run_once(statement, parameters);
   }
+  return repeating_reads(statement.kind, [&] { return run_cached(source, statement, parameters); });
+}
+
+result postgres_connection::run_cached(std::string_view source,
+                                       translated_statement const& statement,
+                                       wire_parameters const& parameters) {
   connect();
   auto key = cache_key(source, parameters);
   auto known = prepared_.find(key);
@@ -227,16 +317,16 @@ result postgres_connection::run_once(translated_statement const& statement,
   if (statement.kind == statement_kind::ignored) {
     return {};
   }
+  if (statement.kind == statement_kind::commit || statement.kind == statement_kind::rollback) {
+    finish(statement.kind);
+    return {};
+  }
   connect();
   session_->check_usable();
   switch (statement.kind) {
     case statement_kind::begin_write:
     case statement_kind::begin_snapshot:
       begin(statement);
-      return {};
-    case statement_kind::commit:
-    case statement_kind::rollback:
-      finish(statement.kind);
       return {};
     case statement_kind::schema_change:
       forget_prepared();  // their result columns and conflict clauses may change
@@ -246,7 +336,12 @@ result postgres_connection::run_once(translated_statement const& statement,
   }
   auto const text = final_text(statement, parameters);
   auto const body = std::array{command{.sql = text.c_str(), .parameters = &parameters}};
-  return note_changes(std::move(send_guarded(statement.kind, body, text).back()));
+  auto done = note_changes(std::move(send_guarded(statement.kind, body, text).back()));
+  if (done.command_tag() == "SET" && transaction_ == transaction_kind::none) {
+    std::erase(session_settings_, text);
+    session_settings_.push_back(text);
+  }
+  return done;
 }
 
 void postgres_connection::begin(translated_statement const& statement) {
@@ -268,42 +363,37 @@ void postgres_connection::begin(translated_statement const& statement) {
       pipeline.push_back({.sql = pass_fence_.c_str()});
     }
   }
-  check(session_->exchange(pipeline), text, kUndoTransaction);
+  check(exchange(pipeline), text, kUndoTransaction);
+  transaction_ = statement.kind == statement_kind::begin_snapshot ? transaction_kind::snapshot
+                                                                  : transaction_kind::write;
 }
 
 void postgres_connection::finish(statement_kind kind) {
   auto const* const sql = kind == statement_kind::commit ? "COMMIT" : "ROLLBACK";
-  if (session_->state() == transaction_state::none) {
-    throw sql::error{SQLITE_ERROR, fmt::format("{}: no transaction is active", sql)};
-  }
-  auto const results = session_->exchange(std::array{command{.sql = sql}});
-  if (kind == statement_kind::commit) {
-    check_commit();
-  }
-  check(results, sql, kUndoTransaction);
-  if (results.front().command_tag() != sql) {
-    throw sql::error{SQLITE_ABORT, "COMMIT: the transaction had failed and was rolled back"};
+  auto const commits = kind == statement_kind::commit && transaction_ != transaction_kind::snapshot;
+  try {
+    connect();
+    session_->check_usable();
+    transaction_ = transaction_kind::none;
+    if (session_->state() == transaction_state::none) {
+      throw sql::error{SQLITE_ERROR, fmt::format("{}: no transaction is active", sql)};
+    }
+    auto const results = exchange(std::array{command{.sql = sql}}, commits);
+    check(results, sql, kUndoTransaction);
+    if (results.front().command_tag() != sql) {
+      throw sql::error{SQLITE_ABORT, "COMMIT: the transaction had failed and was rolled back"};
+    }
+  } catch (unavailable const&) {
+    transaction_ = transaction_kind::none;  // the server rolls it back
+    if (commits) {
+      throw;
+    }
   }
 }
 
 std::vector<result> postgres_connection::send_guarded(statement_kind kind,
                                                       std::span<command const> body,
                                                       std::string_view sql) {
-  while (true) {
-    try {
-      return send_once(kind, body, sql);
-    } catch (sql::error const& e) {
-      if (!do_reads_wait_ || kind != statement_kind::read || e.primary_code() != SQLITE_BUSY) {
-        throw;
-      }
-      report_failure("a query that is run again", e);
-    }
-  }
-}
-
-std::vector<result> postgres_connection::send_once(statement_kind kind,
-                                                   std::span<command const> body,
-                                                   std::string_view sql) {
   auto const is_alone = session_->state() == transaction_state::none;
   auto const needs_fence =
       is_alone && changes_data(kind) && !pass_fence_.empty() && !options_.is_read_only;
@@ -329,10 +419,7 @@ std::vector<result> postgres_connection::send_once(statement_kind kind,
     pipeline.push_back(needs_fence ? kCommit : kRelease);
   }
 
-  auto results = session_->exchange(pipeline);
-  if (is_alone && changes_data(kind)) {
-    check_commit();
-  }
+  auto results = exchange(pipeline, is_alone && changes_data(kind));
   check(results, sql, recovery);
   results.erase(results.begin(), results.begin() + leading);
   results.resize(body.size());
@@ -347,24 +434,16 @@ void postgres_connection::check(std::vector<result> const& results,
     return;
   }
   auto const is_deposed = failure->sqlstate() == kDeposedState;
-  if (is_deposed && options_.doubt == on_doubt::end_process) {
+  if (is_deposed && is_leaders()) {
     end_process(describe(*failure));
   }
   if (session_->state() == transaction_state::failed && !recovery.empty()) {
-    session_->exchange(recovery);  // if this fails too, so does COMMIT
+    exchange(recovery);  // if this fails too, so does COMMIT
   }
   if (is_deposed) {
     throw deposed{describe(*failure)};
   }
   throw to_error(*failure, sql);
-}
-
-// When the wait for the standby is cancelled, the server only warns and then reports success.
-void postgres_connection::check_commit() {
-  if (!session_->warning().empty()) {
-    session_->give_up(fmt::format(
-        "PostgreSQL warned at a commit (SQLSTATE {}); it may not be durable", session_->warning()));
-  }
 }
 
 result postgres_connection::note_changes(result done) {

@@ -23,7 +23,8 @@ class postgres_connection final : public sql::connection_backend {
   // Connects at the first statement, unless connect() is called before.
   postgres_connection(database, connect_options);
 
-  // Does nothing if it has succeeded before. Throws connection_lost.
+  // Does nothing if it has succeeded before, but a leader replaces a connection that is gone.
+  // Throws connection_lost or unavailable.
   void connect();
 
   sql::dialect speaks() const override { return sql::dialect::postgres; }
@@ -38,11 +39,23 @@ class postgres_connection final : public sql::connection_backend {
   void let_reads_wait() { do_reads_wait_ = true; }
 
  private:
+  enum class transaction_kind : std::uint8_t { none, snapshot, write };
+
+  bool is_leaders() const { return options_.doubt == on_doubt::end_process; }
+  void open_session();
+  void close_session();
+  [[noreturn]] void fail_unavailable(std::string const& why);
+  // `commits`: if the answer is lost, the outcome is unknown.
+  std::vector<result> exchange(std::span<command const>, bool commits = false);
+  template <typename Run>
+  result repeating_reads(statement_kind, Run const&);
+
   milliseconds statement_limit() const;
   std::string final_text(translated_statement const&, wire_parameters const&);
   std::string conflict_clause(std::string const& table);
   void forget_prepared();
 
+  result run_cached(std::string_view source, translated_statement const&, wire_parameters const&);
   result run_once(translated_statement const&, wire_parameters const&);
   void begin(translated_statement const&);
   void finish(statement_kind);
@@ -50,18 +63,18 @@ class postgres_connection final : public sql::connection_backend {
   std::vector<result> send_guarded(statement_kind,
                                    std::span<command const> body,
                                    std::string_view sql);
-  std::vector<result> send_once(statement_kind,
-                                std::span<command const> body,
-                                std::string_view sql);
   // Throws the first failure, after it has made the connection usable again.
   void check(std::vector<result> const&, std::string_view sql, std::span<command const> recovery);
-  void check_commit();
   result note_changes(result);
 
   database where_;
   connect_options options_;
   std::unique_ptr<session> session_;
   std::string pass_fence_;  // the statement; empty on an unfenced connection
+  std::uint64_t pauses_before_session_ = 0;
+  std::vector<std::string> session_settings_;  // the caller's SET statements, each once
+  // As the caller sees it: it stays open when the session is lost.
+  transaction_kind transaction_ = transaction_kind::none;
   bool do_reads_wait_ = false;
   std::int64_t changes_ = 0;
   std::map<std::string, std::shared_ptr<translated_statement const>, std::less<>> translations_;

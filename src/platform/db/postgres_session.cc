@@ -7,6 +7,7 @@
 #include <libpq-fe.h>
 #include <poll.h>
 
+#include "platform/base/lease_deadline.h"
 #include "platform/db/postgres_errors.h"
 #include "platform/db/spare_connections.h"
 
@@ -37,6 +38,19 @@ transaction_state state_of(PGconn const* handle) {
   }
 }
 
+// Like poll(), until the lease was renewed in two seconds in a row or the leader stops.
+int poll_during_stall(pollfd& socket) {
+  constexpr auto kSliceMs = 1000;
+  for (auto renewed_slices = 0; renewed_slices < 2 && are_pauses_allowed();) {
+    auto const deadline = lease_deadline();
+    if (auto const ready = ::poll(&socket, 1, kSliceMs); ready != 0) {
+      return ready;
+    }
+    renewed_slices = lease_deadline() != deadline ? renewed_slices + 1 : 0;
+  }
+  return 0;
+}
+
 }  // namespace
 
 session::session(std::string const& url, milliseconds timeout)
@@ -47,7 +61,7 @@ session::session(std::string const& url, milliseconds timeout)
   }
 }
 
-std::vector<result> session::exchange(std::span<command const> commands) {
+std::vector<result> session::exchange(std::span<command const> commands, wait_limit limit) {
   auto const guard = std::lock_guard{mutex_};
   check_usable();
   warning_.clear();
@@ -55,7 +69,7 @@ std::vector<result> session::exchange(std::span<command const> commands) {
     send(next);
   }
   send({.what = command::action::sync});
-  auto results = receive();
+  auto results = receive(limit);
   state_ = state_of(handle_.get());
   last_exchange_ = std::chrono::steady_clock::now();
   return results;
@@ -90,11 +104,11 @@ void session::send(command const& next) {
   }
 }
 
-std::vector<result> session::receive() {
+std::vector<result> session::receive(wait_limit limit) {
   auto results = std::vector<result>{};
   while (unanswered_syncs_ > 0) {
     while (PQisBusy(handle_.get()) != 0) {
-      wait_for_server();
+      wait_for_server(limit);
     }
     auto next = result{PQgetResult(handle_.get())};
     if (next.get() == nullptr) {  // the end of one command's results
@@ -112,7 +126,7 @@ std::vector<result> session::receive() {
   return results;
 }
 
-void session::wait_for_server() {
+void session::wait_for_server(wait_limit limit) {
   auto const unsent = PQflush(handle_.get());
   if (unsent < 0) {
     give_up_with_libpq_error();
@@ -123,7 +137,10 @@ void session::wait_for_server() {
   auto socket = pollfd{.fd = PQsocket(handle_.get()),
                        .events = static_cast<short>(unsent > 0 ? POLLIN | POLLOUT : POLLIN),
                        .revents = 0};
-  auto const ready = ::poll(&socket, 1, static_cast<int>(timeout_.count()));
+  auto ready = ::poll(&socket, 1, static_cast<int>(timeout_.count()));
+  if (ready == 0 && limit == wait_limit::stall) {
+    ready = poll_during_stall(socket);
+  }
   if (ready == 0 || (ready < 0 && errno != EINTR)) {
     give_up(fmt::format("PostgreSQL did not answer within {} ms", timeout_.count()));
   }
@@ -138,14 +155,24 @@ void session::give_up_with_libpq_error() {
 }
 
 void session::give_up(std::string const& why) {
-  if (doubt_ == on_doubt::end_process) {
-    end_process(why);
-  }
   auto const guard = std::lock_guard{mutex_};
   handle_.reset();
   state_ = transaction_state::none;
   lost_because_ = why;
   throw connection_lost{why};
+}
+
+bool session::is_closed() {
+  auto const guard = std::lock_guard{mutex_};
+  if (!handle_) {
+    return true;
+  }
+  // Unless it was pinged, the server sends nothing but the reason for closing.
+  auto socket =
+      pollfd{.fd = PQsocket(handle_.get()),
+             .events = static_cast<short>(POLLRDHUP | (unanswered_syncs_ > 0 ? 0 : POLLIN)),
+             .revents = 0};
+  return ::poll(&socket, 1, 0) > 0;
 }
 
 void session::check_usable() const {

@@ -34,6 +34,13 @@ struct command {
 
 enum class transaction_state : std::uint8_t { none, open, failed };
 
+enum class wait_limit : std::uint8_t {
+  timeout,
+  // Beyond the timeout while the lease is not renewed either: then the whole database is stalled,
+  // as by a lost standby, and the answer may still come.
+  stall,
+};
+
 // A libpq connection in pipeline mode on a non-blocking socket. It never cancels a query: that
 // would turn a commit that waits for the standby into a success. It closes the socket instead.
 class session {
@@ -43,9 +50,11 @@ class session {
 
   // Sends the commands and a final sync in one round trip. Returns a result for each command that
   // is no sync, and one more if an implicit commit failed.
-  std::vector<result> exchange(std::span<command const>);
+  std::vector<result> exchange(std::span<command const>, wait_limit = wait_limit::timeout);
 
-  // Closes the socket, then throws connection_lost or ends the process.
+  // Whether the server has closed the connection since the last exchange. It sends nothing.
+  bool is_closed();
+  // Closes the socket, then throws connection_lost.
   [[noreturn]] void give_up(std::string const& why);
   // Throws connection_lost if the session was given up.
   void check_usable() const;
@@ -57,20 +66,18 @@ class session {
   transaction_state state() const { return state_; }
   // The SQLSTATE of a warning during the last exchange; empty if there was none.
   std::string const& warning() const { return warning_; }
-  void set_doubt(on_doubt doubt) { doubt_ = doubt; }
   void set_timeout(milliseconds timeout) { timeout_ = timeout; }
 
  private:
   void send(command const&);
-  std::vector<result> receive();
-  void wait_for_server();
+  std::vector<result> receive(wait_limit);
+  void wait_for_server(wait_limit);
   [[noreturn]] void give_up_with_libpq_error();
   void ping_until(std::stop_token const&);
 
   std::string warning_;
   connection_handle handle_;
   milliseconds timeout_;
-  on_doubt doubt_ = on_doubt::throw_error;
   std::string lost_because_;
 
   // Shared with the ping thread, like the handle. Recursive because an exchange can give up.

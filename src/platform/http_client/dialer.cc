@@ -166,12 +166,11 @@ void dialer::impl::connect(found_name const& name) {
   if (at == trips.end()) {  // too late
     return;
   }
-  if (name.addresses.empty()) {
+  if (name.addresses.empty() || is_paused()) {
     end(name.trip, std::unexpected{no_answer::unreachable});
   } else if (!allows(options.rules, name.addresses)) {
     end(name.trip, std::unexpected{no_answer::not_allowed});
   } else {
-    require_lease();
     set_up(*at->second, name.trip, name.addresses, options.trusted);
     CHECK(curl_multi_add_handle(multi.get(), at->second->handle.get()) == CURLM_OK);
   }

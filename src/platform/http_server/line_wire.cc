@@ -5,8 +5,6 @@
 
 #include <boost/asio/write.hpp>
 
-#include "platform/base/lease_deadline.h"
-
 namespace chepiao::http {
 
 line_wire::line_wire(stream over, std::size_t text_max)
@@ -45,7 +43,6 @@ void line_wire::read(on_text tell) {
 }
 
 void line_wire::write(std::string text, on_done tell) {
-  require_lease();
   out_ = std::move(text);
   boost::asio::async_write(stream_, boost::asio::buffer(out_),
                            [tell = std::move(tell)](error_code ec, std::size_t) { tell(ec); });

@@ -5,7 +5,6 @@
 #include <boost/asio/write.hpp>
 
 #include "platform/base/check.h"
-#include "platform/base/lease_deadline.h"
 #include "platform/http_server/web_socket.h"
 
 namespace chepiao::http {
@@ -29,7 +28,6 @@ void plain_session::read_some(boost::asio::mutable_buffer into) {
 }
 
 void plain_session::write_all(write_buffers const& bytes) {
-  require_lease();
   auto done = [self = self()](error_code ec, std::size_t) { self->on_written(ec); };
   // The system call for one buffer is the cheaper one.
   if (bytes[1].size() == 0) {

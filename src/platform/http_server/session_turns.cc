@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "platform/base/lease_deadline.h"
 #include "platform/http_server/exchange.h"
 #include "platform/http_server/session.h"
 #include "platform/http_server/sse_stream.h"
@@ -86,7 +87,8 @@ void session::stream_changed() {
 }
 
 void session::go_on_streaming(stream_writer::next next) {
-  switch (next) {
+  // The client of a paused leader connects again, and finds the successor if there is one.
+  switch (is_paused() ? stream_writer::next::close : next) {
     case stream_writer::next::write:
       set_deadline(thread_->shared().options.write_deadline);
       write_all({boost::asio::buffer(out_), {}});

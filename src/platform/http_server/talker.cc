@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "platform/base/failure.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::http {
@@ -85,6 +86,10 @@ void talker::on_heard(error_code ec, std::string text) {
   if (phase_ != phase::listening) {
     return;
   }
+  if (is_paused()) {
+    end();
+    return;
+  }
   phase_ = phase::thinking;
   deadline_.reset();
   // Whoever throws drops what it owes, and that ends the conversation.
@@ -111,7 +116,7 @@ void talker::say(talk::answer given) {
     return;
   }
   is_last_ = given.is_last;
-  if (given.text.empty() && is_last_) {
+  if ((given.text.empty() && is_last_) || is_paused()) {
     end();
     return;
   }

@@ -5,7 +5,6 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
-#include "platform/base/lease_deadline.h"
 #include "platform/http_server/line_wire.h"
 #include "platform/http_server/tls_records.h"
 #include "platform/http_server/web_socket.h"
@@ -38,7 +37,6 @@ void tls_session::read_some(boost::asio::mutable_buffer into) {
 }
 
 void tls_session::write_all(write_buffers const& bytes) {
-  require_lease();
   // One buffer for all connections of the thread stays in the processor's cache.
   thread_local auto records = std::string{};
   records.clear();

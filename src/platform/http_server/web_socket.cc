@@ -12,7 +12,6 @@
 #include <boost/beast/websocket/ssl.hpp>
 #include <boost/beast/websocket/stream.hpp>
 
-#include "platform/base/lease_deadline.h"
 #include "platform/http_server/characters.h"
 
 namespace chepiao::http {
@@ -72,7 +71,6 @@ class web_socket final : public text_wire {
   }
 
   void write(std::string text, on_done tell) override {
-    require_lease();
     out_ = std::move(text);
     socket_.async_write(boost::asio::buffer(out_),
                         [tell = std::move(tell)](error_code ec, std::size_t) { tell(ec); });

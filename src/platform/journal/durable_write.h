@@ -13,8 +13,8 @@
 
 namespace chepiao::journal {
 
-// Another session of the database holds a lock. Nothing was written, and a later append may
-// succeed.
+// Another session of the database holds a lock, or the database is away. Nothing was written, and a
+// later append may succeed.
 class storage_locked : public storage_failure {
  public:
   explicit storage_locked(std::string const& what)

@@ -177,7 +177,7 @@ struct postgres_log::impl {
     }
   }
 
-  // Runs `write`, which stores rows up to `last`. Only a lock leaves the outcome certain.
+  // Runs `write`, which stores rows up to `last`. Only SQLITE_BUSY leaves the outcome certain.
   template <typename Write>
   void commit(row const& last, Write const& write) {
     CHECK(writes);

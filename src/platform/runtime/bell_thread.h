@@ -21,7 +21,8 @@ class bell_thread {
   bell_thread(char const* name, pace how) : name_{name}, pace_{how} {}
   ~bell_thread();  // stop()
 
-  // `work` says how long there will be nothing to do; it must not throw. Once.
+  // `work` says how long there will be nothing to do; it may throw only storage_failure, which is
+  // logged and tried again. Once.
   void start(std::function<milliseconds()> work);
   void ring();  // any thread; also before it starts
   void stop();  // waits for a piece of work that is being done

@@ -7,6 +7,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/runtime/job_record.h"
 #include "platform/text/utf8.h"
 
@@ -120,7 +121,8 @@ bool job_board::run_next() {
   if (next == entries_.end()) {
     return false;
   }
-  next->is_asked_for = false;
+  auto const was_asked_for = std::exchange(next->is_asked_for, false);
+  auto const leader_pauses = pauses_ended();
   next->is_running = true;
   next->history.started_at = now;
   lock.unlock();
@@ -135,6 +137,9 @@ bool job_board::run_next() {
   said = shortened(said, kSaidBytesMax);
   lock.lock();
   next->is_running = false;
+  // A job that a pause of the cluster's leader has cut short gets one more run.
+  next->is_asked_for = outcome == job_outcome::failed && !was_asked_for &&
+                       (is_paused() || pauses_ended() != leader_pauses);
   next->history.ended_at = time_.now();
   next->history.outcome = outcome;
   next->history.said = std::move(said);

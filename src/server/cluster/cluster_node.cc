@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "agency/tasks/standby_snapshots.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/cluster/membership.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/mount.h"
@@ -150,8 +151,9 @@ struct cluster_node::impl {
     for (auto const& node : status.nodes) {
       lag = node.name == options.node ? status.lag_of(node) : lag;
     }
-    list.gauge("chepiao_cluster_leader", "1 on the leader, once it has taken over.",
-               flag(is_leading));
+    list.gauge("chepiao_cluster_leader",
+               "1 on the leader, once it has taken over, unless it is paused.",
+               flag(is_leading && !is_paused()));
     list.gauge("chepiao_cluster_node_fit",
                "0 while this node has a problem that bars its election.", flag(member.is_fit()));
     list.gauge("chepiao_cluster_epoch", "Rises with every takeover.", status.lease.epoch);
@@ -339,7 +341,7 @@ std::shared_ptr<void> cluster_node::accept_peers(server& backend,
   own.close_follower();
   own.member.report_from([&own, &backend] {
     return own.report(backend.sales.writer.figures().durable_seq,
-                      backend.catalog.current()->version, true);
+                      backend.catalog.current()->version, !is_paused());
   });
   return {nullptr, [&own, peers](void* /*nothing*/) {
             own.is_leading = false;

@@ -70,11 +70,15 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
           "PostgreSQL, or --allow-no-standby",
           "数据库没有同步备库；请设置 synchronous_standby_names 或 --allow-no-standby"};
     }
-    warnings.emplace_back("commits do not wait for a standby, so a lost disk loses data.");
+    warnings.emplace_back(
+        "commits do not wait for a standby, so a lost disk loses data unless the storage is "
+        "replicated.");
   } else if (!replication.is_satisfied()) {
-    out.failures.push_back(
-        fmt::format("commits wait for {} synchronous standbys, and {} are there.",
-                    replication.required_standbys, replication.synchronous_standbys));
+    // A provider may hide its standbys.
+    auto& findings = node.allows_no_standby ? warnings : out.failures;
+    findings.push_back(fmt::format("commits wait for {} synchronous standbys, and {} are visible.",
+                                   replication.required_standbys,
+                                   replication.synchronous_standbys));
   }
   auto const nodes = cluster::has_cluster_tables(db) ? cluster::read_reports(db)
                                                      : std::vector<cluster::node_report>{};
@@ -82,7 +86,7 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
     if (each.code == cluster::kSettingsDiffer && cluster::is_alone(options, nodes)) {
       warnings.push_back(fmt::format("this node would change the cluster's {}.", each.detail));
     } else {
-      out.failures.push_back(cluster::describe(each));
+      out.failures.push_back(cluster::describe(each, options.node));
     }
   }
   check_other_nodes(db, options, nodes, out);

@@ -43,13 +43,13 @@ void put_in_envelope(http::response& response) {
   }
 }
 
-http::handler with_envelope(http::handler forward) {
-  return [forward = std::move(forward)](http::request&& request, reply_to reply) {
-    forward(std::move(request), amending(std::move(reply), put_in_envelope));
+}  // namespace
+
+http::handler with_envelope(http::handler next) {
+  return [next = std::move(next)](http::request&& request, reply_to reply) {
+    next(std::move(request), amending(std::move(reply), put_in_envelope));
   };
 }
-
-}  // namespace
 
 std::vector<http::route> forwarded_routes(std::vector<http::route> const& local,
                                           http::handler const& forward) {

@@ -42,7 +42,7 @@ void leader_probe::start() {
     if (silence_() >= kProbeInterval) {
       auto request = http::request{};
       request.method = "GET";
-      request.path = "/healthz";
+      request.path = "/leaderz";
       request.peer = "127.0.0.1";
       forwarder_.forward(std::move(request), std::make_unique<probe_responder>(answered_at_));
     }

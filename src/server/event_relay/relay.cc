@@ -122,7 +122,9 @@ std::expected<milliseconds, delivery_failure> relay::impl::step(std::stop_token 
   }
   auto& current = *pending;
   if (current.delivered < current.events.size()) {
-    require_lease();
+    if (is_paused()) {
+      return kPollInterval;
+    }
     auto const sent = to.sink->deliver(std::span{current.events}.subspan(current.delivered), stop);
     if (!sent) {
       return std::unexpected{sent.error()};

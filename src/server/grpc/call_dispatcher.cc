@@ -9,7 +9,6 @@
 #include <grpcpp/alarm.h>
 
 #include "platform/base/failure.h"
-#include "platform/base/lease_deadline.h"
 #include "platform/http_server/response_writer.h"
 #include "server/grpc/reflection.h"
 #include "server/grpc/reply.h"
@@ -178,7 +177,6 @@ class unary_call final : public grpc::ServerGenericBidiReactor,
   void send(http::response response) {
     auto const outcome = encode(std::move(response));
     auto status = apply_reply(context_, outcome);
-    require_lease();
     if (!status.ok()) {
       Finish(std::move(status));
       return;

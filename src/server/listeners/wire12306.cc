@@ -29,7 +29,8 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                                              server& backend,
                                              std::vector<http::route> const& api,
                                              std::string const& site,
-                                             monitoring& monitor) {
+                                             monitoring& monitor,
+                                             route_middleware const& outermost) {
   if (arguments.wire12306.empty()) {
     return nullptr;
   }
@@ -46,8 +47,8 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
   auto const with = settings_of(arguments, site);
   auto listener = std::make_unique<http::server>(
       options,
-      monitor.public_routes(with_known_clients(compat_routes(backend, api, with),
-                                               trusted_proxies{arguments.proxies})),
+      monitor.public_routes(outermost(with_known_clients(compat_routes(backend, api, with),
+                                                         trusted_proxies{arguments.proxies}))),
       api::wire12306::elsewhere(with));
   listener->start();
   return listener;

@@ -1,5 +1,7 @@
 #include "server/wiring/platform_modules.h"
 
+#include "platform/base/lease_deadline.h"
+
 namespace chepiao::app {
 
 void jobs_module::start() {
@@ -11,8 +13,12 @@ void jobs_module::start() {
                    return schedule.day_start(schedule.today(now) + days);
                  });
   if (env_.overrides.with_timers) {
-    runner_.start(
-        [this] { return board_->run_next() ? milliseconds{0} : env_.until(board_->next_due()); });
+    runner_.start([this] {
+      if (is_paused()) {
+        return milliseconds{1000};
+      }
+      return board_->run_next() ? milliseconds{0} : env_.until(board_->next_due());
+    });
   }
 }
 

@@ -5,6 +5,7 @@
 #include "platform/base/lease_deadline.h"
 #include "platform/cluster/cluster_status.h"
 #include "platform/cluster/lease.h"
+#include "test/platform/cluster/serving_leader.h"
 
 namespace chepiao::cluster {
 namespace {
@@ -58,11 +59,31 @@ TEST(lease_watch, counts_a_grace_from_the_lapse_or_the_release) {
   EXPECT_TRUE(watch.has_lapsed_for(2s, 22s));
 }
 
-TEST(lease_deadline, ends_the_process_once_it_has_passed) {
+TEST(lease_watch, starts_again_once_after_an_outage) {
+  auto watch = lease_watch{};
+  watch.observe(held_by_a(7), 10s);
+  watch.observe(held_by_a(7), 60s);
+  EXPECT_FALSE(watch.has_lapsed(62s));
+  EXPECT_TRUE(watch.has_lapsed(63s));
+  watch.observe(held_by_a(7), 70s);
+  EXPECT_TRUE(watch.has_lapsed(70s));
+}
+
+TEST(lease_deadline, ends_a_process_that_may_not_pause) {
   set_lease_deadline(boot_time() + 1h);
-  require_lease();
+  EXPECT_FALSE(is_paused());
   clear_lease_deadline();
-  EXPECT_EXIT((set_lease_deadline(boot_time()), require_lease()), testing::ExitedWithCode(70), "");
+  EXPECT_EXIT((set_lease_deadline(boot_time()), is_paused()), testing::ExitedWithCode(70), "");
+}
+
+TEST(lease_deadline, pauses_a_serving_leader_until_the_next_renewal) {
+  auto const leader = test::serving_leader{};
+  auto const before = pauses_ended();
+  set_lease_deadline(boot_time());
+  EXPECT_TRUE(is_paused());
+  set_lease_deadline(boot_time() + 1h);
+  EXPECT_FALSE(is_paused());
+  EXPECT_EQ(pauses_ended(), before + 1);
 }
 
 TEST(cluster_status, names_each_nodes_role_and_lag) {

@@ -15,6 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "test/platform/cluster/serving_leader.h"
 #include "test/platform/db/postgres_fixture.h"
 #include "test/support/temporary_folder.h"
 
@@ -24,6 +25,7 @@ namespace {
 using postgres::connection_lost;
 using postgres::deposed;
 using postgres::on_doubt;
+using postgres::unavailable;
 using testing::ExitedWithCode;
 using testing::HasSubstr;
 using testing::Not;
@@ -149,20 +151,81 @@ TEST_F(postgres_failure, never_uses_a_lost_connection_again) {
   EXPECT_EQ(ids(), "");
 }
 
-TEST_F(postgres_failure, ends_the_process_when_the_connection_is_lost) {
-  auto const write_after_loss = [&] {
-    auto db = writer(1, on_doubt::end_process);
-    terminate(db);
+TEST_F(postgres_failure, ends_a_leader_that_loses_the_connection_during_a_commit) {
+  at_commit("PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(60)");
+  auto const leader = test::serving_leader{};
+  EXPECT_EXIT(writer(1, on_doubt::end_process).execute(kInsertOne), ExitedWithCode(70), "");
+  EXPECT_EXIT(writer(1, on_doubt::end_process)
+                  .execute(fmt::format("BEGIN IMMEDIATE; {}; COMMIT", kInsertOne)),
+              ExitedWithCode(70), "");
+}
+
+TEST_F(postgres_failure, replaces_a_leaders_idle_connection_with_its_settings_and_fence) {
+  auto const leader = test::serving_leader{};
+  auto db = writer(1, on_doubt::end_process);
+  db.execute("SET plan_cache_mode = force_custom_plan");
+  run_once(db, "INSERT INTO items (id) VALUES (?)", 1);
+  terminate(db);
+  run_once(db, "INSERT INTO items (id) VALUES (?)", 2);
+  EXPECT_EQ(ids(), "1 2");
+  EXPECT_EQ(db.query_text("SHOW plan_cache_mode"), "force_custom_plan");
+  terminate(db);
+  take_over(2);
+  EXPECT_EXIT(db.execute("DELETE FROM items"), ExitedWithCode(70), "");
+  EXPECT_EQ(ids(), "1 2");
+}
+
+TEST_F(postgres_failure, fails_the_rest_of_a_transaction_that_a_leader_has_lost) {
+  auto const leader = test::serving_leader{};
+  auto db = writer(1, on_doubt::end_process);
+  postgres::let_reads_wait(db);
+  {
+    auto work = transaction{db};
     db.execute(kInsertOne);
-  };
-  EXPECT_EXIT(write_after_loss(), ExitedWithCode(70), "");
+    EXPECT_THROW(db.query_text("SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(60)"),
+                 unavailable);
+    EXPECT_THROW(db.execute("INSERT INTO items (id) VALUES (2)"), unavailable);
+    EXPECT_THROW(work.commit(), unavailable);
+  }
+  db.execute("INSERT INTO items (id) VALUES (3)");
+  EXPECT_EQ(ids(), "3");
+}
+
+TEST_F(postgres_failure, sends_nothing_while_the_leader_is_paused) {
+  auto const leader = test::serving_leader{};
+  auto db = writer(1, on_doubt::end_process);
+  auto idle = writer(1, on_doubt::end_process);
+  auto const before = idle.query_text("SELECT pg_backend_pid()");
+  {
+    auto work = transaction{db};
+    db.execute(kInsertOne);
+    expire_lease_deadline();
+    EXPECT_THROW(work.commit(), unavailable);
+  }
+  EXPECT_EQ(test::error_code_of([&] { db.execute(kInsertOne); }), SQLITE_BUSY);
+  test::serving_leader::renew();
+  db.execute("INSERT INTO items (id) VALUES (2)");
+  EXPECT_EQ(ids(), "2");
+  EXPECT_NE(idle.query_text("SELECT pg_backend_pid()"), before) << "the primary may be another";
+}
+
+TEST_F(postgres_failure, waits_for_a_leaders_commit_while_the_lease_is_not_renewed_either) {
+  at_commit("PERFORM pg_sleep(0.3)");
+  auto const leader = test::serving_leader{};
+  auto db = writer(1, on_doubt::end_process);
+  postgres::set_timeout(db, milliseconds{50});
+  db.execute(kInsertOne);
+  EXPECT_EQ(ids(), "1");
 }
 
 TEST_F(postgres_failure, gives_up_on_a_server_that_does_not_answer) {
   auto db = writer();
+  auto const backend = db.query_text("SELECT pg_backend_pid()");
   postgres::set_timeout(db, milliseconds{50});
   EXPECT_THAT([&] { db.execute("SELECT pg_sleep(2)"); },
               ThrowsMessage<connection_lost>(HasSubstr("did not answer within 50 ms")));
+  // Its snapshot would keep a later test from erasing rows.
+  admin().execute(fmt::format("SELECT pg_terminate_backend({}, 60000)", backend));
 }
 
 TEST_F(postgres_failure, gives_up_on_a_lock_and_keeps_the_connection) {
@@ -182,7 +245,7 @@ TEST_F(postgres_failure, gives_up_on_a_lock_and_keeps_the_connection) {
 TEST_F(postgres_failure, lets_a_read_outwait_a_lock_if_asked_to) {
   auto db = writer();
   db.execute("SET lock_timeout = 1");
-  postgres::let_reads_wait_for_locks(db);
+  postgres::let_reads_wait(db);
   auto blocker = admin();
   auto lock = transaction{blocker};
   blocker.execute("LOCK items");

@@ -8,6 +8,7 @@
 
 #include "platform/http_client/checked_socket.h"
 #include "platform/http_client/dialer.h"
+#include "test/platform/cluster/serving_leader.h"
 #include "test/platform/http_client/asking.h"
 #include "test/platform/http_client/names.h"
 
@@ -325,6 +326,17 @@ TEST_F(callback, asks_once_for_a_name) {
   EXPECT_EQ(names.asked(), 1);
   EXPECT_EQ(why_not(ask(out, {.url = here("http://turning.example:PORT/")})),
             no_answer::not_allowed);
+}
+
+TEST_F(callback, is_not_made_by_a_paused_leader) {
+  auto const leader = chepiao::test::serving_leader{};
+  auto names = invented_names{};
+  auto out = dialer{{.rules = {.anywhere = true}}, names};
+  expire_lease_deadline();
+  EXPECT_EQ(why_not(ask(out, {.url = here("http://127.0.0.1:PORT/")})), no_answer::unreachable);
+  EXPECT_EQ(canary.connections(), 0);
+  chepiao::test::serving_leader::renew();
+  EXPECT_EQ(ask(out, {.url = here("http://127.0.0.1:PORT/")})->status, 200);
 }
 
 TEST_F(callback, is_not_led_on_by_an_answer) {

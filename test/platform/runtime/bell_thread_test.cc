@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/base/failure.h"
+
 namespace chepiao {
 namespace {
 
@@ -30,6 +32,19 @@ TEST(bell_thread, works_when_somebody_rings) {
   thread.ring();
   thread.stop();
   EXPECT_EQ(done, all);
+}
+
+TEST(bell_thread, survives_a_storage_failure) {
+  auto done = std::atomic<int>{0};
+  auto thread = bell_thread{"test"};
+  thread.start([&]() -> milliseconds {
+    ++done;
+    done.notify_all();
+    throw storage_failure{failure_cause::store_error, "the table is locked"};
+  });
+  wait_for(done, 1);
+  thread.ring();
+  wait_for(done, 2);
 }
 
 TEST(bell_thread, works_again_when_it_is_due) {

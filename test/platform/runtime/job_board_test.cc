@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "test/platform/cluster/serving_leader.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
 
@@ -81,6 +82,24 @@ TEST_F(job_board_at_work, leaves_out_what_is_paused_unless_asked) {
   EXPECT_TRUE(open().list()[0].history.is_paused);
   ASSERT_TRUE(board.resume("sweep").has_value());
   EXPECT_EQ(board.ask_for("dance").error().code, refusal_code::unknown_job);
+}
+
+TEST_F(job_board_at_work, runs_a_job_once_more_that_failed_while_the_leader_paused) {
+  auto const leader = test::serving_leader{};
+  auto runs = 0;
+  auto const work = [&]() -> std::string {
+    ++runs;
+    expire_lease_deadline();
+    test::serving_leader::renew();
+    throw std::runtime_error{"the database is away"};
+  };
+  auto board = job_board{{{.name = "fall", .text_zh = "", .text_en = "", .at = {}, .work = work}},
+                         folder_.path() / "jobs",
+                         files_,
+                         clock_,
+                         midnight};
+  run_all(board);
+  EXPECT_EQ(runs, 2);
 }
 
 TEST_F(job_board_at_work, starts_afresh_when_its_file_is_damaged) {
