@@ -1,5 +1,5 @@
 // One chepiao node under a supervisor that restarts it whenever it ends, as systemd does.
-import { appendFileSync } from 'node:fs'
+import { appendFileSync, readFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -9,8 +9,16 @@ import { statusOf } from './wait.mjs'
 const RESTART_MS = 100
 const RESTART_AFTER_ERROR_MS = 1000
 
+// The only reasons for exit code 70.
+const REASONS = { takeover: /another node/, 'unknown commit': /outcome of a commit is unknown/, 'starting or stopping': /starting or stopping/ }
+
+function reasonIn(log) {
+  const line = readFileSync(log, 'utf8').split('\n').findLast((each) => /exiting|can no longer be trusted|supervisor: /.test(each)) ?? ''
+  return Object.keys(REASONS).find((reason) => REASONS[reason].test(line))
+}
+
 export class Node {
-  /** How each of its processes ended: {outcome, signal, wasReady}, with the last signal that we sent to it. */
+  /** How each of its processes ended: {outcome, reason, signal, wasReady}, with the last signal that we sent to it. */
   exits = []
   #isWanted = false
   #supervision
@@ -44,8 +52,10 @@ export class Node {
       this.process = this.processes.start(this.name, this.program, ['serve', ...this.flags], { env: this.env })
       run.outcome = await this.process.exited
       if (this.processes.isClosed) return
+      const log = join(this.processes.logs, `${this.name}.log`)
+      if (run.outcome === 70) run.reason = reasonIn(log)
       this.exits.push(run)
-      appendFileSync(join(this.processes.logs, `${this.name}.log`), `${new Date().toISOString()} supervisor: ended with ${run.outcome}\n`)
+      appendFileSync(log, `${new Date().toISOString()} supervisor: ended with ${run.outcome}\n`)
       if (this.#isWanted) await sleep(run.outcome === 1 ? RESTART_AFTER_ERROR_MS : RESTART_MS)
     }
   }

@@ -52,9 +52,9 @@ async function statusFindings({ stack }) {
   return roles === undefined ? [] : [roles]
 }
 
-// 70: the node was in doubt. 1: it could not start, because the database was away.
-function isExpectedExit({ outcome, signal, wasReady }) {
-  return outcome === 70 || (outcome === 1 && !wasReady) || (outcome === 0 && signal === 'SIGTERM') || (outcome === 'SIGKILL' && signal === 'SIGKILL')
+// 1: it could not start, because the database was away.
+function isExpectedExit({ outcome, reason, signal, wasReady }) {
+  return (outcome === 70 && reason !== undefined) || (outcome === 1 && !wasReady) || (outcome === 0 && signal === 'SIGTERM') || (outcome === 'SIGKILL' && signal === 'SIGKILL')
 }
 
 /** The checks that need no working cluster. */
@@ -63,7 +63,7 @@ export function checkRecords({ stack, gateways, ledger, workload, report }) {
   report.note('every server error is a 503 with Retry-After', gateways.violations)
   report.note(REVOKED, ledger.revivedTokens)
   for (const node of stack.nodes) {
-    for (const { outcome } of node.exits) report.count('exits', outcome)
+    for (const { outcome, reason } of node.exits) report.count('exits', reason ? `${outcome} (${reason})` : outcome)
     report.note('no node crashes', node.exits.filter((exit) => !isExpectedExit(exit)).map(({ outcome }) => `${node.name} ended with ${outcome}`))
   }
   report.acknowledged = ledger.counts()

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../wait.mjs'
 import { duringWrites } from './node-faults.mjs'
 
-async function whileBlocked(links, action, directions) {
+export async function whileBlocked(links, action, directions) {
   for (const link of links) link.block(directions)
   try {
     await action()
@@ -47,7 +47,7 @@ export async function cutPrimaryFromStandbys(drill) {
   const { primary } = await drill.stack.database.untilRedundant()
   await duringWrites(drill)
   await whileBlocked([primary.links.standbys], async () => {
-    await until('the leader to give up', async () => !(await drill.stack.leader()))
+    await until('the leader to pause', async () => !(await drill.stack.leader()))
     await drill.alerts.expect('ChepiaoNoSynchronousStandby')
   })
 }

@@ -1,8 +1,10 @@
 // The sequence of faults for the given counts.
 import { killPrimary } from './database-faults.mjs'
+import * as stalls from './database-stalls.mjs'
 import { killBroker } from './event-stream.mjs'
 import { freezeLeader, killLeader, killLeaderDuringRefund, loseDisk, restartInTurn } from './node-faults.mjs'
 import * as cuts from './partitions.mjs'
+import { setClockAhead, setClockBack, shortenHolds, takeLeadersName } from './unfit-nodes.mjs'
 import { upgrade } from './upgrade.mjs'
 
 function restartOrUpgrade(drill, leader) {
@@ -18,6 +20,8 @@ const FAULTS = {
     cuts.delayLeadersWrites, cuts.cutLeaderFromFollowers, cuts.cutPrimaryFromStandbys, cuts.isolatePrimary,
     cuts.cutLeaderFromDatabase, cuts.cutPrimaryFromEtcd, cuts.cutFollowerFromDatabase,
   ],
+  'database-stalls': [stalls.lockEveryStore, stalls.freezeStandby, stalls.cutEveryNodeFromDatabase, stalls.endEverySession, stalls.lockClusterTables],
+  'unfit-nodes': [setClockAhead, shortenHolds, setClockBack, takeLeadersName],
   'disk-losses': [loseDisk],
   'broker-kills': [killBroker],
   'rolling-restarts': [restartOrUpgrade],
