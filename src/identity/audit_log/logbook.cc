@@ -1,6 +1,7 @@
 #include "identity/audit_log/logbook.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <mutex>
 #include <span>
@@ -20,11 +21,14 @@
 #include "platform/db/store_definition.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kPageMax = std::size_t{200};
+constexpr auto kRecentEntries = std::uint64_t{1000};
+constexpr auto kMarkerName = "expired-entries";
 constexpr auto kDatabase = "logbook.db";
 constexpr auto kEnd = "logbook.end";
 
@@ -83,23 +87,59 @@ logbook_entry entry_in(sql::statement const& row) {
           .outcome = std::string{row.text(7)}};
 }
 
-// Walks the whole chain; `end` is where it leads.
-std::optional<std::string> flaw_in(sql::connection& db, digest256 const& key, book_end& end) {
+digest256 seal_in(sql::statement const& row) {
+  auto out = digest256{};
+  if (auto const stored = row.blob(8); stored.size() == out.size()) {
+    std::ranges::copy(stored, out.begin());
+  }
+  return out;
+}
+
+// The row that stands for the deleted entries up to `last`, and keeps that one's seal. It has a tag
+// of its own, because a checkpoint is public: anybody could cut the log at one.
+logbook_entry expiry_marker(digest256 const& key, book_end const& last, instant at) {
+  auto out = logbook_entry{
+      .number = last.number, .at = at, .peer = {}, .what = kMarkerName, .asked = {}, .outcome = {}};
+  out.outcome = to_hex(seal_of(key, last.seal, out));
+  return out;
+}
+
+// The part of the chain that was checked.
+struct checked_chain {
+  std::uint64_t expired = 0;  // the marker's number, if it begins with one
+  book_end end;
+  instant end_at{};
+};
+
+// Checks the entries after number `from`, up to the first that `is_wanted` declines. The stored
+// seal of entry `from` can be trusted, because the keyed seal of the next entry covers it.
+std::optional<std::string> flaw_after(
+    sql::connection& db,
+    digest256 const& key,
+    std::uint64_t from,
+    checked_chain& chain,
+    std::function<bool(logbook_entry const&)> const& is_wanted = nullptr) {
   constexpr auto kBatchRows = std::uint64_t{1000};  // PostgreSQL sends a whole result at once
   auto rows = db.prepare(fmt::format(
       "SELECT {} FROM entries WHERE number >= ? ORDER BY number LIMIT {}", kColumns, kBatchRows));
-  fill(rows, std::numeric_limits<std::int64_t>::min());
-  while (rows.step()) {
+  fill(rows, from > 0 ? static_cast<std::int64_t>(from) : std::numeric_limits<std::int64_t>::min());
+  auto& end = chain.end;
+  end.number = from > 0 ? from - 1 : 0;
+  for (auto count = std::uint64_t{1}; rows.step(); ++count) {
     auto const entry = entry_in(rows);
-    if (entry.number != end.number + 1) {
+    auto const stored = book_end{.number = entry.number, .seal = seal_in(rows)};
+    if (count == 1 && entry == expiry_marker(key, stored, entry.at)) {
+      chain.expired = entry.number;
+    } else if (entry.number != end.number + 1) {
       return fmt::format("entry {} is missing", end.number + 1);
-    }
-    auto const seal = seal_of(key, end.seal, entry);
-    if (!std::ranges::equal(seal, rows.blob(8))) {
+    } else if (entry.number != from && stored.seal != seal_of(key, end.seal, entry)) {
       return fmt::format("entry {} was changed", entry.number);
+    } else if (is_wanted && !is_wanted(entry)) {
+      break;
     }
-    end = {.number = entry.number, .seal = seal};
-    if (end.number % kBatchRows == 0) {
+    end = stored;
+    chain.end_at = entry.at;
+    if (count % kBatchRows == 0) {
       rows.reset();
       fill(rows, end.number + 1);
     }
@@ -110,14 +150,19 @@ std::optional<std::string> flaw_in(sql::connection& db, digest256 const& key, bo
 // Does the book, which is whole as far as it goes, hold what the checkpoint saw? It may be longer.
 std::optional<std::string> flaw_since(std::string_view checkpoint,
                                       digest256 const& key,
-                                      book_end const& end,
+                                      checked_chain const& chain,
                                       sql::connection& db) {
+  auto const& end = chain.end;
   auto const then = read_checkpoint(checkpoint_key(key), checkpoint);
   if (!then) {
     return "the checkpoint belongs to another audit log";
   }
   if (then->number > end.number) {
     return fmt::format("entries {} to {} were taken away", end.number + 1, then->number);
+  }
+  if (then->number > 0 && then->number < chain.expired) {
+    return fmt::format("the checkpoint of entry {} cannot be checked: entries 1 to {} have expired",
+                       then->number, chain.expired);
   }
   auto sealed = db.prepare("SELECT seal FROM entries WHERE number = ?");
   return then->number == 0 || (fill(sealed, then->number).step() &&
@@ -126,15 +171,30 @@ std::optional<std::string> flaw_since(std::string_view checkpoint,
              : std::optional{fmt::format("entries 1 to {} were rewritten", then->number)};
 }
 
-// The end is written after the entry: it may lag behind, and the chain tells of the rest.
-std::optional<std::string> flaw_at_end(std::string const& told,
-                                       digest256 const& key,
-                                       book_end const& end,
-                                       sql::connection& db) {
-  if (told.empty()) {
-    return end.number <= 1 ? std::nullopt : std::optional<std::string>{"the end was taken away"};
+// Checks the chain and its stored end. The end is written after the entry, so it may lag behind.
+std::optional<std::string> flaw_in(sql::connection& db,
+                                   digest256 const& key,
+                                   std::string const& stored_end,
+                                   audit_scope scope,
+                                   checked_chain& chain) {
+  auto const signed_end = read_checkpoint(checkpoint_key(key), stored_end).value_or(book_end{});
+  auto const from = scope == audit_scope::recent && signed_end.number > kRecentEntries
+                        ? signed_end.number - kRecentEntries
+                        : 0;
+  if (auto flaw = flaw_after(db, key, from, chain)) {
+    return flaw;
   }
-  return flaw_since(told, key, end, db);
+  if (stored_end.empty()) {
+    return chain.end.number <= 1 ? std::nullopt
+                                 : std::optional<std::string>{"the end was taken away"};
+  }
+  return flaw_since(stored_end, key, chain, db);
+}
+
+void throw_if_damaged(std::optional<std::string> const& flaw) {
+  if (flaw) {
+    throw std::runtime_error{"the audit log is damaged: " + *flaw};
+  }
 }
 
 }  // namespace
@@ -165,15 +225,17 @@ struct logbook::impl {
             fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
         select{db.prepare(fmt::format(
             "SELECT {} FROM entries WHERE number < ? ORDER BY number DESC LIMIT ?", kColumns))} {
-    auto flaw = flaw_in(db, key, end);
     auto const stored_end = has_end_file() ? read_end(files, end_file) : db.query_text(kSelectEnd);
-    flaw = flaw ? flaw : flaw_at_end(stored_end, key, end, db);
-    if (flaw) {
-      throw std::runtime_error{"the audit log is damaged: " + *flaw};
-    }
+    auto chain = checked_chain{};
+    throw_if_damaged(flaw_in(db, key, stored_end, audit_scope::recent, chain));
+    end = chain.end;
     if (has_end_file()) {
       files.write_atomic(end_file, file_of(key, end));
     }
+  }
+
+  void store(logbook_entry const& e, digest256 const& seal) {
+    fill(insert, e.number, e.at, e.who, e.peer, e.what, e.asked, e.status, e.outcome, seal).run();
   }
 
   bool has_end_file() const { return db.speaks() == sql::dialect::sqlite; }
@@ -203,16 +265,7 @@ void logbook::write(logbook_entry entry) {
     with_end.emplace(impl_->db);
     write_end_row(impl_->db, checkpoint_of(impl_->key, end) + '\n');
   }
-  impl_->insert.bind(1, static_cast<std::int64_t>(entry.number))
-      .bind(2, std::int64_t{entry.at.time_since_epoch().count()})
-      .bind(3, static_cast<std::int64_t>(entry.who))
-      .bind(4, entry.peer)
-      .bind(5, entry.what)
-      .bind(6, entry.asked)
-      .bind(7, std::int64_t{entry.status})
-      .bind(8, entry.outcome)
-      .bind_blob(9, seal)
-      .run();
+  impl_->store(entry, seal);
   if (with_end) {
     with_end->commit();
   }
@@ -220,6 +273,28 @@ void logbook::write(logbook_entry entry) {
   if (impl_->has_end_file()) {
     impl_->files.write_atomic(impl_->end_file, file_of(impl_->key, impl_->end));
   }
+}
+
+expiry_result logbook::delete_expired(expiry_request const& request) {
+  auto const lock = std::lock_guard{impl_->mutex};
+  auto out = expiry_result{};
+  auto chain = checked_chain{};
+  throw_if_damaged(flaw_after(impl_->db, impl_->key, 0, chain, [&](logbook_entry const& entry) {
+    auto const is_deleted = out.deleted < request.limit && entry.at < request.cutoff &&
+                            entry.number < impl_->end.number;
+    out.deleted += is_deleted ? 1 : 0;
+    return is_deleted;
+  }));
+  if (out.deleted == 0) {
+    return out;
+  }
+  auto const marker = expiry_marker(impl_->key, chain.end, chain.end_at);
+  auto deletion = transaction{impl_->db};
+  run_once(impl_->db, "DELETE FROM entries WHERE number <= ?", marker.number);
+  impl_->store(marker, chain.end.seal);
+  deletion.commit();
+  out.next = request.after;
+  return out;
 }
 
 std::string logbook::checkpoint() {
@@ -278,7 +353,8 @@ void write_logbook_end(std::filesystem::path const& data_folder, std::string con
 
 std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_folder,
                                            digest256 const& key,
-                                           std::span<std::string const> kept) {
+                                           std::span<std::string const> kept,
+                                           audit_scope scope) {
   auto const told = read_logbook_end(data_folder);
   if (!store_exists(data_folder / kDatabase)) {
     auto const had_entries = [&](std::string const& line) {
@@ -291,11 +367,10 @@ std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_fol
   }
   try {
     auto db = open_reader(data_folder / kDatabase);
-    auto end = book_end{};
-    auto flaw = flaw_in(db, key, end);
-    flaw = flaw ? flaw : flaw_at_end(told, key, end, db);
+    auto chain = checked_chain{};
+    auto flaw = flaw_in(db, key, told, kept.empty() ? scope : audit_scope::all, chain);
     for (auto const& each : kept) {
-      flaw = flaw ? flaw : flaw_since(each, key, end, db);
+      flaw = flaw ? flaw : flaw_since(each, key, chain, db);
     }
     return flaw;
   } catch (sql::error const& e) {

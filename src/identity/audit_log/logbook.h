@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "identity/audit_log/logbook_chain.h"
+#include "platform/base/expiry.h"
 #include "platform/base/ids.h"
 
 namespace chepiao {
@@ -24,8 +25,8 @@ store_definition audit_log_store();
 // when write() returns. On PostgreSQL the checkpoint is a row, committed with the entry.
 class logbook {
  public:
-  // Creates both. Throws sql::error, std::system_error, std::runtime_error when it is not whole:
-  // somebody changed or took entries away, or the key is another. To go on would hide that.
+  // Creates both. Throws sql::error, std::system_error, and std::runtime_error if recent entries
+  // (audit_scope::recent) were changed or removed, or the key is another: going on would hide that.
   logbook(std::filesystem::path const& data_folder, digest256 const& key);
   ~logbook();
 
@@ -38,6 +39,10 @@ class logbook {
   std::string checkpoint();
   // Those below `before`, newest first.
   std::vector<logbook_entry> read(std::uint64_t before, std::size_t limit);
+  // Deletes the oldest expired entries, but never the newest entry. An authenticated marker takes
+  // the place of the last one, so the rest can still be verified. Throws sql::error, and
+  // std::runtime_error instead of deleting the evidence of a change.
+  expiry_result delete_expired(expiry_request const&);
 
  private:
   struct impl;
@@ -54,10 +59,18 @@ std::string read_logbook_end(std::filesystem::path const& data_folder);
 // The log's tables must exist.
 void write_logbook_end(std::filesystem::path const& data_folder, std::string const& content);
 
+// How much of the chain is checked. Memory is bounded either way.
+enum class audit_scope : std::uint8_t {
+  all,
+  recent,  // the 1,000 entries up to the signed end, and any after it
+};
+
 // What is wrong with the logbook of a folder, with the number of the entry; nothing when all is
-// well or there is none. `kept`: checkpoints that lay elsewhere. Changes nothing.
+// well or there is none. `kept`: checkpoints that lay elsewhere. They vouch for all earlier
+// entries, so with one the whole chain is checked. Changes nothing.
 std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_folder,
                                            digest256 const& key,
-                                           std::span<std::string const> kept = {});
+                                           std::span<std::string const> kept = {},
+                                           audit_scope = audit_scope::all);
 
 }  // namespace chepiao
