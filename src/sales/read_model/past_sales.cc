@@ -1,10 +1,12 @@
 #include "sales/read_model/past_sales.h"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <unordered_set>
 #include <utility>
 
+#include "platform/base/check.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
@@ -13,6 +15,9 @@
 
 namespace chepiao {
 namespace {
+
+// The limit of --presale-days, and a margin for a ticket that was moved to a later service day.
+constexpr auto kSoldAheadMax = std::chrono::days{60 + 2};
 
 struct past_route {
   instant day_start{};
@@ -51,11 +56,37 @@ std::map<std::int64_t, past_route> routes_between(sql::connection& db,
   return out;
 }
 
+// Orders are numbered in the order in which they were made.
+std::int64_t first_order_since(sql::connection& db, instant since) {
+  auto low = std::int64_t{1};
+  auto high = std::stoll(db.query_text("SELECT ifnull(max(order_no), 0) + 1 FROM orders"));
+  auto probe = db.prepare("SELECT form FROM orders WHERE order_no >= ? ORDER BY order_no LIMIT 1");
+  for (auto order = order_record{}; low < high; probe.reset()) {
+    auto const middle = low + (high - low) / 2;
+    CHECK(fill(probe, middle).step());
+    unpack_order(probe.blob(0), order);
+    if (order.created_at < since) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return low;
+}
+
 std::map<past_sale_group, std::uint32_t> count_sales_on(
     sql::connection& db, std::map<std::int64_t, past_route> const& routes) {
   auto out = std::map<past_sale_group, std::uint32_t>{};
-  auto order = order_record{};
-  for (auto rows = db.prepare("SELECT form FROM orders"); !routes.empty() && rows.step();) {
+  if (routes.empty()) {
+    return out;
+  }
+  auto first_day = instant::max();
+  for (auto const& [number, route] : routes) {
+    first_day = std::min(first_day, route.day_start);
+  }
+  auto rows = db.prepare("SELECT form FROM orders WHERE order_no >= ?");
+  fill(rows, first_order_since(db, first_day - kSoldAheadMax));
+  for (auto order = order_record{}; rows.step();) {
     unpack_order(rows.blob(0), order);
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       auto const& held = order.tickets[i].held;

@@ -21,7 +21,8 @@ struct sold_seats {
 };
 
 // Visits the sales of these services from `first` to `last` inclusive, service by service. It reads
-// all tickets of store.db, on a connection of its own. Throws sql::error, corrupt_bytes.
+// the orders since `first` can have gone on sale, on a connection of its own. Throws sql::error,
+// corrupt_bytes.
 void visit_past_sales(std::filesystem::path const& data_folder,
                       std::span<service_id const>,
                       service_day first,
