@@ -114,7 +114,14 @@ store_definition directory_store() {
                         {"api_configs", "callback", "'api_configs.callback'", "number"},
                         {"api_configs", "old_callback", "'api_configs.callback'", "number"},
                         {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}},
-          .plain_blobs = {"api_configs.key_hash", "terminals.invitation"}};
+          .plain_blobs = {"api_configs.key_hash", "terminals.invitation"},
+          .exempt = {{"configuration",
+                      {"api_config_callbacks", "api_config_use", "api_configs", "installation",
+                       "member_flags", "members", "numbers", "office_grants", "offices",
+                       "price_rules", "price_tiers", "settings", "terminal_facts",
+                       "terminal_groups", "terminals"}},
+                     {"at most one row for each account", {"former_members"}},
+                     {"the latest 10,000", {"deleted_terminals"}}}};
 }
 
 record_file::record_file(std::filesystem::path const& data_folder,

@@ -75,7 +75,9 @@ store_definition bookings_store() {
                 return hmac_sha256(keys.agency, chepiao::bytes_of("host.db"));
               },
           .encrypted = {{"pnrs", "sealed", "'pnrs.sealed'", "number"}},
-          .plain_blobs = {"done.id", "done.meaning"}};
+          .plain_blobs = {"done.id", "done.meaning"},
+          .exempt = {{"deleted 30 days after the journey", {"done", "marks", "pnrs", "queue"}},
+                     {"one row for each office's account", {"heard"}}}};
 }
 
 host_file::host_file(std::filesystem::path const& data_folder)

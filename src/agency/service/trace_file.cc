@@ -84,7 +84,8 @@ store_definition traces_store() {
                         key_ring const&) { opened(folder / traces_store().name); },
           .key = bureau::tasks_store().key,
           .encrypted = {{"calls", "sealed", "'calls'", "number"},
-                        {"screens", "sealed", "'screens'", "number"}}};
+                        {"screens", "sealed", "'screens'", "number"}},
+          .exempt = {{"limited by number and by an age of their own", {"calls", "screens"}}}};
 }
 
 trace_file::trace_file(std::filesystem::path const& folder, cipher const& seal)

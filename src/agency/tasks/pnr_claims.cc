@@ -10,9 +10,6 @@
 namespace chepiao::bureau {
 namespace {
 
-// Flights are sold up to a year ahead.
-constexpr auto kClaimLifetime = std::chrono::days{400};
-
 // For each office, the last booking, and the first other task that is done or may be.
 constexpr auto kClaimsOfTasks = R"sql(
 SELECT office, user, type, coalesce(ended_at, created_at) FROM tasks WHERE id IN (

@@ -13,6 +13,9 @@ namespace chepiao::bureau {
 class reading_room;
 class writer;
 
+// Flights are sold up to a year ahead.
+inline constexpr auto kClaimLifetime = std::chrono::days{400};
+
 // A reason for which a PNR may be a user's at an office.
 struct pnr_claim {
   // The numbers of `assigned` and `shared` are stored.

@@ -357,7 +357,22 @@ store_definition tasks_store() {
                         {"announcements", "title", "'announcements.title'", "id"},
                         {"announcements", "text", "'announcements.text'", "id"}},
           .plain_blobs = {"funds_changes.request", "funds_remarks.request", "marks.proof",
-                          "packed_sums.sums", "tasks.fingerprint", "tasks.request"}};
+                          "packed_sums.sums", "tasks.fingerprint", "tasks.request"},
+          .expiring = {"attempts", "entries", "filings", "packed_sums", "task_remarks", "tasks",
+                       "terminal_pnrs", "timeline", "top_ups", "user_hours"},
+          .exempt = {{"deleted after 180 days",
+                      {"callback_attempts", "callbacks", "papers", "terminal_events"}},
+                     {"deleted after an age of their own",
+                      {"announcements", "pnr_assignments", "uploads"}},
+                     {"they stop repeated credits, and limit what a branch can take back",
+                      {"funds_changes", "funds_remarks"}},
+                     {"the daily balances account for expired entries", {"days"}},
+                     {"a limited number for each user",
+                      {"balances", "endpoints", "low_marks", "notice_emails", "notice_preferences",
+                       "notices", "schedules", "watchers"}},
+                     {"one row for each terminal", {"screenshot_requests", "terminals"}},
+                     {"moved to packed_sums when there are many", {"recent_sums"}},
+                     {"a fixed set of positions", {"marks"}}}};
 }
 
 sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {

@@ -4,9 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/expired_rows.h"
 #include "agency/tasks/fare_records.h"
 #include "agency/tasks/list_limits.h"
 #include "agency/tasks/papers.h"
+#include "agency/tasks/pnr_claims.h"
 #include "agency/tasks/publisher.h"
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/task_lines.h"
@@ -77,6 +79,15 @@ void task_desk::publish(publication p, told<published_task> tell) {
     return out;
   };
   writer_.ask(std::move(tell), std::move(decide), books);
+}
+
+void task_desk::delete_expired(expiry_request request, told<expiry_result> tell) {
+  auto decide = [this, request]() mutable -> result<writer::writing<expiry_result>> {
+    // Tasks say whose a PNR is.
+    request.cutoff = std::min<instant>(request.cutoff, writer_.now() - kClaimLifetime);
+    return [this, request] { return delete_expired_rows(writer_.db(), request); };
+  };
+  writer_.ask_to_write(std::move(tell), std::move(decide));
 }
 
 void task_desk::cancel(agency::task_id task, told<void> tell) {

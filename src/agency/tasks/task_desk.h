@@ -14,6 +14,7 @@
 #include "agency/tasks/publication.h"
 #include "agency/tasks/task_row.h"
 #include "agency/tasks/told.h"
+#include "platform/base/expiry.h"
 #include "platform/base/ids.h"
 
 namespace chepiao {
@@ -45,7 +46,7 @@ class task_desk {
   task_desk(writer&, publisher&, reading_room&, cipher const&);
 
   // Refusals: invalid_field, insufficient_balance, idempotency_key_reused. The same request is the
-  // same task for ever.
+  // same task until that expires.
   void publish(publication, told<published_task>);
   // Refusal: unknown_job.
   void cancel(agency::task_id, told<void>);
@@ -84,6 +85,8 @@ class task_desk {
   // Of an account that is closed: parameters, results and callbacks of tasks that are over,
   // schedules, inbox and remarks are gone when it is told. The rest of the books names nobody.
   void erase(account_id, told<void>);
+  // One batch of delete_expired_rows().
+  void delete_expired(expiry_request, told<expiry_result>);
 
  private:
   void erase_after(agency::task_id, account_id, told<void>);

@@ -124,7 +124,14 @@ store_definition back_office_store() {
                     {"cash_shifts", "note", "'cash_shifts.note'", "id"},
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
-      .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"}};
+      .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"},
+      .expiring = {"order_notes", "order_resends", "staff_commands"},
+      .exempt = {
+          {"the cash reconciliation of a past day needs its shifts", {"cash_shifts"}},
+          {"one row for each change of settings by staff", {"settings_history"}},
+          {"deleted when they end", {"pending_erasures", "risk_exemptions"}},
+          {"configuration",
+           {"report_schedules", "settings_seen", "shop_color", "shop_images", "shop_pages"}}}};
 }
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)

@@ -86,6 +86,12 @@ void add_daily(CLI::App& command, serve_arguments& a) {
       ->check(CLI::Range(1, 1000))
       ->capture_default_str()
       ->needs(backups);
+  command
+      .add_option("--retention-years", a.retention_years,
+                  "years to keep the audit log, invoices, agency tasks and other records; "
+                  "0 keeps them for ever (see docs/operations/data-retention.md)")
+      ->check(CLI::Range(0, 100))
+      ->capture_default_str();
 }
 
 void add_mail(CLI::App& command, serve_arguments& a) {

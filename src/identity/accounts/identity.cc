@@ -87,6 +87,7 @@ struct sign_in_request {
 struct identity::impl {
   impl(std::filesystem::path const& data_folder, io& f, clock& c, rng& r, identity_options o)
       : folder{data_folder},
+        retention_years{o.retention_years},
         files{f},
         time{c},
         random{r},
@@ -132,6 +133,7 @@ struct identity::impl {
   result<account_secret> account_with(credentials const&);
 
   std::filesystem::path const folder;
+  int const retention_years;
   io& files;
   clock& time;
   rng& random;
@@ -151,7 +153,7 @@ struct identity::impl {
   session_book sessions;
   second_factors factors{means, sessions};
   device_sign_ins devices{means, sessions};
-  invoice_book invoices{means};
+  invoice_book invoices{means, retention_years};
   notification_book notifications{means};
   personal_data personal{means, recent, sessions};
   customer_directory customers{means, access, sessions};

@@ -12,6 +12,7 @@
 #include "identity/accounts/refusals.h"
 #include "notify/outbox/letter.h"
 #include "platform/base/clock.h"
+#include "platform/base/expiry.h"
 #include "platform/base/ids.h"
 #include "platform/base/io.h"
 #include "platform/base/result.h"
@@ -96,6 +97,7 @@ struct identity_options {
   std::size_t hashing_queue_max = 64;
   std::uint32_t argon2_memory_kib = 19'456;
   std::uint32_t argon2_passes = 2;
+  int retention_years = kDefaultRetentionYears;  // of invoices
 };
 
 class invoice_book;

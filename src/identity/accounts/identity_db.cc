@@ -100,7 +100,15 @@ store_definition identity_store() {
                                    "UPDATE installation SET was_set_up = "
                                    "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"}},
           .encrypted = std::move(encrypted),
-          .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()}};
+          .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
+          .expiring = {"invoices", "travellers"},
+          .exempt = {{"an account stays until it is erased", {"accounts"}},
+                     {"a few rows for each account, erased with it",
+                      {"clients", "factor_codes", "factors", "last_sign_ins", "linked_accounts",
+                       "notification_channels", "phones"}},
+                     {"deleted after their own expiry time", {"proofs", "sessions", "tokens"}},
+                     {"moved to travellers after a sales peak", {"pending_travellers"}},
+                     {"configuration", {"grants", "installation", "roles"}}}};
 }
 
 identity_db::identity_db(sql::connection db)

@@ -1,10 +1,13 @@
 #include "identity/accounts/invoice_book.h"
 
+#include <chrono>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "identity/accounts/decision.h"
+#include "platform/db/values.h"
+#include "sales/command/refusals.h"
 
 namespace chepiao {
 namespace {
@@ -38,6 +41,10 @@ void invoice_book::keep(entry e,
   decide<std::vector<kept_invoice>>(
       with_.writes,
       [this, e = std::move(e)](identity_db& db) -> result<std::vector<kept_invoice>> {
+        auto const cutoff = retention_cutoff(with_.time.now(), retention_years_);
+        if (e.known == 0 && cutoff && e.ordered_at < *cutoff) {
+          return refuse(refusal_code::not_allowed, "order_age");
+        }
         if (db.invoices.of(e.order).size() == e.known) {
           for (auto const& content : e.contents) {
             auto const number = db.invoices.next_number(e.year);
@@ -49,6 +56,32 @@ void invoice_book::keep(entry e,
         return opened(db.invoices.of(e.order));
       },
       std::move(tell));
+}
+
+void invoice_book::delete_expired(expiry_request request,
+                                  std::move_only_function<void(result<expiry_result>)> done) {
+  auto const day = std::chrono::floor<std::chrono::days>(request.cutoff);
+  auto const first_kept = int{std::chrono::year_month_day{day}.year()} * kInvoicesPerYear;
+  decide<expiry_result>(
+      with_.writes,
+      [request, first_kept](identity_db& db) -> result<expiry_result> {
+        auto batch = db.connection.prepare(
+            "SELECT max(number) FROM (SELECT number FROM invoices"
+            " WHERE number > ? AND number < ? ORDER BY number LIMIT ?)");
+        fill(batch, request.after, first_kept, request.limit).step();
+        auto const last = value_at<std::optional<std::int64_t>>(batch, 0);
+        batch.reset();
+        if (!last) {
+          return expiry_result{};
+        }
+        run_once(db.connection,
+                 "DELETE FROM invoices WHERE order_id IN (SELECT order_id FROM invoices expired"
+                 " WHERE number > ?1 AND number <= ?2 AND NOT EXISTS (SELECT 1 FROM invoices later"
+                 " WHERE later.order_id = expired.order_id AND later.number >= ?3))",
+                 request.after, last, first_kept);
+        return expiry_result{.deleted = db.connection.changes(), .next = last};
+      },
+      std::move(done));
 }
 
 }  // namespace chepiao

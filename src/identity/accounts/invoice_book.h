@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "identity/accounts/means.h"
+#include "platform/base/expiry.h"
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
 
@@ -20,7 +21,8 @@ struct kept_invoice {
 // ever changed. Any thread.
 class invoice_book {
  public:
-  explicit invoice_book(identity_means const& with) : with_{with} {}
+  invoice_book(identity_means const& with, int retention_years)
+      : with_{with}, retention_years_{retention_years} {}
 
   // Oldest first. Reads the database. Throws corrupt_bytes.
   std::vector<kept_invoice> of(order_id) const;
@@ -32,15 +34,23 @@ class invoice_book {
     int year = 0;
     std::size_t known = 0;  // how many of the order its maker knew
     std::vector<std::string> contents;
+    instant ordered_at = instant::max();
   };
   // With the next numbers, all or none. Nothing is kept when the order has others by now: its maker
-  // looks again. Answers with all of the order, when they are durable.
+  // looks again. Answers with all of the order, when they are durable. Refusal: not_allowed
+  // (field "order_age") for the first invoice of an order older than the retention period, because
+  // it may have had one.
   void keep(entry, std::move_only_function<void(result<std::vector<kept_invoice>>)>);
+
+  // Deletes the invoices of years that ended before the cutoff. Those of one order go together,
+  // because credit notes refer to them. Refusals: as identity's other writes.
+  void delete_expired(expiry_request, std::move_only_function<void(result<expiry_result>)>);
 
  private:
   std::vector<kept_invoice> opened(std::vector<invoice_row> const&) const;
 
   identity_means const with_;
+  int const retention_years_;
 };
 
 }  // namespace chepiao

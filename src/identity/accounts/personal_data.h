@@ -13,6 +13,7 @@
 #include "identity/accounts/means.h"
 #include "identity/accounts/recent_travellers.h"
 #include "identity/accounts/session_book.h"
+#include "platform/base/expiry.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
@@ -57,6 +58,11 @@ class personal_data {
   // Its tokens open nothing once the callback runs. Invoices stay, without the account. Refusals:
   // not_allowed (field "role") for who has one: a colleague takes it away first.
   void erase(account_id, std::move_only_function<void(result<void>)>);
+
+  // Deletes travellers that were stored before the cutoff, unless `is_in_use` says so or somebody
+  // has bought for them lately, also during this call. Blocks. Refusals: as identity's writes.
+  result<expiry_result> delete_unused_travellers(
+      expiry_request const&, std::function<bool(account_id, passenger_id)> const& is_in_use);
 
  private:
   identity_means const with_;

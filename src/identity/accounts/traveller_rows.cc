@@ -66,6 +66,7 @@ traveller_rows::traveller_rows(sql::connection& db)
       drop_oldest_{db.prepare(std::string{"DELETE FROM "} + kOldestPending)} {}
 
 bool traveller_rows::contains(passenger_id id) {
+  under_review.erase(id);
   auto const reset = reset_after{contains_};
   return contains_.bind(1, static_cast<std::int64_t>(id)).step();
 }

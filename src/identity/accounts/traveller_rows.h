@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <unordered_set>
 #include <vector>
 
 #include "identity/accounts/identity.h"
@@ -54,6 +55,10 @@ class traveller_rows {
   // These move pending rows into the table, where they have no search keys yet.
   void settle(account_id);
   void settle_oldest(std::size_t rows_max);
+
+  // Travellers that may be about to expire. contains() takes one out, because whoever asks is
+  // about to use the row.
+  std::unordered_set<passenger_id> under_review;
 
  private:
   std::int64_t last_pending_row();  // 0 if there is none

@@ -213,7 +213,9 @@ store_definition audit_log_store() {
           [](std::filesystem::path const& folder, key_ring const& keys) {
             [[maybe_unused]] auto const checked = logbook{folder, keys.logbook};
           },
-      .plain_blobs = {"entries.seal"}};
+      .plain_blobs = {"entries.seal"},
+      .expiring = {"entries"},
+      .exempt = {{"one row, on PostgreSQL", {"chain_end"}}}};
 }
 
 struct logbook::impl {

@@ -79,7 +79,9 @@ store_definition outbox_store() {
           .migrations = {{1, kLetterTables}},
           .key = [](key_ring const& keys) { return keys.outbox; },
           .encrypted = {{"letters", "content", "'outbox'", "id"},
-                        {"letters", "trace", "'outbox'", "id"}}};
+                        {"letters", "trace", "'outbox'", "id"}},
+          .exempt = {{"deleted 3 days after delivery, or 14 days after failure", {"letters"}},
+                     {"one row", {"progress"}}}};
 }
 
 letter_rows::letter_rows(sql::connection db)

@@ -52,6 +52,12 @@ struct additive_migration {
   char const* completion = "";  // SQL that gives the added columns their values
 };
 
+// Tables that the daily retention job leaves alone.
+struct exempt_tables {
+  std::string_view reason;  // what else bounds them, or why their rows must stay
+  std::vector<std::string_view> tables;
+};
+
 struct store_definition {
   std::string_view name;  // relative to the data folder
   store_kind kind = store_kind::database;
@@ -73,6 +79,11 @@ struct store_definition {
   digest256 (*key)(key_ring const&) = nullptr;
   std::vector<encrypted_column> encrypted = {};
   std::vector<std::string_view> plain_blobs = {};  // every other BLOB, as "table.column"
+
+  // Every table of a database is in one of these lists. The age limit of the first is the retention
+  // period (server/jobs/retention_job.h).
+  std::vector<std::string_view> expiring = {};
+  std::vector<exempt_tables> exempt = {};
 };
 
 // Opens the connection that writes, as open_database does.

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/base/expiry.h"
 #include "platform/db/sql.h"
 #include "platform/db/store_definition.h"
 #include "retail/waiting_room/sale_plan.h"
@@ -51,7 +52,13 @@ class hall_database final : public hall_records {
   // A consistent copy while others write; the folder exists and has none.
   void backup_to(std::filesystem::path const& folder) const;
 
+  // Deletes pages of a sale that ended before the cutoff, the last ones first, because start-up
+  // reads the first. The newest sale stays, so that no id is given twice. Any thread; also throws
+  // corrupt_bytes.
+  expiry_result delete_expired(expiry_request const&);
+
  private:
+  std::mutex writer_mutex_;
   sql::connection writer_;
   sql::statement insert_;
   mutable std::mutex mutex_;  // of the reader

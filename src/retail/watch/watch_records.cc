@@ -126,7 +126,9 @@ store_definition watch_jobs_store() {
           .migrations = {{1, kWatchTables},
                          {2, kWaitlistColumns},
                          {3, kNumberedNews, kPostgresNumberedNews}},
-          .plain_blobs = {"jobs.wish"}};
+          .plain_blobs = {"jobs.wish"},
+          .exempt = {{"an account keeps its latest 50 ended jobs", {"jobs"}},
+                     {"a job keeps its latest news", {"news"}}}};
 }
 
 watch_records::watch_records(std::filesystem::path const& data_folder)

@@ -34,7 +34,8 @@ store_definition event_cursors_store() {
           .loss = "event delivery cursors; all events are sent again",
           .backup = backup_phase::before_journal,
           .migrations = {{1, kCursorTables}},
-          .plain_blobs = {"cursors.first_row", "cursors.hash"}};
+          .plain_blobs = {"cursors.first_row", "cursors.hash"},
+          .exempt = {{"one row for each destination", {"cursors"}}}};
 }
 
 cursor_store::cursor_store(std::filesystem::path const& data_folder)

@@ -99,6 +99,11 @@ std::vector<job> daily_jobs(daily_work with) {
                  .text_en = "Creates a checkpoint of the audit log",
                  .at = std::chrono::hours{1},
                  .work = logged("checkpoint", with.checkpoint)});
+  out.push_back({.name = "retention",
+                 .text_zh = "删除超过保存期限的记录",
+                 .text_en = "Deletes records older than the retention period",
+                 .at = std::chrono::minutes{90},
+                 .work = logged("retention", with.delete_expired)});
   out.push_back({.name = "agencies",
                  .text_zh = "清理代理商的过期数据",
                  .text_en = "Deletes expired agency data",

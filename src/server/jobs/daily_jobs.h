@@ -20,6 +20,7 @@ struct daily_work {
   std::function<void(std::filesystem::path const&)> back_up;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
+  std::function<std::string()> delete_expired;
   std::function<std::string()> refresh_forecasts;
   std::function<std::string()> mail_reports;
   std::function<std::string()> check_bills = {};     // of payment providers; empty: there are none

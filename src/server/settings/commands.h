@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planning/catalog_versions/selling_settings.h"
+#include "platform/base/expiry.h"
 #include "server/settings/cluster_settings.h"
 #include "server/settings/event_settings.h"
 #include "server/settings/grpc_settings.h"
@@ -62,6 +63,7 @@ struct serve_arguments {
   std::string encoding;  // of these two tables; empty: detect it
   std::optional<std::filesystem::path> backups;
   int backups_kept = 7;
+  int retention_years = kDefaultRetentionYears;  // 0: for ever
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
   std::string sandbox = "auto";                   // or "off"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md

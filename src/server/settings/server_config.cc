@@ -59,6 +59,7 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
           build_snapshot(current.content, current.info.number, current.info.digest, overrides),
       .stored = std::make_shared<stored_catalog const>(current, std::move(overrides))};
   config.arguments = a;
+  config.accounts.retention_years = a.retention_years;
   config.callback_networks = callback_networks(a);
   config.callback_ports.insert(config.callback_ports.end(), a.callback_ports.begin(),
                                a.callback_ports.end());

@@ -97,7 +97,8 @@ result<invoices> settled_invoices(request_context const& c,
                                      .account = order.account,
                                      .year = std::stoi(date),
                                      .known = kept.size(),
-                                     .contents = {}};
+                                     .contents = {},
+                                     .ordered_at = order.created_at};
     std::ranges::transform(missing, std::back_inserter(entry.contents), content_of);
     kept = TRY(await_result<std::vector<kept_invoice>>(
         [&](auto done) { c.accounts.invoices().keep(std::move(entry), std::move(done)); }));

@@ -178,8 +178,13 @@ std::vector<http::route> api_routes(server& s) {
   add_console_endpoints(table, s);
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
   api::ops::add_static_endpoints(table);
-  api::ops::add_leader_endpoints(
-      table, {s.metrics, shared.shedder, shared.http_figures, event_metrics(s.events)});
+  auto const more_metrics = [&s,
+                             of_events = event_metrics(s.events)](telemetry::metric_list& list) {
+    of_events(list);
+    s.store_sizes.add_metrics(list);
+  };
+  api::ops::add_leader_endpoints(table,
+                                 {s.metrics, shared.shedder, shared.http_figures, more_metrics});
   api::v1::restrict_guests(table);
 
   auto routes = std::vector<http::route>{};

@@ -20,6 +20,7 @@
 #include "server/storage/database_copy.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
+#include "server/wiring/retention_steps.h"
 
 namespace chepiao::app {
 namespace {
@@ -137,8 +138,8 @@ void server::start() {
   erasures.start();
   trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
-  for (auto* const each :
-       module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers, &drafts, &events}) {
+  for (auto* const each : module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers,
+                                      &drafts, &events, &store_sizes}) {
     each->start();
   }
 }
@@ -149,6 +150,7 @@ void server::start() {
 void server::stop() {
   events.stop();
   erasures.stop();
+  store_sizes.stop();
   for (auto* const each : module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &back_office,
                                       &watch, &abuse, &waiting_rooms, &agencies, &sign_in,
                                       &accounts, &sales, &order_notices, &notify, &handlers}) {
@@ -222,6 +224,7 @@ std::vector<job> server::list_daily_jobs() {
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },
+       .delete_expired = retention_work(*this),
        .refresh_forecasts =
            [this] {
              return refresh_forecasts(catalogs.service, *catalog.current(), config.folder,

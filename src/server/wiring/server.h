@@ -24,6 +24,7 @@
 #include "server/wiring/retail_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
+#include "server/wiring/store_sizes_module.h"
 #include "server/wiring/trips_module.h"
 
 namespace chepiao::app {
@@ -95,6 +96,7 @@ class server {
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;
+  store_sizes_module store_sizes{env};
   api_module handlers;
 };
 

@@ -49,6 +49,34 @@ TEST(store_list, declares_every_blob_column_as_encrypted_or_plain) {
   }
 }
 
+TEST(store_list, gives_every_table_an_age_limit_or_a_reason_for_none) {
+  auto const folder = test::temporary_folder{};
+  auto files = system_io{};
+  auto random = test::seeded_rng{1};
+  upgrade_databases(folder.path(), create_keys(files, random, folder.path() / "identity.key"));
+  for (auto const& store : all_stores()) {
+    if (!is_database(store)) {
+      continue;
+    }
+    auto declared = std::multiset<std::string>(store.expiring.begin(), store.expiring.end());
+    for (auto const& [reason, tables] : store.exempt) {
+      EXPECT_FALSE(reason.empty());
+      for (auto const table : tables) {
+        declared.emplace(table);
+      }
+    }
+    declared.erase("chain_end");  // on PostgreSQL only
+    auto db = sql::connection{folder.path() / store.name};
+    auto rows = db.prepare(
+        "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'");
+    auto present = std::multiset<std::string>{};
+    while (rows.step()) {
+      present.emplace(rows.text(0));
+    }
+    EXPECT_EQ(present, declared) << store.name;
+  }
+}
+
 TEST(store_list, creates_the_schema_of_a_database_that_nothing_has_opened) {
   auto const folder = test::temporary_folder{};
   prepare_stores(folder.path(), {});

@@ -1,0 +1,34 @@
+#include "back_office/records/expired_records.h"
+
+#include <algorithm>
+
+#include "back_office/records/back_office_db.h"
+#include "platform/base/ids.h"
+#include "platform/db/values.h"
+
+namespace chepiao {
+
+expiry_result delete_expired_order_records(back_office_db& records, expiry_request const& request) {
+  // An id begins with its time (rng::next_order_id), and only the ids have indexes.
+  auto const cutoff_ms = std::max<std::int64_t>(request.cutoff.time_since_epoch().count(), 0);
+  auto const first_kept = to_text(order_id{.high = static_cast<std::uint64_t>(cutoff_ms) << 16U});
+  return records.write([&](sql::connection& db) {
+    auto deleted = std::int64_t{0};
+    for (auto const* const statement :
+         {"DELETE FROM order_notes WHERE note_no IN"
+          " (SELECT note_no FROM order_notes WHERE order_id < ?1 AND at < ?2 LIMIT ?3)",
+          "DELETE FROM order_resends WHERE (staff, request) IN"
+          " (SELECT staff, request FROM order_resends WHERE order_id < ?1 AND at < ?2 LIMIT ?3)"}) {
+      run_once(db, statement, first_kept, request.cutoff, request.limit);
+      deleted += db.changes();
+    }
+    run_once(db,
+             "DELETE FROM staff_commands WHERE (order_id, seq) IN"
+             " (SELECT order_id, seq FROM staff_commands WHERE order_id < ? LIMIT ?)",
+             first_kept, request.limit);
+    deleted += db.changes();
+    return deleted > 0 ? expiry_result{.deleted = deleted, .next = request.after} : expiry_result{};
+  });
+}
+
+}  // namespace chepiao

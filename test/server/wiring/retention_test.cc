@@ -1,0 +1,73 @@
+#include <chrono>
+#include <stdexcept>
+#include <vector>
+
+#include <gmock/gmock.h>
+
+#include "retail/watch/watch_records.h"
+#include "server/jobs/retention_job.h"
+#include "server/jobs/traveller_use.h"
+#include "server/storage/store_list.h"
+#include "server/wiring/retention_steps.h"
+#include "server/wiring/server.h"
+#include "test/identity/accounts/people.h"
+#include "test/sales/read_model/some_orders.h"
+#include "test/server/small_server.h"
+
+namespace chepiao::app::retention_tests {
+namespace {
+
+// `first`, and a step without work for every store.
+std::vector<retention_step> with_idle_steps(retention_step first) {
+  auto out = std::vector{std::move(first)};
+  for (auto const& store : all_stores()) {
+    out.push_back({store.name, "rows", [](auto const&) { return expiry_result{}; }});
+  }
+  return out;
+}
+
+TEST(retention_job, needs_a_step_for_every_store_with_expiring_tables) {
+  auto const time = test::manual_clock{};
+  EXPECT_THROW((retention_job{time, 10, {}}), std::logic_error);
+}
+
+TEST(retention_job, stops_a_long_step_and_goes_on_in_the_next_run) {
+  auto time = test::manual_clock{};
+  auto const slow = [&](expiry_request const& request) {
+    time.advance(std::chrono::minutes{3});
+    auto const batch = std::max<std::int64_t>(request.after, 0) + 1;
+    return batch < 3 ? expiry_result{.deleted = batch, .next = batch} : expiry_result{.deleted = 7};
+  };
+  auto job = retention_job{time, 10, with_idle_steps({"hall.db", "pages", slow})};
+  EXPECT_THAT(job(), testing::StartsWith("deleted: 3 pages (the next run goes on), 0 rows"));
+  EXPECT_THAT(job(), testing::StartsWith("deleted: 7 pages, 0 rows"));
+}
+
+TEST(retention_job, reports_a_failure_after_the_other_steps_and_can_be_turned_off) {
+  auto const time = test::manual_clock{};
+  auto const full = [](auto const&) -> result<expiry_result> {
+    return refuse(refusal_code::storage_full);
+  };
+  auto const steps = with_idle_steps({"hall.db", "pages", full});
+  EXPECT_THAT([&] { retention_job(time, 10, steps)(); },
+              testing::ThrowsMessage<std::runtime_error>(
+                  testing::StartsWith("deleted: pages failed (storage_full), 0 rows")));
+  EXPECT_EQ(retention_job(time, 0, steps)(), "records are kept for ever");
+}
+
+TEST(traveller_use, is_a_recent_order_or_watch_job) {
+  auto const folder = test::temporary_folder{};
+  auto orders = order_store{folder.path()};
+  auto watch = watch_records{folder.path()};
+  test::apply(orders, 1, {test::reservation(1, test::kAlice, 1)});
+  auto const named = test::ticket_in_seat(0).passenger;
+  auto const later = instant{test::kMorning + seconds{1}};
+  EXPECT_TRUE(is_traveller_in_use(orders, watch, test::kAlice, named, test::kMorning));
+  EXPECT_FALSE(is_traveller_in_use(orders, watch, test::kAlice, passenger_id{1}, test::kMorning));
+  EXPECT_FALSE(is_traveller_in_use(orders, watch, test::kAlice, named, later));
+  watch.add({.id = watch_id{1}, .account = test::kAlice, .wish = {}, .created_at = later});
+  EXPECT_TRUE(is_traveller_in_use(orders, watch, test::kAlice, named, later));
+}
+
+}  // namespace
+}  // namespace chepiao::app::retention_tests
