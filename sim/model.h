@@ -226,6 +226,7 @@ class model {
   void happen(disruption_served const&, instant);
   void happen(ticket_checked_in const&, instant);
   void happen(day_closed const&, instant);
+  void happen(student_trips_forgotten const&, instant);
   void happen(order_affected const&, instant);
   template <typename Event>
     requires kHappensElsewhere<Event>

@@ -20,4 +20,8 @@ void model::happen(day_closed const& e, instant at) {
   }
 }
 
+void model::happen(student_trips_forgotten const& e, instant at) {
+  demand(day_of(at) - e.before > 366, "trips of this academic year were forgotten");
+}
+
 }  // namespace chepiao::sim

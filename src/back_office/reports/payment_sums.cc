@@ -32,12 +32,14 @@ std::optional<stored_payment> find_payment(sql::connection& db, payment_id id) {
 payment_sums::payment_sums(sql::connection& db, day_sums& days)
     : db_{db},
       days_{days},
-      insert_{db.prepare("REPLACE INTO report_payments VALUES (?, ?, ?, ?, 0, 0)")} {}
+      insert_{db.prepare("REPLACE INTO report_payments VALUES (?, ?, ?, ?, ?, ?)")},
+      remove_payment_{db.prepare("DELETE FROM report_payments WHERE id = ?")},
+      remove_reversals_{db.prepare("DELETE FROM report_reversals WHERE payment = ?")} {}
 
 void payment_sums::apply(payment_begun const& e, event_time const&) {
   // Cash and balances are there at once, and cannot be reversed.
   if (e.method != payment_method::counter && e.method != payment_method::balance) {
-    fill(insert_, to_text(e.payment), e.money, e.method, e.amount).run();
+    fill(insert_, to_text(e.payment), e.money, e.method, e.amount, 0, 0).run();
   }
 }
 
@@ -57,21 +59,42 @@ void payment_sums::apply(payout_settled const& e, event_time const& when) {
 }
 
 void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
-  auto const is_completed = e.what.state == reversal_state::completed;
-  auto const is_withdrawn = is_completed || e.what.state == reversal_state::open;
-  run_once(db_, "REPLACE INTO report_reversals VALUES (?, ?, ?, ?)", to_text(e.payment),
-           e.what.reference, is_withdrawn ? e.what.amount : minor_units{},
-           is_completed ? e.what.amount : minor_units{});
+  put_reversal(e.payment, e.what);
   update_loss(e.payment, 0, when);
 }
 
 void payment_sums::apply(payments_forgotten const& e, event_time const&) {
-  auto payment = db_.prepare("DELETE FROM report_payments WHERE id = ?");
-  auto reversals = db_.prepare("DELETE FROM report_reversals WHERE payment = ?");
   for (auto const id : e.payments) {
-    fill(payment, to_text(id)).run();
-    fill(reversals, to_text(id)).run();
+    remove(id);
   }
+}
+
+void payment_sums::apply(payments_archived const& e, event_time const&) {
+  for (auto const& each : e.payments) {
+    remove(each.payment);
+  }
+}
+
+void payment_sums::apply(payment_restored const& e, event_time const&) {
+  auto const& row = e.what.row;
+  fill(insert_, to_text(e.what.payment), row.money, row.method, row.amount, row.covered,
+       row.withdrawn() - row.covered)
+      .run();
+  for (auto const& each : row.reversals) {
+    put_reversal(e.what.payment, each);
+  }
+}
+
+void payment_sums::remove(payment_id id) {
+  fill(remove_payment_, to_text(id)).run();
+  fill(remove_reversals_, to_text(id)).run();
+}
+
+void payment_sums::put_reversal(payment_id id, reversal const& what) {
+  auto const is_completed = what.state == reversal_state::completed;
+  auto const is_withdrawn = is_completed || what.state == reversal_state::open;
+  run_once(db_, "REPLACE INTO report_reversals VALUES (?, ?, ?, ?)", to_text(id), what.reference,
+           is_withdrawn ? what.amount : minor_units{}, is_completed ? what.amount : minor_units{});
 }
 
 void payment_sums::update_loss(payment_id id, std::int64_t newly_covered, event_time const& when) {

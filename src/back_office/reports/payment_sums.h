@@ -37,13 +37,19 @@ class payment_sums {
   void apply(payout_settled const&, event_time const&);
   void apply(reversal_recorded const&, event_time const&);
   void apply(payments_forgotten const&, event_time const&);
+  void apply(payments_archived const&, event_time const&);
+  void apply(payment_restored const&, event_time const&);
 
  private:
+  void remove(payment_id);
+  void put_reversal(payment_id, reversal const&);
   void update_loss(payment_id, std::int64_t newly_covered, event_time const&);
 
   sql::connection& db_;
   day_sums& days_;
   sql::statement insert_;
+  sql::statement remove_payment_;
+  sql::statement remove_reversals_;
 };
 
 }  // namespace chepiao::reports

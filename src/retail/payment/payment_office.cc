@@ -19,7 +19,7 @@ constexpr auto kAfterFailure = milliseconds{5'000};
 payment_office::payment_office(std::filesystem::path const& settings,
                                std::filesystem::path const& trusted_certificates,
                                service_failures& failures,
-                               pipeline& sales,
+                               payment_archive sales,
                                payment::top_up_book* top_ups,
                                io& files,
                                clock const& time,
@@ -48,6 +48,7 @@ payment_office::~payment_office() {
 
 void payment_office::stop() {
   worker_.stop();
+  orders_.stop();
   way_out_.stop();
 }
 

@@ -24,7 +24,7 @@ class payment_office {
   payment_office(std::filesystem::path const& settings,
                  std::filesystem::path const& trusted_certificates,
                  service_failures&,
-                 pipeline&,
+                 payment_archive,
                  payment::top_up_book*,
                  io&,
                  clock const&,

@@ -95,7 +95,17 @@ void pipeline_till::settle(payment_id payment,
 }
 
 void pipeline_till::report(payment::brand by, payment::reversal_report const& report, done tell) {
-  sales_.submit_operation(reversal_command(by, report), std::move(tell));
+  auto const command = reversal_command(by, report);
+  auto const next = std::make_shared<done>(std::move(tell));
+  sales_.submit_operation(command, [archive = archive_, reader = archive_reader_, command,
+                                    next](result<void> outcome) {
+    if (outcome || outcome.error().code != refusal_code::unknown_payment) {
+      return (*next)(std::move(outcome));
+    }
+    if (!reader->run(urgency::money, [=] { (*next)(archive.submit(command)); })) {
+      (*next)(refuse(refusal_code::overloaded));
+    }
+  });
 }
 
 }  // namespace chepiao::api

@@ -104,14 +104,15 @@ void book::apply(hall_closed const& e, instant) {
   halls_.apply(e);
 }
 
-void book::save_added(byte_writer& out) const {
-  till_.save(out);
+void book::save_added(deferred_bytes& image) const {
+  till_.save(image);
+  auto& out = image.writer();
   halls_.save(out);
   out.put(unclosed_since_.value_or(instant{}).time_since_epoch().count());
 }
 
 void book::load_added(byte_reader& in) {
-  till_.load(in);
+  till_.load(in, [this](order_id id) { return slot_of(id) != kNone; });
   halls_.load(in);
   auto const since = instant{milliseconds{in.get<milliseconds::rep>()}};
   unclosed_since_ = since == instant{} ? std::nullopt : std::optional{since};

@@ -221,6 +221,9 @@ class book {
   void apply(payout_settled const&, instant at);
   void apply(reversal_recorded const&, instant at);
   void apply(payments_forgotten const&, instant at);
+  void apply(payments_archived const& e, instant) { till_.apply(e); }
+  void apply(payment_restored const& e, instant) { till_.apply(e); }
+  void apply(student_trips_forgotten const& e, instant) { conduct_.forget_student_days(e.before); }
   void apply(balance_changed const&, instant at);
   void apply(hall_opened const&, instant at);
   void apply(hall_closed const&, instant at);
@@ -245,7 +248,7 @@ class book {
   void save(deferred_bytes&) const;
   void load(byte_reader&);
   // What snapshots of the first releases do not have: payments and waiting rooms.
-  void save_added(byte_writer&) const;
+  void save_added(deferred_bytes&) const;
   void load_added(byte_reader&);
   void load_reversals(byte_reader& in) { till_.load_reversals(in); }
   // Since snapshot version 9: the catalog version, routes, statuses, blocks and ticket histories.
@@ -258,6 +261,8 @@ class book {
   }
   // Since snapshot version 11.
   void load_journey_changes(byte_reader&);
+  // Since snapshot version 12.
+  void load_archive_number(byte_reader& in) { till_.load_archive_number(in); }
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 

@@ -12,7 +12,7 @@ namespace chepiao {
 
 // A growing array whose elements never move: growth costs one chunk, not a copy of everything.
 // freeze() gives a copy-on-write view for other threads.
-template <typename T, std::size_t kChunk = 1024>
+template <typename T, std::size_t kChunk = 1024, bool kCanFreeze = std::is_trivially_copyable_v<T>>
 class chunked {
   using chunk = std::array<T, kChunk>;
   // Points to the live chunk until the array is about to change it, and to a copy from then on.
@@ -63,7 +63,7 @@ class chunked {
   std::size_t size() const { return size_; }
   T& operator[](std::size_t i) {
     auto& in = chunks_[i / kChunk];
-    if constexpr (std::is_trivially_copyable_v<T>) {
+    if constexpr (kCanFreeze) {
       if (in.view != nullptr) [[unlikely]] {
         detach_view(in);
       }
@@ -81,7 +81,7 @@ class chunked {
 
   // Costs a pointer for each chunk. Earlier references must not be written through afterwards.
   frozen freeze() const {
-    static_assert(std::is_trivially_copyable_v<T>);
+    static_assert(kCanFreeze);
     auto out = frozen{};
     out.size_ = size_;
     out.chunks_.reserve(chunks_.size());

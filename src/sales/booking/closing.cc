@@ -24,8 +24,13 @@ result<outcome> decide(book const& b, sale const& s, close_day const&, instant n
   if (!since || end_of_day(s.rules.schedule, *since) > now) {
     return outcome{};
   }
-  return outcome{.events = {closing_of(b.money_ledger(), s.rules.schedule.today(*since))},
-                 .answer = {}};
+  auto out = outcome{.events = {closing_of(b.money_ledger(), s.rules.schedule.today(*since))},
+                     .answer = {}};
+  auto const oldest = s.rules.schedule.today(now) + -usage_counters::kRememberedDays;
+  if (b.habits().has_student_day_before(oldest)) {
+    out.events.emplace_back(student_trips_forgotten{oldest});
+  }
+  return out;
 }
 
 }  // namespace chepiao

@@ -5,7 +5,6 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kRememberedDays = std::int32_t{400};
 constexpr auto kDaysMax = std::uint32_t{1'000'000};
 
 }  // namespace
@@ -34,6 +33,18 @@ void usage_counters::remove_student_day(document_hash who, service_day day) {
   }
   if (days.empty()) {
     students_.erase(at);
+  }
+}
+
+bool usage_counters::has_student_day_before(service_day day) const {
+  return std::ranges::any_of(students_, [&](auto const& one) { return one.second.front() < day; });
+}
+
+void usage_counters::forget_student_days(service_day before) {
+  for (auto at = students_.begin(); at != students_.end();) {
+    auto& days = at->second;
+    days.erase(days.begin(), std::ranges::lower_bound(days, before));
+    at = days.empty() ? students_.erase(at) : std::next(at);
   }
 }
 

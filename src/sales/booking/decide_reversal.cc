@@ -1,6 +1,7 @@
 #include <tuple>
 
 #include "sales/booking/decide.h"
+#include "sales/booking/with_payment.h"
 
 // Reversals that a payment provider reports: failed refunds, external refunds and disputes.
 
@@ -28,12 +29,20 @@ bool supersedes(reversal const& reported, reversal const& known) {
   return std::tie(reported.as_of, reported.state) > std::tie(known.as_of, known.state);
 }
 
-}  // namespace
-
-result<outcome> decide(book const& b, sale const&, record_reversal const& request, instant) {
+std::optional<payment_id> reversed_payment(book const& b, record_reversal const& request) {
   auto const id = b.payments().find_reversible(request.method, request.payment_reference);
-  if (!id) return refuse(refusal_code::unknown_payment);
-  auto const& row = *b.payments().find(*id);
+  if (id || !request.archived) {
+    return id;
+  }
+  auto const& stored = request.archived->what;
+  auto const is_meant = stored.row.is_reversible() && stored.row.method == request.method &&
+                        stored.row.reference == request.payment_reference;
+  return is_meant ? std::optional{stored.payment} : std::nullopt;
+}
+
+result<outcome> decide_reversal(payment_id id,
+                                payment_row const& row,
+                                record_reversal const& request) {
   if (request.money != row.money) return refuse(refusal_code::payment_mismatch);
   if (!is_well_formed(request.what)) return refuse(refusal_code::invalid_field, "reversal");
   if (auto const* const known = row.find_reversal(request.what.reference)) {
@@ -43,7 +52,7 @@ result<outcome> decide(book const& b, sale const&, record_reversal const& reques
   } else if (row.reversals.size() == kReversalsMax) {
     return refuse(refusal_code::invalid_field, "reversal");
   }
-  auto recorded = reversal_recorded{.payment = *id, .what = request.what};
+  auto recorded = reversal_recorded{.payment = id, .what = request.what};
   if (request.what.kind == reversal_kind::failed_refund) {
     if (request.what.payout == 0 || request.what.payout > row.payouts.size()) {
       return refuse(refusal_code::unknown_payout);
@@ -55,6 +64,15 @@ result<outcome> decide(book const& b, sale const&, record_reversal const& reques
     }
   }
   return outcome{.events = {std::move(recorded)}, .answer = {}};
+}
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const&, record_reversal const& request, instant now) {
+  auto const id = reversed_payment(b, request);
+  if (!id) return refuse(refusal_code::unknown_payment);
+  return with_payment(b, *id, request.archived.get(), now, refusal_code::unknown_payment,
+                      [&](payment_row const& row) { return decide_reversal(*id, row, request); });
 }
 
 }  // namespace chepiao

@@ -18,6 +18,9 @@ constexpr std::uint64_t hash_of(departure_id id) {
 constexpr std::uint64_t hash_of(order_id id) {
   return mixed(std::rotl(id.high, 29) ^ id.low);
 }
+constexpr std::uint64_t hash_of(payment_id id) {
+  return mixed(mixed(id.high) ^ id.low);
+}
 constexpr std::uint64_t hash_of(account_id id) {
   return mixed(std::to_underlying(id));
 }

@@ -1,5 +1,7 @@
 #include "sales/booking/money_views.h"
 
+#include "sales/command/payment_view.h"
+
 namespace chepiao {
 namespace {
 
@@ -13,30 +15,10 @@ instant payable_until(book const& b, order_id order) {
   return waits ? o.expires_at() : instant{};
 }
 
-payment_outcome outcome_of(payment_row const& row) {
-  switch (row.state) {
-    case payment_state::open:
-      return payment_outcome::open;
-    case payment_state::ended:
-      return payment_outcome::ended;
-    case payment_state::received:
-      break;
-  }
-  return row.pays_for ? payment_outcome::paid : payment_outcome::returned;
-}
-
 }  // namespace
 
 payment_view view_of(book const& b, payment_id id, payment_row const& row) {
-  auto out = payment_view{.payment = id,
-                          .method = row.method,
-                          .money = row.money,
-                          .amount = row.amount,
-                          .outcome = outcome_of(row),
-                          .order = row.pays_for.value_or(row.order)};
-  for (auto const& payout : row.payouts) {
-    out.due_back += payout.settled ? minor_units{} : payout.amount;
-  }
+  auto out = view_of(id, row);
   if (row.state == payment_state::open) {
     out.payable_until = payable_until(b, row.order);
   }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -14,7 +15,7 @@ namespace chepiao {
 
 // Rows that come and go. Each has a slot for as long as it is there; the slot given back last is
 // given out first. Which slots are free is state: the same history gives the same slots.
-template <typename T, std::size_t kChunk = 1024>
+template <typename T, std::size_t kChunk = 1024, bool kCanFreeze = std::is_trivially_copyable_v<T>>
 class slot_pool {
  public:
   std::uint32_t add(T row) {
@@ -75,7 +76,7 @@ class slot_pool {
   void load_row(T row) { rows_.push_back(std::move(row)); }
 
  private:
-  chunked<T, kChunk> rows_;
+  chunked<T, kChunk, kCanFreeze> rows_;
   std::vector<std::uint32_t> free_;
 };
 

@@ -1,59 +1,28 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "platform/base/bytes.h"
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/booking/keyed_rows.h"
+#include "sales/booking/slot_index.h"
 #include "sales/event/event.h"
 
 namespace chepiao {
 
-// Part of a payment that is due back to who paid.
-struct payout_row {
-  minor_units amount{};  // once settled: without the part that reversals covered
-  instant since{};
-  bool settled = false;
-  bool outside_provider = false;  // so a refund that fails does not reopen it
-};
-
 // Limits of one payment's reversals. Their sum cannot overflow.
 constexpr auto kReversalsMax = std::size_t{200};
 constexpr auto kReversalAmountMax = std::int64_t{1'000'000'000'000'000};
-
-enum class payment_state : std::uint8_t { open, received, ended };
-
-struct payment_row {
-  order_id order;  // it was begun for
-  account_id account{};
-  payment_method method{};
-  currency money;
-  minor_units amount{};
-  instant begun_at{};
-  instant last_at{};  // when something last happened to it
-  payment_state state{};
-  std::optional<order_id> pays_for{};
-  std::string reference;            // the provider's, once received
-  std::vector<payout_row> payouts;  // number 1 is the first
-  std::vector<reversal> reversals{};
-  minor_units covered{};  // how much of the payouts was not sent because of reversals
-
-  bool owes() const;  // a payout is not settled
-  bool is_disputed() const;
-  reversal const* find_reversal(std::string_view id) const;  // null: none
-  // What reversals have taken from the merchant, including open disputes.
-  minor_units withdrawn() const;
-  // What the buyer has from reversals, beyond `covered`.
-  minor_units credit() const;
-};
 
 // Payments by other ways than the sandbox, and what is due back of them. An order may be paid for
 // by several, after changes; each knows how much of it is left there. Part of the fold; used by the
@@ -64,20 +33,25 @@ class till {
   static constexpr auto kRemembered = seconds{8 * 86'400};
   // Card payments can be disputed for about 120 days, and their refunds can fail for 30.
   static constexpr auto kRememberedIfReversible = seconds{180 * 86'400};
+  // After its last change, a provider's payment stays in memory for at least this long, so that
+  // prompt repeats need no read model.
+  static constexpr auto kArchivedAfter = seconds{3'600};
 
-  payment_row const* find(payment_id) const;  // null: never begun, or forgotten
+  payment_row const* find(payment_id) const;  // null: never begun, archived or forgotten
   // A received payment that can be reversed, by the provider's id of it.
   std::optional<payment_id> find_reversible(payment_method, std::string const& reference) const;
   // Payments of the order that may still be paid.
   std::size_t open_for(order_id) const;
   // What needs somebody to ask the provider, by id: open payments and those that owe something.
   std::set<payment_id> const& under_way() const { return under_way_; }
-  std::optional<instant> next_forgetting() const;
-  std::vector<payment_id> forgotten_by(instant, std::size_t max) const;
+  // When the next quiet payment leaves memory, and the events for at most `max` that are due.
+  std::optional<instant> next_leaving() const;
+  std::vector<event> leaving(instant now, std::size_t max) const;
+  // The number of the last payments_archived; 0 before the first.
+  std::uint64_t archive_number() const { return archive_number_; }
   // What payments still contribute to the order; nothing if none ever did.
   std::optional<minor_units> funding_left(order_id) const;
   minor_units balance(account_id, currency) const;
-  bool empty() const { return rows_.empty(); }
   std::size_t size() const { return rows_.size(); }
 
   // --- the fold. CHECKs that the event fits.
@@ -90,6 +64,8 @@ class till {
   // returns it.
   minor_units owe_uncovered(payment_id, instant at);
   void apply(payments_forgotten const&);
+  void apply(payments_archived const&);
+  void apply(payment_restored const&);
   void change_balance(account_id, currency, minor_units by);
 
   // Tickets that were worth this much are the other order's now: what paid for them, too.
@@ -105,36 +81,52 @@ class till {
   void release(order_id);
 
   // load() into a new one; throws corrupt_bytes.
-  void save(byte_writer&) const;
-  void load(byte_reader&);
+  void save(deferred_bytes&) const;
+  void load(byte_reader&, std::function<bool(order_id)> const& is_in_memory);
   // The part of the state that snapshots have from version 8 on. Loaded after load().
   bool has_reversal_state() const;
-  void save_reversals(byte_writer&) const;
+  void save_reversals(deferred_bytes&) const;
   void load_reversals(byte_reader&);
+  // From version 12 on.
+  void load_archive_number(byte_reader& in) { archive_number_ = in.get<std::uint64_t>(); }
 
  private:
   struct part {
     payment_id payment;
     minor_units left{};
   };
+  struct entry {
+    payment_row row;
+    // These follow from the rest of the state.
+    instant leaves_at{};      // its key in quiet_, if it is there
+    std::uint32_t parts = 0;  // in funding_
+    bool has_order = false;   // the order that it was begun for is in memory
+  };
+  static constexpr auto kNone = slot_index::kNone;
 
-  payment_row& existing(payment_id);
-  void close(payment_row const&);
-  void owe(payment_id, payment_row&, minor_units amount, instant at);
-  void note(payment_id, payment_row const&);
-  void index(payment_id, payment_row const&);
-  void load_row(byte_reader&);
+  static bool is_quiet(entry const&);
+  std::uint32_t existing(payment_id) const;
+  std::vector<std::uint32_t> begun_for(order_id) const;
+  std::uint64_t order_hash(std::uint32_t slot) const;
+  std::uint64_t reference_hash(std::uint32_t slot) const;
+  void add(payment_id, entry);
+  void remove(std::uint32_t slot);
+  void add_part(order_id, part);
+  void owe(std::uint32_t slot, minor_units amount, instant at);
+  void note(std::uint32_t slot);
+  void index_reference(std::uint32_t slot);
+  void load_row(byte_reader&, std::function<bool(order_id)> const& is_in_memory);
   void load_funding(byte_reader&);
 
-  std::map<payment_id, payment_row> rows_;
-  std::map<order_id, std::vector<part>> funding_;  // oldest first
+  keyed_rows<payment_id, entry> rows_;
+  keyed_rows<order_id, std::vector<part>> funding_;  // oldest first
   std::map<std::pair<account_id, currency>, minor_units> balances_;
+  std::uint64_t archive_number_ = 0;
   // These follow from the rows above.
-  std::map<payment_id, std::uint32_t> used_by_;  // orders
-  std::map<order_id, std::uint32_t> open_of_;    // payments
+  slot_index by_order_;    // that they were begun for
+  slot_index reversible_;  // by reference
   std::set<payment_id> under_way_;
-  std::set<std::pair<instant, payment_id>> quiet_;  // by when they are forgotten
-  std::map<std::string, payment_id> reversible_;    // by reference
+  std::set<std::pair<instant, payment_id>> quiet_;  // by when they leave
 };
 
 }  // namespace chepiao

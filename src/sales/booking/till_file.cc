@@ -71,39 +71,55 @@ reversal get_reversal(byte_reader& in) {
   return out;
 }
 
+void put_row(byte_writer& out, payment_id id, payment_row const& row) {
+  put(out, id);
+  put(out, row.order);
+  out.put(row.account);
+  out.put(row.method);
+  put(out, row.money);
+  out.put(count(row.amount));
+  put(out, row.begun_at);
+  put(out, row.last_at);
+  out.put(row.state);
+  out.put(static_cast<std::uint8_t>(row.pays_for ? 1 : 0));
+  put(out, row.pays_for.value_or(order_id{}));
+  out.put_text(row.reference);
+  out.put(static_cast<std::uint16_t>(row.payouts.size()));
+  for (auto const& payout : row.payouts) {
+    out.put(count(payout.amount));
+    put(out, payout.since);
+    out.put(static_cast<std::uint8_t>(payout.settled ? 1 : 0));
+  }
+}
+
+void put_reversal_state(byte_writer& out, payment_id id, payment_row const& row) {
+  put(out, id);
+  out.put(count(row.covered));
+  for (auto const& payout : row.payouts) {
+    out.put(static_cast<std::uint8_t>(payout.outside_provider ? 1 : 0));
+  }
+  out.put(static_cast<std::uint8_t>(row.reversals.size()));
+  for (auto const& one : row.reversals) {
+    put(out, one);
+  }
+}
+
 }  // namespace
 
-void till::save(byte_writer& out) const {
-  out.put(static_cast<std::uint32_t>(rows_.size()));
-  for (auto const& [id, row] : rows_) {
-    put(out, id);
-    put(out, row.order);
-    out.put(row.account);
-    out.put(row.method);
-    put(out, row.money);
-    out.put(count(row.amount));
-    put(out, row.begun_at);
-    put(out, row.last_at);
-    out.put(row.state);
-    out.put(static_cast<std::uint8_t>(row.pays_for ? 1 : 0));
-    put(out, row.pays_for.value_or(order_id{}));
-    out.put_text(row.reference);
-    out.put(static_cast<std::uint16_t>(row.payouts.size()));
-    for (auto const& payout : row.payouts) {
-      out.put(count(payout.amount));
-      put(out, payout.since);
-      out.put(static_cast<std::uint8_t>(payout.settled ? 1 : 0));
-    }
-  }
-  out.put(static_cast<std::uint32_t>(funding_.size()));
-  for (auto const& [order, parts] : funding_) {
-    put(out, order);
-    out.put(static_cast<std::uint32_t>(parts.size()));
-    for (auto const& one : parts) {
-      put(out, one.payment);
-      out.put(count(one.left));
-    }
-  }
+void till::save(deferred_bytes& image) const {
+  auto const all = [](auto const&) { return true; };
+  image.defer(rows_.producer(
+      all, [](byte_writer& out, payment_id id, entry const& e) { put_row(out, id, e.row); }));
+  image.defer(
+      funding_.producer(all, [](byte_writer& out, order_id order, std::vector<part> const& parts) {
+        put(out, order);
+        out.put(static_cast<std::uint32_t>(parts.size()));
+        for (auto const& one : parts) {
+          put(out, one.payment);
+          out.put(count(one.left));
+        }
+      }));
+  auto& out = image.writer();
   out.put(static_cast<std::uint32_t>(balances_.size()));
   for (auto const& [key, amount] : balances_) {
     out.put(key.first);
@@ -112,7 +128,7 @@ void till::save(byte_writer& out) const {
   }
 }
 
-void till::load_row(byte_reader& in) {
+void till::load_row(byte_reader& in, std::function<bool(order_id)> const& is_in_memory) {
   auto const id = get_id<payment_id>(in);
   auto row = payment_row{};
   row.order = get_id<order_id>(in);
@@ -139,24 +155,26 @@ void till::load_row(byte_reader& in) {
     payout.settled = settled == 1;
     row.payouts.push_back(payout);
   }
-  require_intact(rows_.emplace(id, std::move(row)).second, "till: a payment twice");
+  require_intact(find(id) == nullptr, "till: a payment twice");
+  auto const has_order = is_in_memory(row.order);
+  add(id, {.row = std::move(row), .has_order = has_order});
 }
 
 void till::load_funding(byte_reader& in) {
-  auto& parts = funding_[get_id<order_id>(in)];
-  require_intact(parts.empty(), "till: an order twice");
-  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+  auto const order = get_id<order_id>(in);
+  require_intact(funding_.slot_of(order) == kNone, "till: an order twice");
+  auto const parts = in.get<std::uint32_t>();
+  require_intact(parts > 0, "till: an order paid with nothing");
+  for (auto left = parts; left > 0; --left) {
     auto const payment = get_id<payment_id>(in);
-    require_intact(rows_.contains(payment), "till: an order paid with no payment");
-    parts.push_back({payment, get_amount(in)});
-    ++used_by_[payment];
+    require_intact(find(payment) != nullptr, "till: an order paid with no payment");
+    add_part(order, {payment, get_amount(in)});
   }
-  require_intact(!parts.empty(), "till: an order paid with nothing");
 }
 
-void till::load(byte_reader& in) {
+void till::load(byte_reader& in, std::function<bool(order_id)> const& is_in_memory) {
   for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
-    load_row(in);
+    load_row(in, is_in_memory);
   }
   for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
     load_funding(in);
@@ -169,45 +187,26 @@ void till::load(byte_reader& in) {
         amount > minor_units{} && balances_.emplace(std::pair{account, money}, amount).second,
         "till: a balance twice, or of nothing");
   }
-  for (auto const& [id, row] : rows_) {
-    if (row.state == payment_state::open) {
-      ++open_of_[row.order];
-    }
-    index(id, row);
-    note(id, row);
-  }
 }
 
 bool till::has_reversal_state() const {
-  return std::ranges::any_of(rows_,
-                             [](auto const& one) { return needs_reversal_state(one.second); });
+  auto found = false;
+  rows_.visit([&](std::uint32_t slot) { found = found || needs_reversal_state(rows_[slot].row); });
+  return found;
 }
 
-void till::save_reversals(byte_writer& out) const {
-  out.put(static_cast<std::uint32_t>(std::ranges::count_if(
-      rows_, [](auto const& one) { return needs_reversal_state(one.second); })));
-  for (auto const& [id, row] : rows_) {
-    if (!needs_reversal_state(row)) {
-      continue;
-    }
-    put(out, id);
-    out.put(count(row.covered));
-    for (auto const& payout : row.payouts) {
-      out.put(static_cast<std::uint8_t>(payout.outside_provider ? 1 : 0));
-    }
-    out.put(static_cast<std::uint8_t>(row.reversals.size()));
-    for (auto const& one : row.reversals) {
-      put(out, one);
-    }
-  }
+void till::save_reversals(deferred_bytes& image) const {
+  image.defer(rows_.producer(
+      [](entry const& e) { return needs_reversal_state(e.row); },
+      [](byte_writer& out, payment_id id, entry const& e) { put_reversal_state(out, id, e.row); }));
 }
 
 void till::load_reversals(byte_reader& in) {
   for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
-    auto const found = rows_.find(get_id<payment_id>(in));
-    require_intact(found != rows_.end() && !needs_reversal_state(found->second),
+    auto const slot = rows_.slot_of(get_id<payment_id>(in));
+    require_intact(slot != kNone && !needs_reversal_state(rows_[slot].row),
                    "till: reversals of no payment, or twice");
-    auto& row = found->second;
+    auto& row = rows_[slot].row;
     row.covered = get_amount(in);
     for (auto& payout : row.payouts) {
       auto const outside = in.get<std::uint8_t>();
@@ -218,7 +217,7 @@ void till::load_reversals(byte_reader& in) {
       row.reversals.push_back(get_reversal(in));
     }
     require_intact(row.credit() >= minor_units{}, "till: more covered than reversed");
-    note(found->first, row);
+    note(slot);
   }
 }
 

@@ -149,6 +149,14 @@ struct begin_payment {
   payment_id payment;
 };
 
+// An archived payment as the read model has it, for a command that the engine refused without it.
+// The engine ignores it if the payment is in memory, and refuses it as `overloaded` if it has
+// archived payments since, because the copy may then be outdated.
+struct archive_entry {
+  std::uint64_t number = 0;  // of the last payments_archived that the read model had folded
+  archived_payment what;
+};
+
 // The provider has the money. Tickets follow; if it came too late the same seats again, if they are
 // to be had, else it is due back. Told again nothing new happens. Refusals: unknown_payment,
 // payment_mismatch, hold_expired (the hold ends at this moment: to be told again at once).
@@ -158,6 +166,7 @@ struct take_payment {
   currency money;
   std::string reference;  // the provider's number of it, at most 64 bytes
   bool is_test = false;   // in the provider's test mode
+  std::shared_ptr<archive_entry const> archived{};
 };
 
 // The provider says that nothing was paid and nothing will be.
@@ -173,6 +182,7 @@ struct settle_payout {
   account_id staff{};           // who did it by hand
   minor_units covered{};        // the part that the buyer already had from reversals
   bool is_repeat_only = false;  // refused as unknown_payout unless it is settled already
+  std::shared_ptr<archive_entry const> archived{};
 };
 
 // A provider reports a reversal. A repeated or outdated report changes nothing. Refusals:
@@ -182,6 +192,7 @@ struct record_reversal {
   std::string payment_reference;  // the provider's id of the payment
   currency money;
   reversal what;
+  std::shared_ptr<archive_entry const> archived{};
 };
 
 // Staff pays something in for an account, or out. Refusal: insufficient_balance.

@@ -18,13 +18,14 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{11};
+constexpr auto kSnapshotVersion = std::uint32_t{12};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
 constexpr auto kFirstWithRoutes = std::uint32_t{9};
 constexpr auto kFirstWithPromoCodes = std::uint32_t{10};
 constexpr auto kFirstWithJourneyChanges = std::uint32_t{11};
+constexpr auto kFirstWithArchivedPayments = std::uint32_t{12};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -200,7 +201,7 @@ std::optional<engine::due_timer> engine::next_due() const {
   }
   consider(state_->book.next_closing(), close_departures{});
   consider(state_->book.next_leaving(), settle_orders{});
-  consider(state_->book.payments().next_forgetting(), forget_payments{});
+  consider(state_->book.payments().next_leaving(), forget_payments{});
   consider(state_->book.halls().next_end(), end_halls{});
   return next;
 }
@@ -226,7 +227,8 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = changes.has_journey_changes()    ? kFirstWithJourneyChanges
+  auto const version = payments.archive_number() > 0    ? kFirstWithArchivedPayments
+                       : changes.has_journey_changes()  ? kFirstWithJourneyChanges
                        : promos.size() > 0              ? kFirstWithPromoCodes
                        : state_->book.has_route_state() ? kFirstWithRoutes
                        : payments.has_reversal_state()  ? kFirstWithReversals
@@ -234,9 +236,9 @@ deferred_bytes engine::image() const {
   out.put(version);
   state_->book.save(saved);
   state_->keys.save(saved);
-  state_->book.save_added(out);
+  state_->book.save_added(saved);
   if (version >= kFirstWithReversals) {
-    payments.save_reversals(out);
+    payments.save_reversals(saved);
   }
   if (version >= kFirstWithRoutes) {
     state_->book.save_routes(out);
@@ -246,6 +248,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithJourneyChanges) {
     changes.save_journey_changes(out);
+  }
+  if (version >= kFirstWithArchivedPayments) {
+    out.put(payments.archive_number());
   }
   return saved;
 }
@@ -285,6 +290,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithJourneyChanges) {
     fresh.load_journey_changes(in);
+  }
+  if (version >= kFirstWithArchivedPayments) {
+    fresh.load_archive_number(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

@@ -122,7 +122,8 @@ class engine {
   void save(byte_writer&) const;
   void load(byte_reader&);
   // The bytes of save(), for another thread to read while the engine goes on. Orders, tickets,
-  // accounts and keys are copied only where they change meanwhile. May outlive the engine.
+  // accounts, payments and keys are copied only where they change meanwhile. May outlive the
+  // engine.
   deferred_bytes image() const;
   // Whether these bytes of save() lack parts that a replay would give. Throws corrupt_bytes.
   static bool is_outdated(std::span<std::byte const> saved);

@@ -14,6 +14,7 @@
 #include "sales/event/departure_status.h"
 #include "sales/event/itinerary.h"
 #include "sales/event/order_tickets.h"
+#include "sales/event/payment_row.h"
 #include "sales/event/promo_code.h"
 #include "sales/event/reversal.h"
 
@@ -22,15 +23,6 @@
 // proto/event.proto.
 
 namespace chepiao {
-
-enum class payment_method : std::uint8_t {
-  sandbox,  // no money moves
-  alipay,
-  wechat_pay,
-  stripe,
-  counter,  // cash that staff takes and pays out
-  balance,  // what the account has paid in before
-};
 
 // What a ticket gives a right to.
 enum class ticket_place : std::uint8_t {
@@ -409,6 +401,33 @@ struct payments_forgotten {
   friend bool operator==(payments_forgotten const&, payments_forgotten const&) = default;
 };
 
+// A payment outside the engine, with its whole state.
+struct archived_payment {
+  payment_id payment;
+  payment_row row;
+  instant kept_until{};  // from then on it counts as forgotten
+  friend bool operator==(archived_payment const&, archived_payment const&) = default;
+};
+
+// Provider payments about which nothing is pending leave the engine for the read model.
+struct payments_archived {
+  std::uint64_t number = 0;  // counts these events, from 1
+  std::vector<archived_payment> payments;
+  friend bool operator==(payments_archived const&, payments_archived const&) = default;
+};
+
+// An archived payment is back in the engine, for the events that follow in the same record.
+struct payment_restored {
+  archived_payment what;
+  friend bool operator==(payment_restored const&, payment_restored const&) = default;
+};
+
+// Trips before this day no longer count against any student's limit.
+struct student_trips_forgotten {
+  service_day before{};
+  friend bool operator==(student_trips_forgotten const&, student_trips_forgotten const&) = default;
+};
+
 // Staff paid something in for an account, or out.
 struct balance_changed {
   account_id account{};
@@ -584,6 +603,9 @@ using event = std::variant<departure_opened,
                            departure_status_set,
                            seats_blocked,
                            order_affected,
-                           promo_code_defined>;
+                           promo_code_defined,
+                           payments_archived,
+                           payment_restored,
+                           student_trips_forgotten>;
 
 }  // namespace chepiao

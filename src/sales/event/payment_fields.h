@@ -48,6 +48,48 @@ void list_fields(auto const& codec, is<payments_forgotten> auto& v) {
   codec(repeated<wire::PaymentsForgotten::kPaymentsFieldNumber>(v.payments));
 }
 
+void list_fields(auto const& codec, is<payout_row> auto& v) {
+  using w = wire::ArchivedPayout;
+  codec(varint<w::kAmountFieldNumber>(v.amount), varint<w::kSinceMsFieldNumber>(v.since),
+        varint<w::kSettledFieldNumber>(v.settled),
+        varint<w::kOutsideProviderFieldNumber>(v.outside_provider));
+}
+
+void list_fields(auto const& codec, is<reversal> auto& v) {
+  using w = wire::ArchivedReversal;
+  codec(required_enum<w::kKindFieldNumber, reversal_kind::dispute>(v.kind),
+        required_enum<w::kStateFieldNumber, reversal_state::cancelled>(v.state),
+        text<w::kReferenceFieldNumber>(v.reference), varint<w::kAmountFieldNumber>(v.amount),
+        text<w::kReasonFieldNumber>(v.reason), varint<w::kAsOfMsFieldNumber>(v.as_of),
+        varint<w::kPayoutFieldNumber>(v.payout));
+}
+
+void list_fields(auto const& codec, is<archived_payment> auto& v) {
+  using w = wire::ArchivedPayment;
+  auto& row = v.row;
+  codec(
+      payment<w::kPaymentFieldNumber>(v.payment), order<w::kOrderFieldNumber>(row.order),
+      fixed64<w::kAccountFieldNumber>(row.account),
+      required_enum<w::kMethodFieldNumber, payment_method::balance>(row.method),
+      text<w::kCurrencyFieldNumber>(row.money), varint<w::kAmountFieldNumber>(row.amount),
+      varint<w::kBegunAtMsFieldNumber>(row.begun_at), varint<w::kLastAtMsFieldNumber>(row.last_at),
+      required_enum<w::kStateFieldNumber, payment_state::ended>(row.state),
+      if_present<w::kPaysForFieldNumber>(row.pays_for),
+      text<w::kReferenceFieldNumber>(row.reference), repeated<w::kPayoutsFieldNumber>(row.payouts),
+      repeated<w::kReversalsFieldNumber>(row.reversals),
+      varint<w::kCoveredFieldNumber>(row.covered),
+      varint<w::kKeptUntilMsFieldNumber>(v.kept_until));
+}
+
+void list_fields(auto const& codec, is<payments_archived> auto& v) {
+  using w = wire::PaymentsArchived;
+  codec(varint<w::kNumberFieldNumber>(v.number), repeated<w::kPaymentsFieldNumber>(v.payments));
+}
+
+void list_fields(auto const& codec, is<payment_restored> auto& v) {
+  list_fields(codec, v.what);
+}
+
 void list_fields(auto const& codec, is<balance_changed> auto& v) {
   using w = wire::BalanceChanged;
   codec(fixed64<w::kAccountFieldNumber>(v.account), text<w::kCurrencyFieldNumber>(v.money),

@@ -77,7 +77,9 @@ using event_kinds =
                  kind<wire::MoneyMoved::kForgottenFieldNumber, payments_forgotten>,
                  kind<wire::MoneyMoved::kBalanceFieldNumber, balance_changed>,
                  kind<wire::MoneyMoved::kDayClosedFieldNumber, day_closed>,
-                 kind<wire::MoneyMoved::kReversalFieldNumber, reversal_recorded>>,
+                 kind<wire::MoneyMoved::kReversalFieldNumber, reversal_recorded>,
+                 kind<wire::MoneyMoved::kArchivedFieldNumber, payments_archived>,
+                 kind<wire::MoneyMoved::kRestoredFieldNumber, payment_restored>>,
            keyed_group<wire::Event::kHallChangedFieldNumber,
                        sale_key,
                        kind<wire::HallChanged::kOpenedFieldNumber, hall_opened>,
@@ -87,7 +89,12 @@ using event_kinds =
                        kind<wire::CatalogChanged::kActivatedFieldNumber, catalog_activated>,
                        kind<wire::CatalogChanged::kFollowedFieldNumber, catalog_followed>>,
            kind<wire::Event::kOrderAffectedFieldNumber, order_affected>,
-           kind<wire::Event::kPromoCodeDefinedFieldNumber, promo_code_defined>>;
+           kind<wire::Event::kPromoCodeDefinedFieldNumber, promo_code_defined>,
+           kind<wire::Event::kStudentTripsForgottenFieldNumber, student_trips_forgotten>>;
+
+void list_fields(auto const& codec, is<student_trips_forgotten> auto& v) {
+  codec(varint<wire::StudentTripsForgotten::kBeforeFieldNumber>(v.before));
+}
 
 void list_fields(auto const& codec, is<keys_forgotten> auto& v) {
   codec(varint<wire::KeysForgotten::kUpToMsFieldNumber>(v.up_to));

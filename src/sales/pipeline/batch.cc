@@ -14,6 +14,7 @@ constexpr auto kWishBytes = std::size_t{40};
 constexpr auto kIdBytes = std::size_t{20};
 constexpr auto kStopBytes = std::size_t{56};
 constexpr auto kLegBytes = std::size_t{120};
+constexpr auto kPaymentBytes = std::size_t{150};
 constexpr auto kBlockBytes = std::size_t{24};
 
 std::size_t size_of(order_reserved const& e) {
@@ -65,6 +66,13 @@ std::size_t size_of(departure_restocked const& e) {
 }
 std::size_t size_of(payments_forgotten const& e) {
   return e.payments.size() * kIdBytes;
+}
+std::size_t size_of(payments_archived const& e) {
+  auto out = std::size_t{0};
+  for (auto const& one : e.payments) {
+    out += (1 + one.row.reversals.size()) * kPaymentBytes + one.row.payouts.size() * kIdBytes;
+  }
+  return out;
 }
 std::size_t size_of(hall_opened const& e) {
   return e.services.size() * kStockBytes;

@@ -12,7 +12,7 @@ begun_payments::begun_payments(std::filesystem::path const& data_folder)
                         " WHERE payment = ? AND payout = 0")} {}
 
 std::optional<begun_payment> begun_payments::find(payment_id id) {
-  auto const key = key_of(order_id{.high = id.high, .low = id.low});
+  auto const key = key_of_payment(id);
   auto const reset = reset_after{find_};
   if (!find_.bind_blob(1, key).step()) {
     return std::nullopt;

@@ -66,6 +66,9 @@ class order_fold {
   void on(instant at, payout_settled const& e) { provider_.on(at, e); }
   void on(instant at, reversal_recorded const& e) { provider_.on(at, e); }
   void on(instant, payments_forgotten const&) {}
+  void on(instant at, payments_archived const& e) { provider_.on(at, e); }
+  void on(instant, payment_restored const&) {}
+  void on(instant, student_trips_forgotten const&) {}
   void on(instant, balance_changed const&) {}
   void on(instant, hall_opened const&) {}
   void on(instant, hall_closed const&) {}

@@ -23,6 +23,15 @@ money_line statement_line(order_record const& order, money_record const& line) {
           .money = order.money};
 }
 
+std::optional<archive_entry> read_archive_entry(sql::statement& query) {
+  auto const reset = reset_after{query};
+  if (!query.step()) {
+    return std::nullopt;
+  }
+  return archive_entry{.number = static_cast<std::uint64_t>(query.integer(0)),
+                       .what = stored_archived_payment(query.blob(1))};
+}
+
 }  // namespace
 
 order_reader::order_reader(std::filesystem::path const& database)
@@ -39,7 +48,20 @@ order_reader::order_reader(std::filesystem::path const& database)
       reversals_{db_.prepare("SELECT reversal_no, payment, order_id, method, currency, kind, state,"
                              " reference, amount, reason, at, payout FROM reversals"
                              " WHERE reversal_no < ? ORDER BY reversal_no DESC LIMIT ?")},
+      archived_by_id_{db_.prepare(
+          "SELECT archive_number, form FROM archived_payments, applied WHERE payment = ?")},
+      archived_by_reference_{db_.prepare(
+          "SELECT archive_number, form FROM archived_payments, applied WHERE reference = ?")},
       routes_{db_} {}
+
+std::optional<archive_entry> order_reader::find_archived(payment_id id) {
+  auto const key = key_of_payment(id);
+  return read_archive_entry(fill(archived_by_id_, key));
+}
+
+std::optional<archive_entry> order_reader::find_archived(std::string_view reference) {
+  return read_archive_entry(fill(archived_by_reference_, reference));
+}
 
 std::optional<stored_order> order_reader::find(order_id order) {
   auto const snapshot = orders_.snapshot();

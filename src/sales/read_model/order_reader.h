@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -34,6 +35,8 @@ class order_reader {
   std::vector<day_closed> closed_days(service_day before, std::size_t limit);
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
+  std::optional<archive_entry> find_archived(payment_id);
+  std::optional<archive_entry> find_archived(std::string_view reference);
 
  private:
   stored_order order_in(order_record const&);
@@ -47,6 +50,8 @@ class order_reader {
   sql::statement closed_days_;
   sql::statement moved_by_;
   sql::statement reversals_;
+  sql::statement archived_by_id_;
+  sql::statement archived_by_reference_;
   route_reader routes_;
 };
 

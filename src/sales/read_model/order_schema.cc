@@ -188,12 +188,26 @@ CREATE INDEX links_of_booking ON booking_links (booking, abandoned);
 CREATE TABLE links_pending (unused INTEGER) STRICT;
 )sql";
 
+// A restored payment keeps its row, so that a lookup that races with the restoring still finds it.
+constexpr auto kArchivedPayments = R"sql(
+CREATE TABLE archived_payments (
+  payment       BLOB    NOT NULL UNIQUE,
+  reference     TEXT,
+  kept_until    INTEGER NOT NULL,
+  form          BLOB    NOT NULL
+) STRICT;
+CREATE INDEX archived_by_reference ON archived_payments (reference) WHERE reference IS NOT NULL;
+CREATE INDEX archived_by_expiry ON archived_payments (kept_until);
+ALTER TABLE applied ADD archive_number INTEGER NOT NULL DEFAULT 0;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
   return {{4, kTables},       {5, kReversalsTable}, {6, kRoutes},
-          {7, kPromoColumns}, {8, kPackedOrders},   {9, kBookingLinks}};
+          {7, kPromoColumns}, {8, kPackedOrders},   {9, kBookingLinks},
+          {10, kArchivedPayments}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {
@@ -236,6 +250,14 @@ order_waitlisted stored_waiting(std::span<std::byte const> form) {
 
 day_closed stored_day(std::span<std::byte const> form) {
   return std::get<day_closed>(decode(form).at(0).events.at(0));
+}
+
+archived_payment stored_archived_payment(std::span<std::byte const> form) {
+  return std::get<payment_restored>(decode(form).at(0).events.at(0)).what;
+}
+
+order_key key_of_payment(payment_id id) {
+  return key_of(order_id{.high = id.high, .low = id.low});
 }
 
 order_key key_of(order_id id) {

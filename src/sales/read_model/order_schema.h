@@ -23,6 +23,7 @@ leg_facts stored_leg(std::span<std::byte const>);
 exchange stored_exchange(std::span<std::byte const>);
 order_waitlisted stored_waiting(std::span<std::byte const>);
 day_closed stored_day(std::span<std::byte const>);
+archived_payment stored_archived_payment(std::span<std::byte const>);  // of a payment_restored
 
 // Tables of store.db:
 //   orders   one row an order, with its tickets and money (order_record.h), numbered in the order
@@ -40,12 +41,14 @@ day_closed stored_day(std::span<std::byte const>);
 //   closed_days  the books as they stood when a day ended
 //   provider_moves  money that payment providers moved for us; at: none while nothing was paid
 //   reversals  failed refunds, external refunds and disputes, each in its latest state
-//   applied  one row: the seq of the last batch folded
+//   archived_payments  payments that have left the engine; reference: of those that can be reversed
+//   applied  one row: the seq of the last batch folded, and the last payments_archived's number
 std::vector<migration> order_migrations();
 
 // An order's id as the 16 bytes under which the store finds it, most significant first.
 using order_key = std::array<std::byte, 16>;
 order_key key_of(order_id);
+order_key key_of_payment(payment_id);
 order_id order_of(std::span<std::byte const> key);  // requires 16 bytes
 
 }  // namespace chepiao

@@ -122,6 +122,14 @@ std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::si
   return impl_->readers.with([&](order_reader& r) { return r.reversals(before, limit); });
 }
 
+std::optional<archive_entry> order_store::find_archived(payment_id id) {
+  return impl_->readers.with([&](order_reader& r) { return r.find_archived(id); });
+}
+
+std::optional<archive_entry> order_store::find_archived(std::string_view reference) {
+  return impl_->readers.with([&](order_reader& r) { return r.find_archived(reference); });
+}
+
 std::optional<stored_order> order_store::find(order_id order) {
   return impl_->readers.with([&](order_reader& r) { return r.find(order); });
 }

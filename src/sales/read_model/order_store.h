@@ -12,6 +12,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/order_reference.h"
+#include "sales/command/command.h"
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/read_model/money_line.h"
@@ -102,6 +103,10 @@ class order_store {
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
   // At most `limit` reversals numbered below `before`, latest change first.
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
+  // A payment as it was last archived, by its id or by the provider's id of a reversible one. It
+  // may be back in the engine, or past its time.
+  std::optional<archive_entry> find_archived(payment_id);
+  std::optional<archive_entry> find_archived(std::string_view reference);
   // Those numbered below `before`, newest first; `limit` likewise.
   std::vector<notice> notices_of(account_id, std::int64_t before, std::size_t limit);
 

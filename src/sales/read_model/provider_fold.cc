@@ -1,17 +1,11 @@
 #include "sales/read_model/provider_fold.h"
+#include "platform/db/values.h"
 
 #include <utility>
 
 #include "sales/read_model/order_schema.h"
 
 namespace chepiao {
-namespace {
-
-order_key key_of_payment(payment_id id) {
-  return key_of(order_id{.high = id.high, .low = id.low});
-}
-
-}  // namespace
 
 provider_fold::provider_fold(sql::connection& db)
     : begin_{db.prepare("INSERT INTO provider_moves VALUES (?, 0, NULL, ?, ?, ?, ?)")},
@@ -22,7 +16,11 @@ provider_fold::provider_fold(sql::connection& db)
       // Replacing gives the row a new number, so the list is ordered by latest change.
       reverse_{db.prepare("INSERT OR REPLACE INTO reversals"
                           " SELECT NULL, payment, ?1, ?2, ?3, ?4, ?5, ?6, ?7, method, currency,"
-                          " order_id FROM provider_moves WHERE payment = ?8 AND payout = 0")} {}
+                          " order_id FROM provider_moves WHERE payment = ?8 AND payout = 0")},
+      archive_{db.prepare("REPLACE INTO archived_payments VALUES (?, ?, ?, ?)")},
+      expire_{db.prepare("DELETE FROM archived_payments WHERE rowid IN"
+                         " (SELECT rowid FROM archived_payments WHERE kept_until <= ? LIMIT ?)")},
+      set_archive_number_{db.prepare("UPDATE applied SET archive_number = ?")} {}
 
 void provider_fold::on(payment_begun const& e) {
   auto const key = key_of_payment(e.payment);
@@ -67,6 +65,20 @@ void provider_fold::on(instant at, reversal_recorded const& e) {
       .bind(7, std::int64_t{e.what.payout})
       .bind_blob(8, key)
       .run();
+}
+
+void provider_fold::on(instant at, payments_archived const& e) {
+  for (auto const& each : e.payments) {
+    auto const key = key_of_payment(each.payment);
+    auto const reference =
+        each.row.is_reversible() ? std::optional{each.row.reference} : std::nullopt;
+    auto const form = stored_form(payment_restored{each});
+    fill(archive_, key, reference, each.kept_until, form).run();
+  }
+  // More than were added, so that a backlog shrinks.
+  constexpr auto kExtraExpired = std::size_t{256};
+  fill(expire_, at, e.payments.size() + kExtraExpired).run();
+  fill(set_archive_number_, e.number).run();
 }
 
 }  // namespace chepiao

@@ -16,6 +16,7 @@ class provider_fold {
   void on(instant, payment_received const&);
   void on(instant, payout_settled const&);
   void on(instant, reversal_recorded const&);
+  void on(instant, payments_archived const&);
 
  private:
   sql::statement begin_;
@@ -23,6 +24,9 @@ class provider_fold {
   sql::statement settle_;
   sql::statement reopen_;
   sql::statement reverse_;
+  sql::statement archive_;
+  sql::statement expire_;
+  sql::statement set_archive_number_;
 };
 
 }  // namespace chepiao

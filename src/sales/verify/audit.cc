@@ -102,6 +102,9 @@ class auditor {
   void fold(payout_settled const& e, instant) { money_.paid_out(e, found_); }
   void fold(reversal_recorded const& e, instant) { money_.reversed(e, found_); }
   void fold(payments_forgotten const& e, instant at) { money_.forgotten(e, at, found_); }
+  void fold(payments_archived const& e, instant) { money_.archived(e, found_); }
+  void fold(payment_restored const& e, instant at) { money_.restored(e, at, found_); }
+  void fold(student_trips_forgotten const&, instant) {}
   void fold(balance_changed const&, instant) {}
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }

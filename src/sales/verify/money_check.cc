@@ -10,7 +10,8 @@ namespace chepiao {
 
 money_check::payment* money_check::find(payment_id id, findings& out) {
   auto const found = payments_.find(id);
-  if (found == payments_.end() || found->second.is == state::forgotten) {
+  if (found == payments_.end() || found->second.is == state::forgotten ||
+      found->second.is_archived) {
     out.add("payment_unknown", to_text(id));
     return nullptr;
   }
@@ -98,15 +99,60 @@ void money_check::reversed(reversal_recorded const& e, findings& out) {
   p->payouts.erase(payout);
 }
 
+bool money_check::is_over(payment const& p) {
+  auto missing = p.amount - p.paid_out;
+  for (auto const& [reference, with_buyer] : p.reversals) {
+    missing -= std::min(missing, with_buyer);
+  }
+  return p.is != state::open && (!p.goes_back || missing == 0);
+}
+
+bool money_check::matches(payment const& p, payment_row const& row) {
+  auto unlisted = p.paid_out;
+  for (auto const& payout : row.payouts) {
+    if (!payout.settled || count(payout.amount) < 0 || count(payout.amount) > unlisted) {
+      return false;
+    }
+    unlisted -= count(payout.amount);
+  }
+  auto reversals = decltype(p.reversals){};
+  for (auto const& each : row.reversals) {
+    reversals[each.reference] = each.state == reversal_state::completed ? count(each.amount) : 0;
+  }
+  auto const is_received = p.is == state::received;
+  return row.method == p.method && count(row.amount) == p.amount &&
+         row.state == (is_received ? payment_state::received : payment_state::ended) &&
+         row.pays_for.has_value() == (is_received && !p.goes_back) &&
+         row.payouts.size() == p.payouts.size() && unlisted == 0 && reversals == p.reversals;
+}
+
+void money_check::archived(payments_archived const& e, findings& out) {
+  for (auto const& each : e.payments) {
+    if (auto* const p = find(each.payment, out)) {
+      out.demand(is_over(*p), "payment_archived_too_early", to_text(each.payment));
+      out.demand(matches(*p, each.row), "archived_payment_differs", to_text(each.payment));
+      p->is_archived = true;
+      p->forgotten_at = each.kept_until;
+    }
+  }
+}
+
+void money_check::restored(payment_restored const& e, instant at, findings& out) {
+  auto const name = to_text(e.what.payment);
+  auto const found = payments_.find(e.what.payment);
+  if (found == payments_.end() || !found->second.is_archived || found->second.forgotten_at <= at) {
+    return out.add("restored_payment_not_archived", name);
+  }
+  auto& p = found->second;
+  out.demand(matches(p, e.what.row) && e.what.kept_until == p.forgotten_at,
+             "archived_payment_differs", name);
+  p.is_archived = false;
+}
+
 void money_check::forgotten(payments_forgotten const& e, instant at, findings& out) {
   for (auto const id : e.payments) {
     if (auto* const p = find(id, out)) {
-      auto missing = p->amount - p->paid_out;
-      for (auto const& [reference, with_buyer] : p->reversals) {
-        missing -= std::min(missing, with_buyer);
-      }
-      auto const is_back = !p->goes_back || missing == 0;
-      out.demand(p->is != state::open && is_back, "payment_forgotten_too_early", to_text(id));
+      out.demand(is_over(*p), "payment_forgotten_too_early", to_text(id));
       p->is = state::forgotten;
       p->forgotten_at = at;
     }
@@ -115,7 +161,7 @@ void money_check::forgotten(payments_forgotten const& e, instant at, findings& o
 
 void money_check::sweep(instant now) {
   std::erase_if(payments_, [&](auto const& entry) {
-    return entry.second.is == state::forgotten &&
+    return (entry.second.is == state::forgotten || entry.second.is_archived) &&
            entry.second.forgotten_at <= now - kAuditRetention;
   });
 }

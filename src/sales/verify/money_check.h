@@ -22,6 +22,9 @@ class money_check {
   void paid_out(payout_settled const&, findings&);
   void reversed(reversal_recorded const&, findings&);
   void forgotten(payments_forgotten const&, instant at, findings&);
+  // Both also check that the event has the payment's state as its history gives it.
+  void archived(payments_archived const&, findings&);
+  void restored(payment_restored const&, instant at, findings&);
   // The books add up, and nobody is owed less than nothing.
   void closed(day_closed const&, findings&);
   void record_ends(findings&);
@@ -45,7 +48,8 @@ class money_check {
     bool was_covered = false;  // a payout was reduced because of reversals
     state is = state::open;
     bool goes_back = false;
-    instant forgotten_at{};
+    instant forgotten_at{};  // of an archived one: when it will be
+    bool is_archived = false;
   };
   struct expected {
     order_id order;
@@ -53,6 +57,8 @@ class money_check {
     std::int64_t amount = 0;
   };
   payment* find(payment_id, findings&);
+  static bool is_over(payment const&);
+  static bool matches(payment const&, payment_row const&);
 
   std::map<payment_id, payment> payments_;
   std::optional<service_day> last_closed_;

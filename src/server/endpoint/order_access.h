@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sales/orders/order_service.h"
+#include "sales/read_model/payment_archive.h"
 #include "server/common/order_text.h"
 #include "server/common/past_orders.h"
 #include "server/common/ticket_papers.h"
@@ -24,6 +25,10 @@ inline order_text order_renderer(request_context const& c) {
 
 inline v1::past_orders order_history(request_context const& c) {
   return {c.sales, c.projection};
+}
+
+inline payment_archive archived_payments(request_context const& c) {
+  return {c.sales, c.projection, c.orders};
 }
 
 inline ticket_papers ticket_documents(request_context const& c) {

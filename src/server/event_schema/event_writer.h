@@ -60,6 +60,9 @@ struct event_writer {
   void operator()(keys_forgotten const&) const {}
   void operator()(orders_settled const&) const {}
   void operator()(payments_forgotten const&) const {}
+  void operator()(payments_archived const&) const {}
+  void operator()(payment_restored const&) const {}
+  void operator()(student_trips_forgotten const&) const {}
   void operator()(waitlist_served const&) const {}
   void operator()(disruption_served const&) const {}
   void operator()(catalog_followed const&) const {}

@@ -47,8 +47,11 @@ contract::Payment payment_json(request_context const& c, payment_view const& p) 
 }
 
 async_result<payment_view> find_own_payment(request_context const& c, payment_id id) {
-  return async_result<payment_view>::from(
-      [&](auto done) { c.sales.find_payment(id, c.caller, std::move(done)); });
+  auto const in_memory = [&](auto done) { c.sales.find_payment(id, c.caller, std::move(done)); };
+  auto const archived = [&c, id] { return archived_payments(c).find(id, c.caller, c.time.now()); };
+  return async_result<payment_view>::from(in_memory).if_refused(
+      refusal_code::unknown_payment,
+      [&c, archived] { return c.run_on(pool_name::readers, archived, urgency::order_read); });
 }
 
 struct payment_input {
@@ -200,6 +203,23 @@ void take(pipeline& sales, take_payment what, int tries, pipeline::on_done tell)
   });
 }
 
+// The callback for a command about a payment that may have left the engine. `next` gets the final
+// outcome, and keeps the context alive.
+pipeline::on_done or_with_archived(request_context const& c, auto command, pipeline::on_done next) {
+  return [&c, command, next = std::move(next)](result<void> done) mutable {
+    if (done || done.error().code != refusal_code::unknown_payment) {
+      return next(std::move(done));
+    }
+    auto const again = [&c, command] { return archived_payments(c).submit(command); };
+    c.run_on(pool_name::readers, again, urgency::money)
+        .state()
+        ->when_settled([next = std::move(next)](async_state::outcome const& last) mutable {
+          if (last.refused) return next(std::unexpected{last.refused->why});
+          next(last.failure ? refuse(refusal_code::internal) : result<void>{});
+        });
+  };
+}
+
 void take_payment_notice(request_context const& c, reply_to reply) {
   auto const by = payment::brand_named(c.path());
   auto* const provider = by ? c.payments.find(*by) : nullptr;
@@ -224,22 +244,23 @@ void take_payment_notice(request_context const& c, reply_to reply) {
     }
     // The account may take payments for others too. If the payment is ours and merely not recorded
     // yet, polling finds the reversal.
-    return c.sales.submit_operation(
-        reversal_command(*by, *report), [answer = std::move(answer)](result<void> done) mutable {
-          auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
-          answer(is_foreign ? result<void>{} : std::move(done));
-        });
+    auto const command = reversal_command(*by, *report);
+    auto accept_foreign = [answer = std::move(answer)](result<void> done) mutable {
+      auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
+      answer(is_foreign ? result<void>{} : std::move(done));
+    };
+    return c.sales.submit_operation(command,
+                                    or_with_archived(c, command, std::move(accept_foreign)));
   }
-  auto& seen = (*said)->seen;
-  auto done =
-      payment::or_credit_top_up(c.payments.top_ups(), (*said)->payment, seen, std::move(answer));
-  take(c.sales,
-       take_payment{.payment = (*said)->payment,
-                    .amount = seen.amount,
-                    .money = seen.money,
-                    .reference = std::move(seen.reference),
-                    .is_test = seen.is_test},
-       kTakeTries, std::move(done));
+  auto const& seen = (*said)->seen;
+  auto const command = take_payment{.payment = (*said)->payment,
+                                    .amount = seen.amount,
+                                    .money = seen.money,
+                                    .reference = seen.reference,
+                                    .is_test = seen.is_test};
+  take(c.sales, command, kTakeTries,
+       payment::or_credit_top_up(c.payments.top_ups(), command.payment, seen,
+                                 or_with_archived(c, command, std::move(answer))));
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ class order_notices_module final : public server_module {
 // Payment providers. Threads, if there are any providers: the reconciler and its HTTP client.
 class payments_module final : public server_module {
  public:
-  payments_module(module_environment const& env, pipeline& sales, service_failures& failures)
+  payments_module(module_environment const& env, payment_archive sales, service_failures& failures)
       : env_{env}, sales_{sales}, failures_{failures} {}
   // Before start(). Without it, or with null, there are no top-ups.
   void use_top_ups(std::unique_ptr<payment::top_up_book> book) { top_ups_ = std::move(book); }
@@ -90,7 +90,7 @@ class payments_module final : public server_module {
 
  private:
   module_environment const& env_;
-  pipeline& sales_;
+  payment_archive sales_;
   service_failures& failures_;
   std::unique_ptr<payment::top_up_book> top_ups_;
   std::unique_ptr<payment_office> providers_;

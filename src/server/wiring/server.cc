@@ -96,7 +96,7 @@ server::server(server_config settings, server_overrides overrides)
                     notify},
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
               failures},
-      payments{env, sales.writer, failures},
+      payments{env, {sales.writer, read_model.projection, *read_model.orders}, failures},
       agencies{env,           sales.writer,
                read_model,    accounts,
                notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},

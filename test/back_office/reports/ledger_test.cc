@@ -10,6 +10,7 @@
 #include "back_office/reports/dashboard_sums.h"
 #include "sales/booking/ledger.h"
 #include "test/back_office/reports/reported_history.h"
+#include "test/sales/engine/memory_archive.h"
 #include "test/support/seeded_rng.h"
 
 namespace chepiao::reports::ledger_tests {
@@ -139,20 +140,22 @@ class random_business {
   }
 
   std::pair<payment_id, minor_units> any_payment() {
-    auto const newest = std::min<std::size_t>(received_.size(), 6);
+    // Older ones are mostly archived.
+    auto const newest = std::min<std::size_t>(received_.size(), below(2) == 0 ? 6 : 60);
     return newest == 0 ? decltype(any_payment()){}
                        : received_[received_.size() - 1 - below(newest)];
   }
   void reverse() {
     auto const [id, amount] = any_payment();
-    ask(record_reversal{payment_method::stripe,
-                        to_text(id),
-                        {},
-                        {.kind = reversal_kind::dispute,
-                         .state = reversal_state{below<std::uint8_t>(4)},
-                         .reference = "dispute",
-                         .amount = amount,
-                         .as_of = engine.clock.now()}});
+    ask(test::archive_of(engine.history)
+            .complete(record_reversal{payment_method::stripe,
+                                      to_text(id),
+                                      {},
+                                      {.kind = reversal_kind::dispute,
+                                       .state = reversal_state{below<std::uint8_t>(4)},
+                                       .reference = "dispute",
+                                       .amount = amount,
+                                       .as_of = engine.clock.now()}}));
   }
   // As the reconciler does, a refund is reduced by what the buyer already has from reversals.
   void settle() {
@@ -250,6 +253,7 @@ std::vector<record> with_routes_last(std::vector<record> history) {
 TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
   auto const world = test::report_world();
   auto moved = std::set<std::string_view>{};  // figures that were not zero in some history
+  auto restored = 0;
   for (auto seed = std::uint64_t{1}; seed <= 8 && !HasFailure(); ++seed) {
     SCOPED_TRACE(seed);
     auto business = random_business{world, seed};
@@ -272,6 +276,10 @@ TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
     sums.follow(history);
     auto const books = expect_each_closed_day(sums, history);
     expect_every_view_to_add_up(sums, books);
+    for (auto const& each : history) {
+      auto const* const back = std::get_if<payment_restored>(&each.events.front());
+      restored += back != nullptr && !back->what.row.reversals.empty() ? 1 : 0;
+    }
 
     auto const old_history = with_routes_last(history);
     auto upgraded = test::reported_history{test::snapshot_of(world)};
@@ -290,6 +298,7 @@ TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
       }
     }
   }
+  EXPECT_GT(restored, 0) << "no archived payment came back with its reversals";
   for (auto const* const figure : {"change_difference", "change_fees", "refund_fees", "reversals",
                                    "late_payments", "served", "expired", "withdrawn"}) {
     EXPECT_TRUE(moved.contains(figure)) << figure;

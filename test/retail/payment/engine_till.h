@@ -14,7 +14,9 @@
 
 #include "platform/base/clock.h"
 #include "retail/payment/pipeline_till.h"
+#include "sales/command/payment_view.h"
 #include "sales/engine/engine.h"
+#include "test/sales/engine/memory_archive.h"
 #include "test/support/small_world.h"
 
 namespace chepiao::test {
@@ -52,6 +54,7 @@ class engine_till final : public payment::till {
       if (on_durable) {
         on_durable(one);
       }
+      archive_.follow(one);
       durable_.push_back(std::move(one));
     }
     fresh_.clear();
@@ -79,6 +82,13 @@ class engine_till final : public payment::till {
   engine const& machine() {
     run_timers();
     return *machine_;
+  }
+  payment_view view(payment_id id, account_id account) {
+    if (auto const live = machine().find_payment(id, account)) {
+      return *live;
+    }
+    flush();
+    return view_of(id, archive_.find(id)->what.row);
   }
   std::uint64_t lost() const { return lost_; }  // records
 
@@ -110,7 +120,7 @@ class engine_till final : public payment::till {
     });
   }
   void take(payment_id payment, payment::money_seen const& seen, done tell) override {
-    submit(take_payment{.payment = payment,
+    submit_or_restore(take_payment{.payment = payment,
                         .amount = seen.amount,
                         .money = seen.money,
                         .reference = seen.reference,
@@ -127,7 +137,7 @@ class engine_till final : public payment::till {
     submit(api::settlement_of(payment, number, outcome), std::move(tell));
   }
   void report(payment::brand by, payment::reversal_report const& report, done tell) override {
-    submit(api::reversal_command(by, report), std::move(tell));
+    submit_or_restore(api::reversal_command(by, report), std::move(tell));
   }
 
   static payment::brand brand_of(payment_method method) {
@@ -147,6 +157,16 @@ class engine_till final : public payment::till {
 
  private:
   static constexpr auto kSnapshotEvery = std::size_t{200'000};  // records
+
+  // As in the server, the archive is read only after a refusal, which waits for a flush.
+  void submit_or_restore(auto command, done tell) {
+    submit(command, [this, command, tell = std::move(tell)](result<void> first) mutable {
+      if (first || first.error().code != refusal_code::unknown_payment) {
+        return tell(std::move(first));
+      }
+      submit(archive_.complete(command), std::move(tell));
+    });
+  }
 
   void submit(command_body body, done tell) {
     auto const answer = ask(std::move(body));
@@ -198,6 +218,7 @@ class engine_till final : public payment::till {
   std::vector<std::byte> snapshot_;
   std::vector<record> durable_;  // since the snapshot
   std::vector<record> fresh_;
+  memory_archive archive_;
   std::vector<std::pair<done, result<void>>> waiting_;
   std::uint64_t lost_ = 0;
   instant timers_at_{};  // time never falls back

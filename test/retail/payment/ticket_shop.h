@@ -140,7 +140,7 @@ class ticket_shop {
   emulators::emulator& theirs(purchase const& p) { return world.provider_of(p.by); }
   minor_units kept(purchase const& p) { return theirs(p).kept(to_text(p.what.id)); }
   payment_view view(purchase const& p) {
-    return world.till.machine().find_payment(p.what.id, p.account).value();
+    return world.till.view(p.what.id, p.account);
   }
 
   // Staff record a payout as paid in another way, as the console's route does.

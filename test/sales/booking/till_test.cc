@@ -52,6 +52,12 @@ class desk {
   till box;
 };
 
+deferred_bytes image_of(till const& box) {
+  auto image = deferred_bytes{};
+  box.save(image);
+  return image;
+}
+
 std::int64_t yuan(minor_units amount) {
   return count(amount) / kFen;
 }
@@ -109,17 +115,43 @@ TEST(till, owes_all_of_what_came_too_late) {
 
 TEST(till, forgets_what_is_over_for_long_and_nothing_else) {
   auto d = desk{};
-  d.pay(1, 1, 100);
+  d.pay(1, 1, 100, payment_method::counter);
   d.begin(2, 2, 5, payment_method::alipay);
-  EXPECT_FALSE(d.box.next_forgetting()) << "one pays for an order, the other is open";
+  EXPECT_FALSE(d.box.next_leaving()) << "one pays for an order, the other is open";
   d.box.release(order(1));
-  ASSERT_TRUE(d.box.next_forgetting());
-  auto const due = *d.box.next_forgetting();
-  EXPECT_TRUE(d.box.forgotten_by(due - milliseconds{1}, 9).empty());
-  EXPECT_EQ(d.box.forgotten_by(due, 9), std::vector{payment(1)});
+  auto const due = at(1) + till::kRemembered;
+  ASSERT_EQ(d.box.next_leaving(), due);
+  EXPECT_TRUE(d.box.leaving(due - milliseconds{1}, 9).empty());
+  EXPECT_EQ(d.box.leaving(due, 9), std::vector<event>{payments_forgotten{{payment(1)}}});
   d.box.apply(payments_forgotten{{payment(1)}});
   EXPECT_EQ(d.box.find(payment(1)), nullptr);
   EXPECT_EQ(d.box.size(), 1U);
+}
+
+TEST(till, forgets_a_card_payment_as_earlier_releases_did) {
+  auto d = desk{};
+  d.pay(1, 1, 100, payment_method::stripe);
+  d.box.release(order(1));
+  d.box.apply(payments_forgotten{{payment(1)}});
+  EXPECT_FALSE(d.box.find_reversible(payment_method::stripe, "ref"));
+  EXPECT_FALSE(d.box.next_leaving());
+}
+
+TEST(till, is_saved_as_it_was_and_in_the_order_of_ids) {
+  constexpr auto kPayments = std::uint64_t{300};  // several chunks
+  auto rising = desk{};
+  auto falling = desk{};
+  for (auto n = std::uint64_t{1}; n <= kPayments; ++n) {
+    rising.pay(n, n, 100);
+    falling.pay(kPayments + 1 - n, kPayments + 1 - n, 100);
+  }
+  auto const image = image_of(falling.box);
+  EXPECT_LT(image_of(falling.box).writer().bytes().size(), 16U) << "no row is copied at once";
+  falling.back(7, 30);
+  falling.box.release(order(200));
+  falling.box.apply(payments_forgotten{{payment(200)}});
+  falling.pay(999, 999, 1);
+  EXPECT_EQ(image.to_vector(), image_of(rising.box).to_vector());
 }
 
 TEST(till, is_the_same_after_a_snapshot) {
@@ -129,14 +161,11 @@ TEST(till, is_the_same_after_a_snapshot) {
   d.begin(3, 3, 5, payment_method::alipay);
   d.back(1, 30);
   d.box.change_balance(account_id{7}, {}, minor_units{10});
-  auto first = byte_writer{};
-  d.box.save(first);
-  auto in = byte_reader{first.bytes()};
+  auto const first = image_of(d.box).to_vector();
+  auto in = byte_reader{first};
   auto copy = till{};
-  copy.load(in);
-  auto second = byte_writer{};
-  copy.save(second);
-  EXPECT_TRUE(std::ranges::equal(first.bytes(), second.bytes()));
+  copy.load(in, [](order_id) { return true; });
+  EXPECT_EQ(image_of(copy).to_vector(), first);
   EXPECT_EQ(copy.under_way(), d.box.under_way());
   EXPECT_EQ(copy.open_for(order(3)), 1U);
   EXPECT_EQ(yuan(copy.give_back(order(1), minor_units{100 * kFen}, at(5)).due), 70);

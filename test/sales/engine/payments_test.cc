@@ -1,3 +1,4 @@
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -6,6 +7,8 @@
 
 #include "test/sales/engine/audited.h"
 #include "test/sales/engine/desk.h"
+#include "test/sales/engine/folded.h"
+#include "test/sales/engine/memory_archive.h"
 
 // Money that a payment provider takes, and what it leads to whenever it comes.
 
@@ -74,6 +77,11 @@ class shop {
     }
   }
   test::desk& desk() { return desk_; }
+  bool is_in_memory(std::uint64_t n) {
+    return desk_.machine.find_payment(payment(n), kAlice).has_value();
+  }
+  test::memory_archive archive() const { return test::archive_of(desk_.history); }
+  engine reloaded() const { return test::reloaded(world_, desk_.machine); }
 
  private:
   small_world world_;
@@ -161,7 +169,8 @@ TEST(payment_by_provider, is_late_by_a_day_and_an_hour_and_still_not_silent) {
   s.wait(std::chrono::minutes{11});
   ASSERT_TRUE(s.desk().ask(end_payment{payment(1)}).has_value());
   s.wait(std::chrono::hours{25});  // the train has left
-  ASSERT_TRUE(s.told(1).has_value());
+  ASSERT_TRUE(s.desk().ask(
+      s.archive().complete(take_payment{payment(1), minor_units{kPrice}, {}, "tx"})));
   EXPECT_EQ(s.view(1).outcome, payment_outcome::returned);
   EXPECT_EQ(s.due().size(), 1U);
 }
@@ -282,17 +291,137 @@ TEST(payments, survive_a_snapshot) {
   EXPECT_EQ(copy.under_way({}, 9).open.size(), 1U);
 }
 
-TEST(payments, are_forgotten_when_nobody_can_ask_any_more) {
+// Order n is paid by card under the reference "pi_n", refunded, and leaves with its payment.
+void archive_refunded_card_payment(shop& s, std::uint64_t n) {
+  s.hold(n);
+  ASSERT_TRUE(s.begin(n, n, kAlice, payment_method::stripe));
+  ASSERT_TRUE(s.told(n, kPrice, "pi_" + std::to_string(n)));
+  ASSERT_TRUE(s.desk().ask(refund_tickets{.order = {0, n}, .account = kAlice, .tickets = {}}));
+  s.pay_out_all();
+  s.wait(std::chrono::minutes{62});
+  ASSERT_FALSE(s.is_in_memory(n));
+}
+
+record_reversal failure_of_refund() {
+  return {.method = payment_method::stripe,
+          .payment_reference = "pi_1",
+          .money = {},
+          .what = {.kind = reversal_kind::failed_refund,
+                   .state = reversal_state::cancelled,
+                   .reference = "back",
+                   .amount = minor_units{kPrice},
+                   .payout = 1}};
+}
+
+TEST(archived_payments, leave_with_their_orders_also_after_a_restart) {
   auto s = shop{};
   s.hold(1);
-  ASSERT_TRUE(s.begin(1, 1).has_value());
-  s.wait(std::chrono::minutes{11});
-  ASSERT_TRUE(s.desk().ask(end_payment{payment(1)}).has_value());
-  s.wait(std::chrono::hours{24 * 7});
-  EXPECT_EQ(s.view(1).outcome, payment_outcome::ended);
-  s.wait(std::chrono::hours{24 * 2});
-  EXPECT_EQ(s.desk().machine.find_payment(payment(1), kAlice).error().code,
-            refusal_code::unknown_payment);
+  ASSERT_TRUE(s.begin(1, 1));
+  ASSERT_TRUE(s.desk().ask(end_payment{payment(1)}));
+  ASSERT_TRUE(s.begin(2, 1));
+  ASSERT_TRUE(s.told(2));
+  s.wait(std::chrono::hours{2});
+  EXPECT_TRUE(s.is_in_memory(1) && s.is_in_memory(2));
+  EXPECT_EQ(s.reloaded().next_due().value().at, s.desk().machine.next_due().value().at);
+  s.wait(std::chrono::days{3});
+  s.wait(std::chrono::minutes{2});
+  EXPECT_FALSE(s.is_in_memory(1) || s.is_in_memory(2));
+  EXPECT_EQ(s.archive().find(payment(2))->what.row.reference, "tx");
+  EXPECT_EQ(s.reloaded().state_root(), s.desk().machine.state_root());
+}
+
+TEST(archived_payments, take_late_money_once_until_they_are_forgotten) {
+  auto s = shop{2};
+  for (auto const n : {1U, 2U}) {
+    s.hold(n);
+    ASSERT_TRUE(s.begin(n, n));
+    s.wait(std::chrono::minutes{11});
+    ASSERT_TRUE(s.desk().ask(end_payment{payment(n)}));
+  }
+  s.wait(std::chrono::days{7});
+  auto const notify = [&](std::uint64_t n) {
+    return s.desk().ask(
+        s.archive().complete(take_payment{payment(n), minor_units{kPrice}, {}, "tx"}));
+  };
+  EXPECT_EQ(code_of(s.told(1)), refusal_code::unknown_payment);
+  ASSERT_TRUE(notify(1));
+  ASSERT_TRUE(notify(1)) << "with the copy from before the money came";
+  EXPECT_EQ(s.due().size(), 1U);
+  s.pay_out_all();
+  s.wait(std::chrono::days{2});
+  auto const records = s.desk().history.size();
+  EXPECT_TRUE(notify(1));
+  EXPECT_EQ(code_of(notify(2)), refusal_code::unknown_payment);
+  EXPECT_EQ(s.desk().history.size(), records);
+}
+
+TEST(archived_payments, are_not_restored_from_an_outdated_copy) {
+  auto s = shop{};
+  archive_refunded_card_payment(s, 1);
+  auto const report = s.archive().complete(failure_of_refund());
+  ASSERT_TRUE(s.desk().ask(report));
+  ASSERT_EQ(s.due().size(), 1U);
+  ASSERT_TRUE(
+      s.desk().ask(settle_payout{.payment = payment(1), .number = 1, .reference = "again"}));
+  s.wait(std::chrono::minutes{62});
+  ASSERT_FALSE(s.is_in_memory(1));
+
+  EXPECT_EQ(code_of(s.desk().ask(report)), refusal_code::overloaded);
+  auto const restarted = s.reloaded();
+  EXPECT_FALSE(restarted.decide({{}, report}, s.desk().clock.now()));
+  auto const current = s.archive().complete(failure_of_refund());
+  EXPECT_FALSE(restarted.decide({{}, current}, s.desk().clock.now()).value().happened);
+}
+
+TEST(archived_payments, do_not_stand_in_for_another_payment) {
+  auto s = shop{};
+  archive_refunded_card_payment(s, 1);
+  auto report = s.archive().complete(failure_of_refund());
+  report.payment_reference = "pi_2";
+  EXPECT_EQ(code_of(s.desk().ask(report)), refusal_code::unknown_payment);
+  auto const other =
+      take_payment{payment(2), minor_units{kPrice}, {}, "pi_1", false, report.archived};
+  EXPECT_EQ(code_of(s.desk().ask(other)), refusal_code::unknown_payment);
+}
+
+TEST(archived_payments, are_checked_by_the_audit) {
+  auto s = shop{};
+  archive_refunded_card_payment(s, 1);
+  auto const archived = s.archive().find(payment(1))->what;
+  auto const finding_of = [&](std::vector<event> events) {
+    auto history = s.desk().history;
+    history.push_back({.at = s.desk().clock.now(), .identity = {}, .result = {}, .events = events});
+    auto const report = test::audit_of(history);
+    return report.clean() ? std::string{} : std::string{report.findings.at(0).code};
+  };
+  auto without_refund = archived;
+  without_refund.row.payouts.clear();
+  EXPECT_EQ(finding_of({payment_restored{archived}}), "");
+  EXPECT_EQ(finding_of({payment_restored{without_refund}}), "archived_payment_differs");
+  EXPECT_EQ(finding_of({payment_restored{archived}, payments_archived{2, {without_refund}}}),
+            "archived_payment_differs");
+  EXPECT_EQ(finding_of({payment_restored{archived}, payment_restored{archived}}),
+            "restored_payment_not_archived");
+  EXPECT_EQ(finding_of({reversal_recorded{payment(1), failure_of_refund().what}}),
+            "payment_unknown");
+}
+
+TEST(student_trips, are_forgotten_by_time) {
+  auto s = shop{2};
+  auto hold = hold_of(1, {leg_of(kTrain, 0, 2)});
+  hold.passengers[0].type = passenger_type::student;
+  ASSERT_TRUE(s.desk().ask(hold));
+  ASSERT_TRUE(s.desk().ask(pay_order{.order = {0, 1}, .account = kAlice}));
+  auto const size_after = [&](std::chrono::days time) {
+    s.wait(time);
+    // Only a day on which money has moved is closed.
+    EXPECT_TRUE(s.desk().ask(change_balance{.account = kBob, .amount = minor_units{1}}));
+    s.wait(std::chrono::days{1});
+    return s.desk().machine.image().to_vector().size();
+  };
+  auto const with_trip = size_after(std::chrono::days{10});
+  EXPECT_EQ(size_after(std::chrono::days{380}), with_trip);
+  EXPECT_LT(size_after(std::chrono::days{10}), with_trip);
 }
 
 }  // namespace

@@ -401,4 +401,29 @@ inline std::vector<record> booking_events() {
                             tickets_changed{{5, 6}, minor_units{300}, {}, {}, {1, 2}, others}}}};
 }
 
+inline std::vector<record> archive_events() {
+  auto const at = [](int ms) { return instant{milliseconds{ms}}; };
+  auto const row = payment_row{
+      .order = {3, 4},
+      .account = account_id{7},
+      .method = payment_method::stripe,
+      .money = {{'E', 'U', 'R'}},
+      .amount = minor_units{900},
+      .begun_at = at(1),
+      .last_at = at(4),
+      .state = payment_state::received,
+      .pays_for = order_id{5, 6},
+      .reference = "pi_1",
+      .payouts = {{minor_units{600}, at(2), true, true}},
+      .reversals = {{reversal_kind::dispute, reversal_state::completed, "dp_1", minor_units{300},
+                     "fraudulent", at(3), 1}},
+      .covered = minor_units{300}};
+  auto const archived = archived_payment{.payment = {1, 2}, .row = row, .kept_until = at(9)};
+  return {record{.at = at(5),
+                 .identity = {},
+                 .result = {},
+                 .events = {payments_archived{8, {archived}}, payment_restored{archived},
+                            student_trips_forgotten{service_day{20'779}}}}};
+}
+
 }  // namespace chepiao::test

@@ -66,5 +66,10 @@ TEST(golden_journal, changes_across_orders_decode_for_ever) {
   EXPECT_EQ(encode(test::booking_events()), golden("journal-v1-booking"));
 }
 
+TEST(golden_journal, archived_payments_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-archive")), test::archive_events());
+  EXPECT_EQ(encode(test::archive_events()), golden("journal-v1-archive"));
+}
+
 }  // namespace
 }  // namespace chepiao

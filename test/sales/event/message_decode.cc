@@ -529,6 +529,47 @@ payment_id take_payment(bool present, wire::OrderId const& in) {
   return {id.high, id.low};
 }
 
+reversal take_reversal(auto const& one) {
+  return {.kind = from_wire(one.kind(), reversal_kind::dispute),
+                                        .state = from_wire(one.state(), reversal_state::cancelled),
+                                        .reference = one.reference(),
+                                        .amount = minor_units{one.amount()},
+                                        .reason = one.reason(),
+                                        .as_of = instant{milliseconds{one.as_of_ms()}},
+                                        .payout = narrow<std::uint16_t>(one.payout())};
+}
+
+archived_payment take(wire::ArchivedPayment const& in) {
+  known(in);
+  auto row = payment_row{.order = take(in.has_order(), in.order()),
+                         .account = account_id{in.account()},
+                         .method = from_wire(in.method(), payment_method::balance),
+                         .money = take_currency(in.currency()),
+                         .amount = minor_units{in.amount()},
+                         .begun_at = instant{milliseconds{in.begun_at_ms()}},
+                         .last_at = instant{milliseconds{in.last_at_ms()}},
+                         .state = from_wire(in.state(), payment_state::ended),
+                         .reference = in.reference(),
+                         .payouts = {},
+                         .covered = minor_units{in.covered()}};
+  if (in.has_pays_for()) {
+    row.pays_for = take(true, in.pays_for());
+  }
+  for (auto const& one : in.payouts()) {
+    known(one);
+    row.payouts.push_back({.amount = minor_units{one.amount()},
+                           .since = instant{milliseconds{one.since_ms()}},
+                           .settled = narrow<bool>(one.settled()),
+                           .outside_provider = narrow<bool>(one.outside_provider())});
+  }
+  for (auto const& one : in.reversals()) {
+    row.reversals.push_back(take_reversal(known(one)));
+  }
+  return {.payment = take_payment(in.has_payment(), in.payment()),
+          .row = row,
+          .kept_until = instant{milliseconds{in.kept_until_ms()}}};
+}
+
 event take(wire::MoneyMoved const& in) {
   known(in);
   switch (in.what_case()) {
@@ -567,13 +608,7 @@ event take(wire::MoneyMoved const& in) {
     case wire::MoneyMoved::kReversal: {
       auto const& one = known(in.reversal());
       return reversal_recorded{.payment = take_payment(one.has_payment(), one.payment()),
-                               .what = {.kind = from_wire(one.kind(), reversal_kind::dispute),
-                                        .state = from_wire(one.state(), reversal_state::cancelled),
-                                        .reference = one.reference(),
-                                        .amount = minor_units{one.amount()},
-                                        .reason = one.reason(),
-                                        .as_of = instant{milliseconds{one.as_of_ms()}},
-                                        .payout = narrow<std::uint16_t>(one.payout())},
+                               .what = take_reversal(one),
                                .reopens = narrow<bool>(one.reopens())};
     }
     case wire::MoneyMoved::kForgotten: {
@@ -583,6 +618,15 @@ event take(wire::MoneyMoved const& in) {
       }
       return out;
     }
+    case wire::MoneyMoved::kArchived: {
+      auto out = payments_archived{.number = known(in.archived()).number(), .payments = {}};
+      for (auto const& one : in.archived().payments()) {
+        out.payments.push_back(take(one));
+      }
+      return out;
+    }
+    case wire::MoneyMoved::kRestored:
+      return payment_restored{take(in.restored())};
     case wire::MoneyMoved::kBalance: {
       auto const& one = known(in.balance());
       return balance_changed{.account = account_id{one.account()},
@@ -724,6 +768,8 @@ event take(wire::Event const& in) {
       return take(in.order_affected());
     case wire::Event::kPromoCodeDefined:
       return take(in.promo_code_defined());
+    case wire::Event::kStudentTripsForgotten:
+      return student_trips_forgotten{service_day{known(in.student_trips_forgotten()).before()}};
     case wire::Event::KIND_NOT_SET:
       break;
   }

@@ -492,16 +492,59 @@ struct put_event {
     to->set_covered(count(in.covered));
     to->set_outside_provider(in.outside_provider ? 1U : 0U);
   }
+  static void put_reversal(auto* to, reversal const& in) {
+    to->set_kind(to_wire<wire::ReversalKind>(in.kind));
+    to->set_state(to_wire<wire::ReversalState>(in.state));
+    to->set_reference(in.reference);
+    to->set_amount(count(in.amount));
+    to->set_reason(in.reason);
+    to->set_as_of_ms(in.as_of.time_since_epoch().count());
+    to->set_payout(in.payout);
+  }
+  static void put_archived(wire::ArchivedPayment* to, archived_payment const& in) {
+    put(to->mutable_payment(), in.payment);
+    put(to->mutable_order(), in.row.order);
+    to->set_account(std::to_underlying(in.row.account));
+    to->set_method(to_wire<wire::PaymentMethod>(in.row.method));
+    to->set_currency(in.row.money.code.data(), in.row.money.code.size());
+    to->set_amount(count(in.row.amount));
+    to->set_begun_at_ms(in.row.begun_at.time_since_epoch().count());
+    to->set_last_at_ms(in.row.last_at.time_since_epoch().count());
+    to->set_state(to_wire<wire::PaymentState>(in.row.state));
+    if (in.row.pays_for) {
+      put(to->mutable_pays_for(), *in.row.pays_for);
+    }
+    to->set_reference(in.row.reference);
+    for (auto const& payout : in.row.payouts) {
+      auto* const one = to->add_payouts();
+      one->set_amount(count(payout.amount));
+      one->set_since_ms(payout.since.time_since_epoch().count());
+      one->set_settled(payout.settled ? 1U : 0U);
+      one->set_outside_provider(payout.outside_provider ? 1U : 0U);
+    }
+    for (auto const& each : in.row.reversals) {
+      put_reversal(to->add_reversals(), each);
+    }
+    to->set_covered(count(in.row.covered));
+    to->set_kept_until_ms(in.kept_until.time_since_epoch().count());
+  }
+  void operator()(payments_archived const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_archived();
+    to->set_number(in.number);
+    for (auto const& each : in.payments) {
+      put_archived(to->add_payments(), each);
+    }
+  }
+  void operator()(payment_restored const& in) const {
+    put_archived(out->mutable_money_moved()->mutable_restored(), in.what);
+  }
+  void operator()(student_trips_forgotten const& in) const {
+    out->mutable_student_trips_forgotten()->set_before(in.before.days);
+  }
   void operator()(reversal_recorded const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_reversal();
     put(to->mutable_payment(), in.payment);
-    to->set_kind(to_wire<wire::ReversalKind>(in.what.kind));
-    to->set_state(to_wire<wire::ReversalState>(in.what.state));
-    to->set_reference(in.what.reference);
-    to->set_amount(count(in.what.amount));
-    to->set_reason(in.what.reason);
-    to->set_as_of_ms(in.what.as_of.time_since_epoch().count());
-    to->set_payout(in.what.payout);
+    put_reversal(to, in.what);
     to->set_reopens(in.reopens ? 1U : 0U);
   }
   void operator()(payments_forgotten const& in) const {

@@ -224,6 +224,28 @@ class random_events {
     }
     return {text(), terms, flag()};
   }
+  reversal any_reversal() {
+    return {static_cast<reversal_kind>(chance_.below(3)),
+            static_cast<reversal_state>(chance_.below(4)), text(), amount(),
+            text(), moment(), static_cast<std::uint16_t>(number())};
+  }
+  archived_payment archived() {
+    auto row = payment_row{.order = order(),
+                           .account = account_id{number()},
+                           .method = static_cast<payment_method>(chance_.below(6)),
+                           .money = {{'E', 'U', 'R'}},
+                           .amount = amount(),
+                           .begun_at = moment(),
+                           .last_at = moment(),
+                           .state = static_cast<payment_state>(chance_.below(3)),
+                           .pays_for = flag() ? std::optional{order()} : std::nullopt,
+                           .reference = text(),
+                           .payouts = {},
+                           .covered = amount()};
+    row.payouts.resize(chance_.below(3), {amount(), moment(), flag(), flag()});
+    row.reversals.resize(chance_.below(3), any_reversal());
+    return {payment(), row, moment()};
+  }
   event any_event() {
     switch (chance_.below(std::variant_size_v<event>)) {
       case 0: {
@@ -332,11 +354,7 @@ class random_events {
                               amount(),
                               chance_.below(2) == 1};
       case 29:
-        return reversal_recorded{payment(),
-                                 {static_cast<reversal_kind>(chance_.below(3)),
-                                  static_cast<reversal_state>(chance_.below(4)), text(), amount(),
-                                  text(), moment(), static_cast<std::uint16_t>(number())},
-                                 chance_.below(2) == 1};
+        return reversal_recorded{payment(), any_reversal(), chance_.below(2) == 1};
       case 23:
         return payments_forgotten{std::vector<payment_id>(chance_.below(4), payment())};
       case 24:
@@ -373,6 +391,12 @@ class random_events {
                               leg()};
       case 37:
         return promo_code();
+      case 38:
+        return payments_archived{number(), std::vector(chance_.below(3), archived())};
+      case 39:
+        return payment_restored{archived()};
+      case 40:
+        return student_trips_forgotten{service_day{static_cast<std::int32_t>(number())}};
       default:
         return keys_forgotten{moment()};
     }

@@ -39,7 +39,9 @@ class stored_bookings : public testing::Test {
   sql::connection close_as_version_8() {
     store.reset();
     auto db = sql::connection{folder.path() / "store.db"};
-    db.execute("DROP TABLE booking_links; PRAGMA user_version = 8");
+    db.execute(
+        "DROP TABLE booking_links; DROP TABLE archived_payments;"
+        " ALTER TABLE applied DROP archive_number; PRAGMA user_version = 8");
     return db;
   }
   void reopen() {

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/base/await_result.h"
+#include "platform/db/sql.h"
 #include "retail/payment/pipeline_till.h"
 #include "test/retail/payment/pay_world.h"
 #include "test/server/api/contract.h"
@@ -19,7 +21,10 @@ using payment::brand;
 class shop_till final : public payment::till {
  public:
   explicit shop_till(clock const&) {}
-  void open(pipeline& sales) { till_.emplace(sales); }
+  void open(app::server& in) {
+    till_.emplace(
+        payment_archive{in.sales.writer, in.read_model.projection, *in.read_model.orders});
+  }
 
   result<page> read(payment_id from) override { return till_->read(from); }
   bool is_due(payment_id id, std::uint32_t number) override { return till_->is_due(id, number); }
@@ -49,7 +54,7 @@ struct paying_shop {
   http_client client = world.connect();
 
   paying_shop() {
-    town.till.open(world.sales());
+    town.till.open(world.backend());
     world.use({town.all, *town.cashier, api::payment_counter::sandbox::shut});
   }
   void advance(milliseconds by) {
@@ -230,6 +235,113 @@ TEST(payouts, are_due_again_when_their_refund_fails_and_staff_see_why) {
   EXPECT_EQ(difference_from("Payouts", due), "");
   EXPECT_EQ(text_at(listed("?reversals_cursor=1"), "/reversals"), "[]");
   EXPECT_EQ(text_at(listed("?reversals_cursor=x"), "/code"), "invalid_field");
+}
+
+// A card payment whose order was refunded and has left the engine with it.
+struct archived_sale : paying_shop {
+  archived_sale() {
+    EXPECT_TRUE(town.card.pay(payment));
+    EXPECT_EQ(tell(notice_of(brand::stripe, payment)).status, 200);
+    EXPECT_EQ(client.post("/api/v1/orders/" + order + "/refunds", "{}", as(wei, "r")).status, 200);
+    let_cashier_work();
+    before = view(wei).body;
+    // Its idempotency keys go first, then the order.
+    for (auto const time : {std::chrono::hours{26}, std::chrono::hours{1}}) {
+      advance(time);
+      // A request can overtake the timers that the clock made due, but the next one cannot.
+      std::ignore = is_in_memory();
+      std::ignore = is_in_memory();
+    }
+    wei = world.sign_in("wei");
+    EXPECT_FALSE(is_in_memory());
+  }
+  bool is_in_memory() {
+    auto const done = await_result<void>([&](auto next) {
+      world.sales().submit_operation(end_payment{parse_payment_id(payment).value()},
+                                     std::move(next));
+    });
+    return done.has_value();
+  }
+  http_response view(std::string const& who) {
+    return client.get("/api/v1/payments/" + payment, as(who));
+  }
+
+  std::string order = hold();
+  std::string payment = text_at(begin(order, "stripe"), "/payment_id");
+  std::string before;
+};
+
+TEST(archived_payment, is_shown_and_takes_repeats_as_before) {
+  auto s = archived_sale{};
+  EXPECT_EQ(s.view(s.wei).body, s.before);
+  EXPECT_EQ(s.view(s.world.sign_up("lina")).status, 404);
+  EXPECT_EQ(s.tell(s.notice_of(brand::stripe, s.payment)).status, 200);
+  auto const staff = s.world.hire("finance", {.username = {}, .role = "finance"});
+  auto const settle = [&](std::string const& number) {
+    return s.client.post("/api/v1/admin/payouts/" + s.payment + number + "/settle",
+                         R"({"reference":"transfer 7"})", as(staff));
+  };
+  EXPECT_EQ(settle("-1").status, 204);
+  EXPECT_EQ(settle("-2").status, 404);
+  EXPECT_FALSE(s.is_in_memory());
+}
+
+TEST(archived_payment, owes_a_failed_refund_once_after_its_store_was_rebuilt) {
+  auto s = archived_sale{};
+  s.world.restart([&] { order_store::erase_files(s.world.folder()); });
+  s.town.till.open(s.world.backend());
+  s.world.use({s.town.all, *s.town.cashier, api::payment_counter::sandbox::shut});
+  auto client = s.world.connect();
+  ASSERT_TRUE(s.town.card.fail_refund(s.payment));
+  auto const& notice = s.town.card.last_webhook;
+  for (auto i = 0; i < 2; ++i) {
+    auto const answer =
+        client.request("POST", "/api/v1/payment-notices/stripe", notice.body, notice.headers);
+    EXPECT_EQ(answer.status, 200);
+  }
+  auto const shown = client.get("/api/v1/payments/" + s.payment, as(s.wei));
+  EXPECT_EQ(text_at(shown, "/due_back"), text_at(shown, "/total"));
+}
+
+TEST(archived_payment, gets_a_reversal_that_polling_finds) {
+  auto s = archived_sale{};
+  auto const entry = [&] {
+    std::ignore = s.view(s.wei);  // the store has caught up
+    return s.world.backend().read_model.orders->find_archived(parse_payment_id(s.payment).value());
+  }();
+  auto const& row = entry.value().what.row;
+  auto const report = [&](std::string const& reference) {
+    return await_result<void>([&](auto next) {
+      s.town.till.report(brand::stripe,
+                         {.payment_reference = reference,
+                          .money = row.money,
+                          .what = {.kind = reversal_kind::dispute,
+                                   .state = reversal_state::open,
+                                   .reference = "dp_1",
+                                   .amount = row.amount}},
+                         std::move(next));
+    });
+  };
+  EXPECT_EQ(report("pi_foreign").error().code, refusal_code::unknown_payment);
+  EXPECT_TRUE(report(row.reference));
+  EXPECT_TRUE(s.is_in_memory());
+}
+
+TEST(archived_payment, is_not_taken_for_a_foreign_one_while_the_store_fails) {
+  auto s = archived_sale{};
+  std::ignore = s.view(s.wei);  // the store has caught up
+  auto store = sql::connection{s.world.folder() / "store.db"};
+  store.execute("PRAGMA busy_timeout = 10000");
+  store.execute(
+      "CREATE TRIGGER broken BEFORE UPDATE ON applied BEGIN SELECT RAISE(ABORT, 'broken'); END");
+  ASSERT_TRUE(await_result<void>([&](auto next) {
+    auto const any_write = change_balance{.account = account_id{1}, .amount = minor_units{1}};
+    s.world.sales().submit_operation(any_write, std::move(next));
+  }));
+  ASSERT_TRUE(s.town.card.fail_refund(s.payment));
+  EXPECT_GE(s.tell(s.town.card.last_webhook).status, 400) << "so the provider repeats it";
+  EXPECT_EQ(s.view(s.wei).status, 503);
+  EXPECT_FALSE(s.is_in_memory());
 }
 
 TEST(balances, are_changed_by_staff_who_saw_them_and_pay_for_tickets) {

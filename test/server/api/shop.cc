@@ -104,8 +104,9 @@ void shop::close() {
   backend_.reset();
 }
 
-void shop::restart() {
+void shop::restart(std::function<void()> const& meanwhile) {
   close();
+  meanwhile();
   open();
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -129,7 +130,7 @@ class shop {
   void run_jobs();                                          // those that are due or were asked for
   // One that the mail server refuses; its number.
   std::string lose_letter(std::string const& to = "lina@example.org");
-  void restart();
+  void restart(std::function<void()> const& meanwhile = [] {});
   // Starts again, and sells for agencies from then on.
   void open_agencies();
   api::agency_service& agencies() { return *backend_->agencies.service(); }

@@ -160,12 +160,17 @@ async_result<void> settle_payout_manually(request_context const& c,
                                       .staff = c.caller,
                                       .is_repeat_only = due == nullptr};
     auto* const guard = TRY(claim_payout(c, due, body.checked_at_provider.value_or(false)));
-    return async_result<void>::from([&](auto const& done) {
+    auto const in_memory = [&](auto const& done) {
       c.sales.submit_operation(change, [guard, id, done](result<void> const& outcome) {
         if (guard != nullptr) guard->end_manual({id.payment, id.number});
         done(outcome);
       });
-    });
+    };
+    // An archived payment owes nothing, so this can only be a repeat.
+    auto const archived = [&c, change] { return archived_payments(c).submit(change); };
+    return async_result<void>::from(in_memory).if_refused(
+        refusal_code::unknown_payout,
+        [&c, archived] { return c.run_on(pool_name::readers, archived); });
   };
   return fetch_payouts(c, id.payment, 1).then(settle);
 }

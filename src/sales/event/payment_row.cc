@@ -1,0 +1,44 @@
+#include "sales/event/payment_row.h"
+
+#include <algorithm>
+
+namespace chepiao {
+namespace {
+
+minor_units reversed_in_state(payment_row const& row, reversal_state state) {
+  auto sum = minor_units{};
+  for (auto const& each : row.reversals) {
+    sum += each.state == state ? each.amount : minor_units{};
+  }
+  return sum;
+}
+
+}  // namespace
+
+bool payment_row::is_disputed() const {
+  return reversed_in_state(*this, reversal_state::open) > minor_units{};
+}
+
+reversal const* payment_row::find_reversal(std::string_view id) const {
+  auto const found = std::ranges::find(reversals, id, &reversal::reference);
+  return found == reversals.end() ? nullptr : &*found;
+}
+
+minor_units payment_row::withdrawn() const {
+  return reversed_in_state(*this, reversal_state::open) +
+         reversed_in_state(*this, reversal_state::completed);
+}
+
+minor_units payment_row::credit() const {
+  return reversed_in_state(*this, reversal_state::completed) - covered;
+}
+
+bool payment_row::owes() const {
+  return std::ranges::any_of(payouts, [](payout_row const& one) { return !one.settled; });
+}
+
+bool payment_row::is_reversible() const {
+  return method == payment_method::stripe && state == payment_state::received;
+}
+
+}  // namespace chepiao

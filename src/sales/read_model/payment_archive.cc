@@ -1,0 +1,71 @@
+#include "sales/read_model/payment_archive.h"
+
+#include <exception>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "platform/base/await_result.h"
+#include "platform/base/failure.h"
+#include "sales/command/payment_view.h"
+#include "sales/command/refusals.h"
+
+namespace chepiao {
+namespace {
+
+// The engine's refusal was durable, so a store that has caught up has what it had archived by then.
+result<std::optional<archive_entry>> look_up_archived(payment_archive const& in, auto const& key) {
+  constexpr auto kTimeout = milliseconds{2'000};
+  if (!in.projected.wait_for(in.sales.figures().durable_seq, kTimeout)) {
+    return refuse(in.projected.reason_for_lag());
+  }
+  try {
+    return in.orders.find_archived(key);
+  } catch (std::exception const& e) {
+    return refuse(report_failure("reading an archived payment", e));
+  }
+}
+
+// The engine refuses the copy if it has archived other payments since the lookup.
+result<void> submit_archived(payment_archive const& to,
+                             auto& command,
+                             auto const& key,
+                             refusal_id if_unknown) {
+  constexpr auto kTries = 4;
+  for (auto tries = 1;; ++tries) {
+    auto found = TRY(look_up_archived(to, key));
+    if (!found) return refuse(if_unknown);
+    command.archived = std::make_shared<archive_entry const>(*std::move(found));
+    auto done =
+        await_result<void>([&](auto next) { to.sales.submit_operation(command, std::move(next)); });
+    if (done || done.error().code != refusal_code::overloaded || tries == kTries) {
+      return done;
+    }
+  }
+}
+
+}  // namespace
+
+result<void> payment_archive::submit(take_payment command) const {
+  return submit_archived(*this, command, command.payment, refusal_code::unknown_payment);
+}
+
+result<void> payment_archive::submit(settle_payout command) const {
+  return submit_archived(*this, command, command.payment, refusal_code::unknown_payout);
+}
+
+result<void> payment_archive::submit(record_reversal command) const {
+  return submit_archived(*this, command, std::string_view{command.payment_reference},
+                         refusal_code::unknown_payment);
+}
+
+result<payment_view> payment_archive::find(payment_id id, account_id account, instant now) const {
+  auto const found = TRY(look_up_archived(*this, id));
+  if (!found || found->what.row.account != account || found->what.kept_until <= now) {
+    return refuse(refusal_code::unknown_payment);
+  }
+  return view_of(id, found->what.row);
+}
+
+}  // namespace chepiao
