@@ -6,6 +6,7 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { runCases } from '../dev/cases.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { withStoreLocked } from '../drill/postgres.mjs'
 import { importLine, run, Server } from '../drill/server.mjs'
 import { POSTGRES_BIN } from './postgres-processes.mjs'
 import { Proxy } from './proxy.mjs'
@@ -106,6 +107,12 @@ await runCases({
     departure = (await withClient((client) => departureOn(client, 'S0', 'S1', day(3)))).id
     await assertSells()
     assert.match(run('cluster', 'status', '--database', direct).out, /^leader +first$/m)
+  },
+
+  async 'a terminal that meets a lock gets 503 too'() {
+    const enrol = () => call('POST', '/api/v1/agent/enrol', { body: { code: 'A'.repeat(43) } })
+    const refused = await withStoreLocked({ database: urlWith({}) }, { table: 'chepiao.fence' }, enrol)
+    assert.deepEqual([refused.status, refused.headers['retry-after']], [503, '1'], refused.text)
   },
 
   async 'a cut link is a pause, which ends event streams'() {

@@ -11,6 +11,7 @@
 #include "platform/http_server/talk.h"
 #include "platform/runtime/bell_thread.h"
 #include "server/cluster/forwarded_routes.h"
+#include "server/cluster/journal_position.h"
 #include "server/cluster/retry_after.h"
 #include "server/common/cluster_refusals.h"
 #include "server/middleware/route.h"
@@ -127,6 +128,22 @@ http::handler gated_check(http::handler next) {
   };
 }
 
+// The envelope has one code, 50001, for a fault of the server and for a database that is locked or
+// away. The status tells proxies and clients that the second is worth another attempt.
+void mark_storage_failure(http::response& response) {
+  if (response.status == 500 &&
+      response.body.contains(refusal_code::storage_failed.row().text_zh)) {
+    response.status = 503;
+    response.headers.emplace_back("Retry-After", "1");
+  }
+}
+
+http::handler with_storage_status(http::handler next) {
+  return [next = std::move(next)](http::request&& request, reply_to reply) {
+    next(std::move(request), amending(std::move(reply), mark_storage_failure));
+  };
+}
+
 bool has_envelope(http::route const& route) {
   return std::ranges::any_of(contract::operations(), [&](auto const& each) {
     return each.has_envelope && each.method == route.method && each.pattern == route.pattern;
@@ -141,7 +158,7 @@ std::vector<http::route> with_lease_gate(std::vector<http::route> routes) {
     if (route.pattern == "/readyz" || route.pattern == "/leaderz") {
       route.handle = gated_check(std::move(route.handle));
     } else if (has_envelope(route)) {
-      route.handle = with_envelope(gated(gate, std::move(route.handle)));
+      route.handle = with_envelope(gated(gate, with_storage_status(std::move(route.handle))));
     } else if (route.pattern != "/healthz" && route.pattern != "/metrics") {
       route.handle = gated(gate, std::move(route.handle));
     }
