@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,11 +20,15 @@ struct rewrite_limits {
   milliseconds lock_wait{1000};
   milliseconds duration{4000};  // of one table, with its wait for the lock
   std::int64_t table_bytes = std::int64_t{256} << 20U;
+  // For older transactions, which may still see the deleted rows. Nothing is locked meanwhile.
+  milliseconds snapshot_wait{30'000};
+  std::stop_token stop{};  // ends that wait
 };
 
 struct rewrite_report {
   std::size_t rewritten = 0;
-  std::vector<std::string> left_out;  // as SCHEMA.TABLE: too large, too slow, or in use
+  std::vector<std::string>
+      left_out;  // as SCHEMA.TABLE: too large, too slow, or in use; all, after `snapshot_wait`
 };
 
 // Rewrites the tables of the named stores. It changes no row, and so needs no fence. Throws

@@ -75,6 +75,9 @@ TEST_F(postgres_mount, rewrites_tables_so_that_deleted_values_leave_their_files)
       postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
   auto db = open("identity.db");
   db.execute("INSERT INTO people VALUES ('kept name'), ('erased name')");
+  auto older = admin();
+  older.execute("BEGIN");
+  older.execute("SELECT * FROM items");
   db.execute("DELETE FROM people WHERE name = 'erased name'");
   auto const is_in_file = [&](std::string_view name) {
     admin().execute("CHECKPOINT");
@@ -86,14 +89,23 @@ TEST_F(postgres_mount, rewrites_tables_so_that_deleted_values_leave_their_files)
 
   auto const stores = std::to_array<std::string_view>({"identity", "outbox"});
   auto const people = where().prefix + "_identity.people";
-  EXPECT_THAT(postgres::rewrite_tables(where(), stores, {.table_bytes = 0}).left_out,
-              testing::Contains(people));
-  db.execute("BEGIN; SELECT * FROM people");
-  EXPECT_THAT(postgres::rewrite_tables(where(), stores, {.lock_wait = milliseconds{10}}).left_out,
-              testing::Contains(people));
-  db.execute("COMMIT");
+  auto const left_out = [&](postgres::rewrite_limits const& limits) {
+    return postgres::rewrite_tables(where(), stores, limits).left_out;
+  };
+  // That snapshot locks another table, but a rewrite would keep the deleted row for it.
+  EXPECT_THAT(left_out({.snapshot_wait = {}}), testing::Contains(people));
+  older.execute("COMMIT");
+  EXPECT_THAT(left_out({.table_bytes = 0}), testing::Contains(people));
+  older.execute("BEGIN IMMEDIATE");
+  older.execute(fmt::format("LOCK {} IN ACCESS SHARE MODE", people));
+  EXPECT_THAT(left_out({.lock_wait = milliseconds{10}}), testing::Contains(people));
+  older.execute("COMMIT");
 
-  EXPECT_EQ(postgres::rewrite_tables(where(), stores, {kPatient, kPatient}).rewritten, 2U);
+  EXPECT_EQ(
+      postgres::rewrite_tables(
+          where(), stores, {.lock_wait = kPatient, .duration = kPatient, .snapshot_wait = kPatient})
+          .rewritten,
+      2U);
   EXPECT_FALSE(is_in_file("erased name"));
   EXPECT_TRUE(is_in_file("kept name"));
 }
