@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 
 namespace chepiao::posix {
-namespace {
 
 void sync_folder(std::filesystem::path const& path) {
   auto const folder = path.has_parent_path() ? path.parent_path() : std::filesystem::path{"."};
@@ -16,8 +15,6 @@ void sync_folder(std::filesystem::path const& path) {
     fail(folder, "fsync");
   }
 }
-
-}  // namespace
 
 void fail(std::filesystem::path const& path, char const* call, int error) {
   throw std::system_error{error, std::generic_category(), std::string{call} + " " + path.string()};

@@ -9,7 +9,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-// POSIX file primitives, private to this library. Failures are std::system_error.
+// POSIX file primitives. Failures are std::system_error.
 
 namespace chepiao::posix {
 
@@ -38,6 +38,9 @@ class descriptor {
 std::size_t size_of(int fd, std::filesystem::path const&);
 std::size_t read_fully(int fd, std::span<std::byte>, std::filesystem::path const&);
 void write_all(int fd, std::span<std::byte const>, std::filesystem::path const&);
+
+// Flushes the folder that holds `path`, so that its entry is durable.
+void sync_folder(std::filesystem::path const& path);
 
 // Lets `fill` write "<path>.tmp", then flushes it, renames it and flushes the folder.
 void replace_file(std::filesystem::path const&,

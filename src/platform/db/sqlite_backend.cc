@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "platform/db/backend.h"
+#include "platform/db/lazy_file.h"
 #include "platform/db/sql.h"
 
 namespace chepiao::sql {
@@ -117,8 +118,8 @@ class sqlite_connection final : public connection_backend {
     if (m == connection::mode::read_write_create && vfs.empty()) {
       create_private_file(path);
     }
-    auto const code =
-        sqlite3_open_v2(path.c_str(), &handle_, flags, vfs.empty() ? nullptr : vfs.c_str());
+    auto const code = sqlite3_open_v2(path.c_str(), &handle_, flags,
+                                      vfs.empty() ? lazy_file::vfs_for(path) : vfs.c_str());
     if (code != SQLITE_OK) {
       auto const reason = std::string{handle_ != nullptr ? sqlite3_errmsg(handle_) : "no memory"};
       auto const system_error = sqlite3_system_errno(handle_);
