@@ -24,8 +24,8 @@ chepiao_library(platform/http_server
 chepiao_library(platform/http_proxy PUBLIC platform/http_server EXTERNAL OpenSSL::SSL)
 chepiao_library(platform/journal
   PUBLIC platform/base
-  PRIVATE platform/crypto platform/db
-  EXTERNAL SQLite::SQLite3)
+  PRIVATE platform/crypto platform/db platform/text
+  EXTERNAL PkgConfig::zstd SQLite::SQLite3)
 chepiao_library(platform/cluster
   PUBLIC platform/db
   PRIVATE platform/text
@@ -256,7 +256,7 @@ chepiao_library(server/settings
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/jobs
   PUBLIC server/settings
-  PRIVATE retail/order_notices server/storage
+  PRIVATE agency/service retail/order_notices server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/wiring
   PUBLIC agency/service back_office/counter back_office/reports back_office/shop

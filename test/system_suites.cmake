@@ -40,6 +40,7 @@ set_tests_properties(drill/sale-start PROPERTIES RUN_SERIAL TRUE COST 150)
 chepiao_suite(drill/cluster PROGRAMS chepiao chepiao_providers SECONDS 150
               COMMAND node test/cluster/drill/run.mjs --short)
 set_tests_properties(drill/cluster PROPERTIES RUN_SERIAL TRUE)
+chepiao_suite(cluster/archive PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/archive.mjs)
 chepiao_suite(cluster/database-start SECONDS 20 COMMAND node test/cluster/database-start.mjs)
 chepiao_suite(cluster/fitness PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/fitness.mjs)
 chepiao_suite(cluster/pauses PROGRAMS chepiao SECONDS 40 COMMAND node test/cluster/pauses.mjs)

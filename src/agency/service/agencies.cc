@@ -14,6 +14,7 @@
 #include "agency/tasks/announcement_store.h"
 #include "agency/tasks/schema.h"
 #include "platform/base/failure.h"
+#include "platform/journal/backup.h"
 
 namespace chepiao::api {
 namespace {
@@ -104,18 +105,24 @@ std::string agency_service::tidy() {
   return fmt::format("{} erased accounts forgotten", gone);
 }
 
-void agency_service::backup_to(std::filesystem::path const& folder) {
+void agency_service::backup_to(std::filesystem::path const& folder,
+                               std::filesystem::path const& earlier) {
   rooms_->back.file.backup_to(folder);
   rooms_->host_sessions.backup_to(folder);
   auto const own = folder / "agency";
   std::filesystem::create_directories(own);
   // The journal must not know of tasks that have no papers in the copy: they are written
   // before their row. The books may lag, and catch up after a restore.
-  auto const journaled = rooms_->log.end().seq;
+  auto const journaled = rooms_->log->end().seq;
   auto const entered =
       bureau::copy_bureau(rooms_->with.data_folder / "agency" / "bureau.db", own / "bureau.db");
-  rooms_->log.copy_to(own, std::max(journaled, entered));
+  journal::copy_journal(*rooms_->log, own, std::max(journaled, entered),
+                        earlier.empty() ? earlier : earlier / "agency");
   rooms_->traces.backup_to(own);
+}
+
+journal::archived_log& agency_service::task_journal() {
+  return *rooms_->log;
 }
 
 void agency_service::clock_moved() {

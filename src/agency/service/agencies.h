@@ -21,6 +21,10 @@
 // The agency module as the server's wiring sees it. Its components are in cloud.h, which only this
 // library and server/agency include.
 
+namespace chepiao::journal {
+class archived_log;
+}
+
 namespace chepiao::api {
 
 struct agency_cloud;
@@ -64,8 +68,10 @@ class agency_service {
   void write_down();
   // Daily: clears away what nobody needs, accounts that are gone included. Says what it did.
   std::string tidy();
-  // A consistent copy while everything goes on; the folder exists and has none.
-  void backup_to(std::filesystem::path const& folder);
+  // A consistent copy while everything goes on; the folder exists and has none. See
+  // journal::copy_journal for `earlier`.
+  void backup_to(std::filesystem::path const& folder, std::filesystem::path const& earlier = {});
+  journal::archived_log& task_journal();
   // Looks at the clock again: for clocks that are moved by hand.
   void clock_moved();
 

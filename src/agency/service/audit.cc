@@ -8,7 +8,6 @@
 #include "platform/base/bytes.h"
 #include "platform/journal/recovery.h"
 #include "platform/journal/snapshot_file.h"
-#include "platform/journal/sqlite_log.h"
 
 namespace chepiao::api {
 namespace {
@@ -36,24 +35,6 @@ std::optional<std::string> flaw_after(journal::log& log,
 }
 
 }  // namespace
-
-std::optional<std::string> flaw_of_agencies(std::filesystem::path const& data_folder) {
-  auto const folder = data_folder / "agency";
-  if (!std::filesystem::exists(folder / "journal.db")) {
-    return std::nullopt;
-  }
-  try {
-    auto log = journal::sqlite_log{folder};
-    log.check_file();
-    auto at = journal::position{};
-    auto state = agency::dispatcher{};
-    return flaw_after(log, at, state);
-  } catch (journal::corrupt_journal const& e) {
-    return e.what();
-  } catch (corrupt_bytes const& e) {
-    return e.what();
-  }
-}
 
 // The state is a snapshot of the dispatcher, which forgets finished tasks when the journal says so.
 std::optional<std::string> resume_agency_audit(journal::log& log, std::vector<std::byte>& state) {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstddef>
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,15 +9,13 @@
 
 namespace chepiao::api {
 
-// What is wrong with the agencies' journal in a folder that nobody works in: a row that does not
-// fit the one before it, an event that cannot have happened, or money that does not add up. Nothing
-// when all is well, or there is none. Reads all of it.
-std::optional<std::string> flaw_of_agencies(std::filesystem::path const& data_folder);
-
-// The same check of any log. Continues from `state`, which an earlier call left, or from the first
-// row if it is empty, up to the log's end. If there is no flaw, `state` is replaced by the state at
-// the last row. A log that lacks the state's row, or has another, is a flaw. Throws corrupt_bytes,
-// before it reads any row, for a state that this release cannot read.
+// What is wrong with the agencies' journal: a row that does not fit the one before it, an event
+// that cannot have happened, or money that does not add up. Nothing when all is well.
+//
+// Continues from `state`, which an earlier call left, or from the first row if it is empty, up to
+// the log's end. If there is no flaw, `state` is replaced by the state at the last row. A log that
+// lacks the state's row, or has another, is a flaw. Throws corrupt_bytes, before it reads any row,
+// for a state that this release cannot read.
 std::optional<std::string> resume_agency_audit(journal::log&, std::vector<std::byte>& state);
 
 }  // namespace chepiao::api

@@ -12,6 +12,7 @@
 #include "identity/accounts/key_keeper.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
+#include "platform/journal/open_journal.h"
 
 namespace chepiao::api {
 namespace {
@@ -50,9 +51,9 @@ signing::verifier_terms terms_of(agency_cloud const& all,
     out.remembers_from = *shared_from;
     return out;
   }
-  out.remembers_from = end_of_last_run(all.log, with.time);
+  out.remembers_from = end_of_last_run(*all.log, with.time);
   out.log = signing::nonce_log_options{.file = with.data_folder / "agency" / nonce_file,
-                                       .run = all.log.end().epoch + 1,
+                                       .run = all.log->end().epoch + 1,
                                        .boot = signing::current_boot_id(),
                                        .now = with.time.now()};
   return out;
@@ -93,17 +94,17 @@ agency_cloud::agency_cloud(agency_parts parts)
       seal{rotated_keys(bureau::tasks_store().key(with.people.keys().at_start()),
                         with.people.keys().rotations_at_start()),
            with.chance},
-      log{made(with)},
+      log{journal::open_journal(made(with))},
       callbacks{back},
       planned{*this},
       caretakers{back, with.people.access(), with.time},
-      nonces{with.data_folder / "agency", with.time, end_of_last_run(log, with.time)},
+      nonces{with.data_folder / "agency", with.time, end_of_last_run(*log, with.time)},
       users{terms_of(*this, "user-nonces", kUserNonces)},
       terminals{terms_of(*this, "terminal-nonces", kTerminalNonces)},
       quota{with.chance},
       traces{with.data_folder / "agency", seal},
       screens{traces, back.watch, with.time.now()},
-      tasks{{.log = log,
+      tasks{{.log = *log,
              .folder = with.data_folder / "agency",
              .time = with.time,
              .files = with.files,

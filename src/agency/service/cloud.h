@@ -10,7 +10,6 @@
 #include "agency/service/call_log.h"
 #include "agency/service/call_quota.h"
 #include "agency/service/change_feed.h"
-#include "agency/service/copied_log.h"
 #include "agency/service/grant_reminder.h"
 #include "agency/service/host_offices.h"
 #include "agency/service/machine_zones.h"
@@ -26,6 +25,7 @@
 #include "agency/signing/verifier.h"
 #include "agency/tasks/bureau.h"
 #include "platform/crypto/cipher.h"
+#include "platform/journal/archived_log.h"
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/worker_pool.h"
 
@@ -39,7 +39,7 @@ struct agency_cloud {
   agency_parts const with;
   offices::back_office back;  // offices, users, terminals, API keys, prices, settings
   cipher seal;                // of tasks' parameters and results
-  cloud::copied_log log;
+  std::unique_ptr<journal::archived_log> const log;
   cloud::machine_zones zones;
   cloud::signed_callbacks callbacks;
   cloud::planned_tasks planned;

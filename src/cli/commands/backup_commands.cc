@@ -12,9 +12,11 @@
 #include "cli/commands/temporary_folder.h"
 #include "platform/base/io.h"
 #include "platform/journal/backup.h"
+#include "platform/journal/open_journal.h"
 #include "server/control/control.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
 #include "server/storage/folder_role.h"
@@ -51,17 +53,22 @@ void backup_stopped(backup_arguments const& arguments) {
     }
     throw;
   }
+  require_segments(arguments.target, kIncompleteBackup);
 }
+
+constexpr auto kIncompleteRestore =
+    "It is missing or damaged in the backup. Everything else is restored";
 
 // A copy that is damaged leaves nothing behind.
 journal::position restore_journal(restore_arguments const& arguments,
+                                  std::uint64_t last,
                                   std::filesystem::path const& unfinished) {
   try {
-    return journal::restore(arguments.source, arguments.data);
+    return last == 0 ? journal::backup(arguments.source, arguments.data)
+                     : journal::copy_journal(*journal::open_journal(arguments.source),
+                                             arguments.data, last);
   } catch (...) {
-    if (!std::filesystem::exists(arguments.data / "journal.db")) {
-      std::filesystem::remove(unfinished);
-    }
+    std::filesystem::remove(unfinished);
     throw;
   }
 }
@@ -74,8 +81,7 @@ journal::position restore_folder(restore_arguments const& arguments, std::string
   // With half of it a server would sell, and make new keys for what it cannot read.
   auto const unfinished = arguments.data / kUnfinishedRestore;
   system_io{}.write_atomic(unfinished, {});
-  auto const end = last == 0 ? restore_journal(arguments, unfinished)
-                             : restore_journal_until(arguments.source, arguments.data, last);
+  auto const end = restore_journal(arguments, last, unfinished);
   copy_closed_stores(arguments.source, arguments.data);
   copy_screenshots(arguments.source, arguments.data);
   if (last != 0) {
@@ -126,7 +132,7 @@ int backup(backup_arguments const& arguments, database_arguments const& given) {
   must_be_empty(arguments.target);
   auto const target =
       std::filesystem::weakly_canonical(std::filesystem::absolute(arguments.target));
-  back_up_database(*where, given.key_file, target);
+  back_up_database({*where, given.key_file, given.archive}, target);
   fmt::print("backed up to {}, checked\n", target.string());
   return kDone;
 }
@@ -138,7 +144,8 @@ int verify(verify_arguments arguments, database_arguments const& given) {
   }
   auto const copy = temporary_folder{};
   try {
-    copy_database_to_folder(*where, given.key_file, copy.path());
+    copy_database_to_folder({*where, given.key_file, given.archive}, copy.path(),
+                            {.is_for_verifying = true});
   } catch (journal::corrupt_journal const& e) {
     return report_damage(arguments, e.seq(), "chain_broken", e.what());
   } catch (storage_error const& e) {
@@ -153,7 +160,7 @@ int verify(verify_arguments arguments, database_arguments const& given) {
 
 int restore(restore_arguments const& arguments, restore_options const& options) {
   if (auto const where = database_of(options.database)) {
-    auto load = database_load{*where, options.database.key_file};
+    auto load = database_load{{*where, options.database.key_file, options.database.archive}};
     load.require_room_for(database_load::kRestore);
     // The backup itself is neither upgraded nor shortened.
     auto const copy = temporary_folder{};
@@ -166,10 +173,12 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
         "The old database can still sell. If it exists, stop all nodes and close it before you "
         "start any:\n  ALTER DATABASE old_name ALLOW_CONNECTIONS false\n",
         end.seq);
+    require_segments(copy.path(), kIncompleteRestore);
     return kDone;
   }
   auto const end = restore_folder(arguments, options.until);
   fmt::print("restored to {}: journal up to row {}\n", arguments.data.string(), end.seq);
+  require_segments(arguments.data, kIncompleteRestore);
   return kDone;
 }
 

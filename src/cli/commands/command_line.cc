@@ -147,9 +147,12 @@ void add_keeping(CLI::App& app,
       *app.add_subcommand("verify", "check the journal's hash chain, invariants and balances");
   add_data(verify_command, v.data);
   add_database_options(verify_command, cluster->database);
+  add_archive_option(verify_command, cluster->database);
   add_json(verify_command, v.print);
   verify_command.add_option("--checkpoint", v.checkpoints,
                             "signed checkpoint; verify that the audit log is intact up to it");
+  verify_command.add_flag("--all", v.reads_all,
+                          "read the whole history, not only what follows the newest base");
   verify_command.callback([&, cluster] {
     if (verify_command.get_subcommands().empty()) {
       choice.print = v.print;
@@ -162,6 +165,7 @@ void add_keeping(CLI::App& app,
   add_data(backup_command, b.data);
   backup_command.add_option("target", b.target, "new or empty folder for the backup")->required();
   add_database_options(backup_command, cluster->database);
+  add_archive_option(backup_command, cluster->database);
   backup_command.callback(
       [&, cluster] { choice.run = [&b, cluster] { return backup(b, cluster->database); }; });
 
@@ -169,6 +173,7 @@ void add_keeping(CLI::App& app,
   add_data(restore_command, r.data);
   restore_command.add_option("source", r.source, "backup folder")->required();
   add_database_options(restore_command, cluster->database);
+  add_archive_option(restore_command, cluster->database);
   restore_command.add_option("--until", cluster->until,
                              "restore the sales journal only up to this row or RFC 3339 time");
   restore_command.callback(

@@ -13,6 +13,11 @@ void add_database_options(CLI::App& command, database_arguments& a) {
       command.add_option("--key-file", a.key_file, "key file of the cluster")->excludes("--data"));
 }
 
+void add_archive_option(CLI::App& command, database_arguments& a) {
+  command.add_option("--archive", a.archive, "archive folder of the cluster, if it has one")
+      ->needs("--key-file");
+}
+
 std::optional<postgres::database> database_of(database_arguments const& a) {
   if (a.key_file.empty()) {
     return std::nullopt;

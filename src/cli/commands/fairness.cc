@@ -15,7 +15,7 @@
 #include <boost/json.hpp>
 
 #include "platform/crypto/hash.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/journal/open_journal.h"
 #include "platform/text/hex.h"
 #include "retail/waiting_room/fairness.h"
 #include "retail/waiting_room/hall_records.h"
@@ -119,8 +119,7 @@ std::map<std::uint64_t, std::vector<admission_use>> uses_in(data_folder const& f
   if (!std::filesystem::exists(folder.journal())) {
     return {};
   }
-  auto log = journal::sqlite_log{folder.path()};
-  return admissions_used(log);
+  return admissions_used(*journal::open_journal(folder.path()));
 }
 
 // Those that have a record, and those that should have one.

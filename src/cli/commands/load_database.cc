@@ -43,10 +43,8 @@ sql::connection connect_for_migration(postgres::database const& where) {
   return db;
 }
 
-database_load::database_load(postgres::database where, std::filesystem::path key_file)
-    : where_{std::move(where)},
-      key_file_{std::move(key_file)},
-      db_{connect_for_migration(where_)} {}
+database_load::database_load(cluster_data target)
+    : target_{std::move(target)}, db_{connect_for_migration(target_.where)} {}
 
 // An unfinished load of another folder may have retired that folder already.
 void database_load::require_room_for(std::string const& source) {
@@ -60,7 +58,7 @@ void database_load::require_room_for(std::string const& source) {
     return;
   }
   for (auto const& store : postgres_stores()) {
-    auto const schema = store_in_database({.where = where_}, store.file).schema;
+    auto const schema = store_in_database({.where = target_.where}, store.file).schema;
     if (schema_has_tables(db_, schema)) {
       refuse_used_database("the schema " + schema);
     }
@@ -71,7 +69,7 @@ migration_report database_load::fill_from(std::filesystem::path const& folder, s
   auto const folder_id = [&] { return std::to_string(require_stores(folder).folder_id); };
   require_room_for(source.empty() ? folder_id() : source);  // before the folder is changed
   if (!exists(folder / "identity.db")) {                    // no server has run in it
-    copy_key_if_absent(key_file_, folder / "identity.key");
+    copy_key_if_absent(target_.key_file, folder / "identity.key");
   }
   upgrade_folder(folder);
   source = source.empty() ? folder_id() : source;
@@ -82,16 +80,16 @@ migration_report database_load::fill_from(std::filesystem::path const& folder, s
                    .key_fingerprint = to_hex(load_keys(disk, folder / "identity.key").fingerprint),
                    .state = installation_state::loading,
                    .transfer = source};
-  copy_key_if_absent(folder / "identity.key", key_file_);
-  if (!key_file_.empty()) {
-    require_key(folder, own, key_file_);
+  copy_key_if_absent(folder / "identity.key", target_.key_file);
+  if (!target_.key_file.empty()) {
+    require_key(folder, own, target_.key_file);
   }
-  create_installation(db_, where_, own);
+  create_installation(db_, target_.where, own);
   require_room_for(source);  // a node may have started meanwhile
   run_once(db_, "UPDATE installation SET id = ?, key_fingerprint = ?, transfer = ?", own.id,
            own.key_fingerprint, source);
-  auto const copied = copy_folder_to_database(folder, where_);
-  return {.copied = copied, .state_root = compare_state_roots(folder, where_)};
+  auto const copied = copy_folder_to_database(folder, target_);
+  return {.copied = copied, .state_root = compare_state_roots(folder, target_)};
 }
 
 std::string database_load::installation_id() {

@@ -23,8 +23,9 @@ class database_load {
  public:
   static constexpr auto kRestore = "restore";
 
-  // `key_file` may be empty. It is created with the folder's key, or else must open the folder.
-  database_load(postgres::database, std::filesystem::path key_file);
+  // The key file's name may be empty. It is created with the folder's key, or else must open the
+  // folder.
+  explicit database_load(cluster_data);
 
   // The database must be empty, or hold an unfinished restore or load of the same `source`.
   void require_room_for(std::string const& source);
@@ -36,8 +37,7 @@ class database_load {
   void activate();
 
  private:
-  postgres::database where_;
-  std::filesystem::path key_file_;
+  cluster_data target_;
   sql::connection db_;
 };
 

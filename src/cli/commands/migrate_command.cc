@@ -17,6 +17,7 @@ struct migrate_arguments {
   std::string to;
   std::string from;
   std::filesystem::path key_file;
+  std::filesystem::path archive;
 };
 
 void print_migration(std::optional<migration_report> const& report) {
@@ -36,16 +37,17 @@ void print_migration(std::optional<migration_report> const& report) {
 
 int run_migration(migrate_arguments const& a) {
   if (!a.from.empty()) {
-    print_migration(migrate_to_folder({.url = a.from}, a.key_file, a.data));
+    print_migration(migrate_to_folder({{.url = a.from}, a.key_file, a.archive}, a.data));
     fmt::print("The database is retired. Start the server with:\n  chepiao serve --data {}\n",
                a.data.string());
     return kDone;
   }
-  print_migration(migrate_to_database(a.data, {.url = a.to}, a.key_file));
+  print_migration(migrate_to_database(a.data, {{.url = a.to}, a.key_file, a.archive}));
   fmt::print(
       "{} is retired. Copy the key file to every node, and start each with:\n"
-      "  chepiao serve --database URL --key-file {} --data NEW_FOLDER\n",
-      a.data.string(), (a.key_file.empty() ? a.data / "identity.key" : a.key_file).string());
+      "  chepiao serve --database URL --key-file {} --data NEW_FOLDER{}\n",
+      a.data.string(), (a.key_file.empty() ? a.data / "identity.key" : a.key_file).string(),
+      a.archive.empty() ? "" : " --archive " + a.archive.string());
   return kDone;
 }
 
@@ -61,6 +63,7 @@ void add_migrate(CLI::App& app, std::function<int()>& run) {
   command.add_option("--from", a->from, "PostgreSQL URL of a stopped cluster's database")
       ->excludes(to)
       ->needs(key_file);
+  command.add_option("--archive", a->archive, "archive folder of the cluster, if it has one");
   command.callback([a, &run] {
     if (a->to.empty() && a->from.empty()) {
       throw CLI::RequiredError{"--to or --from"};

@@ -9,8 +9,7 @@
 namespace chepiao::app {
 
 std::optional<migration_report> migrate_to_database(std::filesystem::path const& folder,
-                                                    postgres::database const& where,
-                                                    std::filesystem::path const& key_file) {
+                                                    cluster_data const& cluster) {
   require_embedded_data(folder);
   auto const lock = data_folder{folder};
   if (!exists(folder / "journal.db") && !exists(folder / "catalogue" / "current")) {
@@ -18,7 +17,7 @@ std::optional<migration_report> migrate_to_database(std::filesystem::path const&
                         fmt::format("{} holds neither a journal nor a timetable", folder.string()),
                         "该目录中既没有日志也没有时刻表"};
   }
-  auto load = database_load{where, key_file};
+  auto load = database_load{cluster};
   auto report = std::optional<migration_report>{};
   // The marker names the installation that took the data over.
   if (auto const successor = read_marker(folder, kRetiredMarker);

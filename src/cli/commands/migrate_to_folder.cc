@@ -7,6 +7,7 @@
 #include "cli/commands/state_root.h"
 #include "platform/cluster/cluster_tables.h"
 #include "platform/db/transaction.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/folder_role.h"
 #include "server/storage/installation.h"
@@ -59,12 +60,11 @@ void remove_leftovers(std::filesystem::path const& folder) {
 
 }  // namespace
 
-std::optional<migration_report> migrate_to_folder(postgres::database const& where,
-                                                  std::filesystem::path const& key_file,
+std::optional<migration_report> migrate_to_folder(cluster_data const& cluster,
                                                   std::filesystem::path const& folder) {
-  auto db = connect_for_migration(where);
+  auto db = connect_for_migration(cluster.where);
   auto const found = require_installation(db);
-  require_key(db, found, key_file);
+  require_key(db, found, cluster.key_file);
   // The marker and the database share a token, which tells whose copy retired the database.
   auto const token = read_marker(folder, kUnfinishedMigration);
   auto const is_copied = found.state == installation_state::retired && token == found.transfer;
@@ -85,8 +85,9 @@ std::optional<migration_report> migrate_to_folder(postgres::database const& wher
     try {
       write_marker(folder, kUnfinishedMigration, own);
       remove_leftovers(folder);
-      auto const copied = copy_database_to_folder(where, key_file, folder);
-      report = {.copied = copied, .state_root = compare_state_roots(folder, where)};
+      auto const copied = copy_database_to_folder(cluster, folder);
+      require_segments(folder, "Nothing was migrated");
+      report = {.copied = copied, .state_root = compare_state_roots(folder, cluster)};
     } catch (...) {  // the folder is not enabled, so the cluster may go on
       set_installation_state(db, installation_state::active, "");
       throw;

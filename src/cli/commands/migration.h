@@ -12,11 +12,9 @@
 namespace chepiao::app {
 
 std::optional<migration_report> migrate_to_database(std::filesystem::path const& folder,
-                                                    postgres::database const&,
-                                                    std::filesystem::path const& key_file);
+                                                    cluster_data const&);
 
-std::optional<migration_report> migrate_to_folder(postgres::database const&,
-                                                  std::filesystem::path const& key_file,
+std::optional<migration_report> migrate_to_folder(cluster_data const&,
                                                   std::filesystem::path const& folder);
 
 }  // namespace chepiao::app

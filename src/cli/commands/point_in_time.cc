@@ -7,9 +7,9 @@
 #include "planning/catalog_versions/catalog_start.h"
 #include "planning/catalog_versions/version_store.h"
 #include "platform/base/io.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/journal/open_journal.h"
 #include "sales/verify/audit.h"
-#include "server/storage/journal_copy.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_registry.h"
 
@@ -42,8 +42,9 @@ std::uint64_t row_number_in(std::string const& text) {
 
 // Otherwise the next start would activate the newest version again.
 void rewind_catalog(std::filesystem::path const& folder) {
-  auto log = journal::sqlite_log{folder};
-  auto const report = audit(log);
+  auto const log = journal::open_journal(folder);
+  auto start = newest_audit_state(*log);
+  auto const report = audit_from(start, [&](auto& state) { return resume_audit(*log, state); });
   auto files = system_io{};
   auto store = version_store{files, folder};
   auto const recorded = catalog_version{report.catalog};
@@ -67,7 +68,8 @@ std::uint64_t find_restore_point(std::filesystem::path const& backup, std::strin
   if (!exists(backup / "journal.db")) {
     throw std::runtime_error{"there is no journal in " + backup.string()};
   }
-  auto log = journal::sqlite_log{backup};
+  auto const opened = journal::open_journal(backup);
+  auto& log = *opened;
   auto const time = parse_rfc3339(until);
   auto const row = time ? last_row_by(log, *time) : row_number_in(until);
   if (row == 0 || row > log.end().seq) {
@@ -78,15 +80,6 @@ std::uint64_t find_restore_point(std::filesystem::path const& backup, std::strin
         "--until 应为备份中的日志行号或 RFC 3339 时间"};
   }
   return row;
-}
-
-journal::position restore_journal_until(std::filesystem::path const& backup,
-                                        std::filesystem::path const& folder,
-                                        std::uint64_t last) {
-  auto source = journal::sqlite_log{backup};
-  auto target = journal::sqlite_log{folder};
-  copy_journal_rows(source, target, last);
-  return target.end();
 }
 
 void rewind_to_journal(std::filesystem::path const& folder) {

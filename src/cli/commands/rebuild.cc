@@ -1,22 +1,37 @@
 #include <fmt/format.h>
 
 #include "back_office/reporting/reporting_file.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/base/io.h"
+#include "platform/journal/base_folder.h"
+#include "platform/journal/open_journal.h"
 #include "sales/event/record.h"
 #include "sales/read_model/order_store.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/store_check.h"
 
 namespace chepiao::app {
+namespace {
+
+// A file that is missing would be taken from a base, which may have the same fault.
+void empty_read_models(std::filesystem::path const& folder) {
+  order_store::erase_files(folder);
+  erase_reporting_file(folder / kReportingFile);
+  if (!journal::base_folder{folder / journal::kArchiveFolder}.is_empty()) {
+    system_io{}.write_atomic(folder / "store.db", {});
+    system_io{}.write_atomic(folder / kReportingFile, {});
+  }
+}
+
+}  // namespace
 
 int rebuild(rebuild_arguments const& arguments) {
   auto const folder = data_folder{arguments.data};
   if (is_node_folder(folder.path())) {
-    order_store::erase_files(folder.path());
-    erase_reporting_file(folder.path() / kReportingFile);
+    empty_read_models(folder.path());
     fmt::print("the read models are removed; the node rebuilds them when it starts\n");
     return kDone;
   }
@@ -25,9 +40,10 @@ int rebuild(rebuild_arguments const& arguments) {
     fmt::print("there is no journal, and nothing to rebuild\n");
     return kDone;
   }
-  auto log = journal::sqlite_log{folder.path()};
-  order_store::erase_files(folder.path());
-  erase_reporting_file(folder.path() / kReportingFile);  // the next start rebuilds it
+  auto const opened = journal::open_journal(folder.path());
+  auto& log = *opened;
+  require_segments(log, "Nothing was changed");
+  empty_read_models(folder.path());  // the next start rebuilds the reports
   auto orders = order_store{folder.path()};
   auto batches = std::vector<order_store::batch>{};
   auto records = std::uint64_t{0};

@@ -1,6 +1,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -12,6 +13,7 @@
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"
+#include "platform/journal/open_journal.h"
 #include "platform/text/hex.h"
 #include "server/cluster/cluster_node.h"
 #include "server/cluster/lease_gate.h"
@@ -29,6 +31,9 @@
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
 #include "server/settings/listen_address.h"
+#include "server/storage/archive_check.h"
+#include "server/storage/archive_location.h"
+#include "server/storage/base_loader.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_registry.h"
@@ -125,16 +130,27 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto monitor = monitoring{arguments, node_name_of(arguments)};
   auto const folder = data_folder{arguments.data, when_missing::create};
   make_stores_private(folder.path());
+  link_archives(folder.path(), arguments.archive);
+  auto bases = std::optional<base_loader>{};  // it outlives every reader of the read models
   auto const files = http::static_files(server_assets());
   auto const pages = arguments.agency_only ? with_agency_home(files) : files;
   auto const is_node = !arguments.cluster.database.empty();
   auto const node =
       is_node ? cluster_node::open(arguments, folder.path(), monitor, signals) : nullptr;
+  if (node) {
+    if (arguments.archive.empty() || !exists(folder.path() / "store.db")) {
+      require_archive(*journal::open_journal(folder.path()));
+    }
+    bases.emplace(folder.path());
+  }
   if (is_node && !(node && node->follow_until_elected(options, pages, signals))) {
     spdlog::info("stopped");
     return kDone;
   }
   auto const manifest = require_stores(folder.path());
+  if (!bases) {
+    bases.emplace(folder.path());
+  }
   auto config = config_of(folder.path(), arguments);
   if (config.catalog->version == catalog_version{} && !arguments.agency_only) {
     spdlog::warn(

@@ -86,6 +86,14 @@ void add_daily(CLI::App& command, serve_arguments& a) {
       ->check(CLI::Range(1, 1000))
       ->capture_default_str()
       ->needs(backups);
+  command.add_option("--archive", a.archive,
+                     "folder for old journal rows and bases; the nodes of a cluster share it (see "
+                     "docs/operations/archive.md)");
+  command
+      .add_option("--archive-base-days", a.archive_base_days,
+                  "days between two bases; 0: one at every run of the job")
+      ->check(CLI::Range(0, 366))
+      ->capture_default_str();
   command
       .add_option("--retention-years", a.retention_years,
                   "years to keep the audit log, invoices, agency tasks and other records; "

@@ -15,11 +15,12 @@
 #include "planning/catalog_versions/succession.h"
 #include "platform/base/check.h"
 #include "platform/base/clock.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/journal/open_journal.h"
 #include "sales/booking/rules.h"
 #include "sales/engine/engine.h"
 #include "sales/pipeline/recovery.h"
 #include "server/settings/serve_overrides.h"
+#include "server/storage/base_loader.h"
 #include "server/storage/catalogue.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_registry.h"
@@ -36,7 +37,9 @@ class recovered_sales {
  public:
   recovered_sales(data_folder const& folder, io& files, stored_version const& current)
       : catalog_{plain_snapshot(current)} {
-    auto log = journal::sqlite_log{folder.path()};
+    auto const opened = journal::open_journal(folder.path());
+    auto& log = *opened;
+    load_base_snapshot(log, folder.path());
     now_ = std::max(system_clock{}.now(), log.end().at);
     recovered_ =
         recover(rules_of(*catalog_), log, snapshot_folder{files, folder.snapshots().string()});

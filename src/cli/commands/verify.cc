@@ -15,10 +15,12 @@
 #include "platform/base/bytes.h"
 #include "platform/base/io.h"
 #include "platform/crypto/key_ring.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/journal/base_folder.h"
+#include "platform/journal/open_journal.h"
 #include "sales/verify/audit.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_stamp.h"
 #include "server/storage/folder_role.h"
@@ -72,8 +74,10 @@ struct other_flaws {
   std::optional<std::string> agencies;
   std::optional<std::string> catalog;
   std::vector<store_problem> stores;
+  std::vector<std::string> archive;
   std::size_t count() const {
-    return stores.size() + logbook.has_value() + agencies.has_value() + catalog.has_value();
+    return stores.size() + archive.size() + logbook.has_value() + agencies.has_value() +
+           catalog.has_value();
   }
 };
 
@@ -81,7 +85,9 @@ boost::json::value text_or_null(std::optional<std::string> const& text) {
   return text ? boost::json::value(*text) : boost::json::value{};
 }
 
-boost::json::object to_json(audit_report const& report, other_flaws const& flaws) {
+boost::json::object to_json(audit_report const& report,
+                            std::uint64_t base_seq,
+                            other_flaws const& flaws) {
   auto findings = boost::json::array{};
   for (auto const& f : report.findings) {
     findings.push_back(
@@ -96,6 +102,8 @@ boost::json::object to_json(audit_report const& report, other_flaws const& flaws
           {"agencies", text_or_null(flaws.agencies)},
           {"catalog", text_or_null(flaws.catalog)},
           {"stores", std::move(stores)},
+          {"archive", boost::json::value_from(flaws.archive)},
+          {"base_row", base_seq},
           {"rows", report.rows},
           {"epochs", report.epochs},
           {"records", report.records},
@@ -111,7 +119,10 @@ boost::json::object to_json(audit_report const& report, other_flaws const& flaws
           {"findings", std::move(findings)}};
 }
 
-void print_text(audit_report const& report, other_flaws const& flaws) {
+void print_text(audit_report const& report, std::uint64_t base_seq, other_flaws const& flaws) {
+  if (base_seq != 0) {
+    fmt::print("continued from the base at row {}; --all reads the whole history\n", base_seq);
+  }
   fmt::print(
       "{} rows in {} epochs, {} records, {} events\n{} departures, {} orders, {} live tickets\n",
       report.rows, report.epochs, report.records, report.events, report.departures, report.orders,
@@ -124,6 +135,9 @@ void print_text(audit_report const& report, other_flaws const& flaws) {
   }
   if (report.findings_total > report.findings.size()) {
     fmt::print("... and {} more findings\n", report.findings_total - report.findings.size());
+  }
+  for (auto const& each : flaws.archive) {
+    fmt::print("archive: {}\n", each);
   }
   if (flaws.logbook) {
     fmt::print("audit log: {}\n", *flaws.logbook);
@@ -138,16 +152,42 @@ void print_text(audit_report const& report, other_flaws const& flaws) {
   fmt::print("{}\n", total == 0 ? "clean" : fmt::format("{} findings", total));
 }
 
-audit_report audit_journal(data_folder const& folder) {
+// Checks a journal's archive, and says where its audit begins.
+audit_start check_archive(journal::archived_log& log, bool reads_all, other_flaws& flaws) {
+  for (auto& each : archive_problems(log, reads_all)) {
+    flaws.archive.push_back(std::move(each));
+  }
+  return reads_all ? audit_start{} : newest_audit_state(log);
+}
+
+std::optional<std::string> agencies_flaw(std::filesystem::path const& folder,
+                                         bool reads_all,
+                                         other_flaws& flaws) {
+  try {
+    auto const log = journal::open_checked_journal(folder);
+    auto start = check_archive(*log, reads_all, flaws);
+    return audit_from(start, [&](auto& state) { return api::resume_agency_audit(*log, state); });
+  } catch (journal::corrupt_journal const& e) {
+    return e.what();
+  }
+}
+
+audit_report audit_journal(data_folder const& folder,
+                           bool reads_all,
+                           std::uint64_t& base_seq,
+                           other_flaws& flaws) {
   auto bar = std::make_unique<progress_bar>();
   auto report = audit_report{};
   try {
-    auto log = journal::sqlite_log{folder.path()};
-    log.check_file();
-    auto const last = log.end().seq;
-    report = audit(log, [&](std::uint64_t seq) {
-      bar->show(static_cast<int>(seq * 100 / last), "reading the journal");
+    auto const log = journal::open_checked_journal(folder.path());
+    auto const last = log->end().seq;
+    auto start = check_archive(*log, reads_all, flaws);
+    report = audit_from(start, [&](auto& state) {
+      return resume_audit(*log, state, [&](std::uint64_t seq) {
+        bar->show(static_cast<int>(seq * 100 / last), "reading the journal");
+      });
     });
+    base_seq = start.base_seq;
   } catch (journal::corrupt_journal const& e) {
     // Damage at the very end is found when the file is opened.
     report.findings = {{.seq = e.seq(), .record = 0, .code = "chain_broken", .detail = e.what()}};
@@ -162,7 +202,10 @@ int verify(verify_arguments const& arguments) {
   require_embedded_data(arguments.data);
   auto const folder = data_folder{arguments.data};
   auto flaws = other_flaws{};
-  flaws.stores = inspect_stores(folder.path(), inspection::every_page).problems;
+  auto const is_routine = !arguments.reads_all &&
+                          !journal::base_folder{folder.path() / journal::kArchiveFolder}.is_empty();
+  auto const depth = is_routine ? inspection::primary_pages : inspection::every_page;
+  flaws.stores = inspect_stores(folder.path(), depth).problems;
   if (!flaws.stores.empty()) {
     fmt::print(stderr, "chepiao: {}\n", describe(folder.path(), flaws.stores));
   } else if (!std::filesystem::exists(folder.journal())) {
@@ -170,10 +213,13 @@ int verify(verify_arguments const& arguments) {
     return kBadUsage;
   }
   // Opening a journal that is missing or empty would create one.
-  auto const report = has_bytes(folder.journal()) ? audit_journal(folder) : audit_report{};
+  auto base_seq = std::uint64_t{0};
+  auto const report = has_bytes(folder.journal())
+                          ? audit_journal(folder, arguments.reads_all, base_seq, flaws)
+                          : audit_report{};
   flaws.catalog = catalog_flaw(folder.path(), report);
   if (has_bytes(folder.path() / "agency" / "journal.db")) {
-    flaws.agencies = api::flaw_of_agencies(folder.path());
+    flaws.agencies = agencies_flaw(folder.path() / "agency", arguments.reads_all, flaws);
   }
   try {
     flaws.logbook = logbook_flaw(folder.path(), arguments.checkpoints);
@@ -184,9 +230,9 @@ int verify(verify_arguments const& arguments) {
     flaws.logbook = std::string{"not checked: "} + e.what();
   }
   if (arguments.print == import_arguments::output::json) {
-    fmt::print("{}\n", boost::json::serialize(to_json(report, flaws)));
+    fmt::print("{}\n", boost::json::serialize(to_json(report, base_seq, flaws)));
   } else {
-    print_text(report, flaws);
+    print_text(report, base_seq, flaws);
   }
   return report.clean() && flaws.count() == 0 ? kDone : kNotClean;
 }

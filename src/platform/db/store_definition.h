@@ -30,7 +30,7 @@ enum class store_kind : std::uint8_t {
 // When a running server copies a database, relative to the sales journal.
 enum class backup_phase : std::uint8_t {
   before_journal,  // it refers to orders or journal positions, which the copy must hold
-  by_module,       // after the journal, by server_module::backup, which has its locks and open file
+  by_module,       // after the journal, by its module, which has its locks and open file
   after_journal,   // the journal may refer to it
 };
 

@@ -1,53 +1,102 @@
 #include "platform/journal/backup.h"
 
+#include <algorithm>
 #include <stdexcept>
+#include <system_error>
 
+#include "platform/base/file_descriptor.h"
+#include "platform/journal/base_folder.h"
+#include "platform/journal/open_journal.h"
 #include "platform/journal/sqlite_log.h"
 
 namespace chepiao::journal {
-namespace {
 
-void demand_journal(std::filesystem::path const& folder) {
-  if (!std::filesystem::is_regular_file(folder / "journal.db")) {
-    throw std::runtime_error{"there is no journal in " + folder.string()};
+void copy_rows(log& from, table_log& to, row_range range) {
+  constexpr auto kCopyBatchBytes = std::size_t{1} << 20U;  // the source's writer waits for each
+  for (auto next = range.first; next <= range.last; next = to.end().seq + 1) {
+    auto rows = from.some_after(next - 1, kCopyBatchBytes);
+    std::erase_if(rows, [&](row const& each) { return each.seq > range.last; });
+    if (rows.empty() || rows.front().seq != next) {
+      throw corrupt_journal{next, "rows are missing"};
+    }
+    auto const is_first = next == range.first;
+    if (is_first) {
+      to.adopt_first(rows.front());
+    }
+    to.adopt(std::span{rows}.subspan(is_first ? 1 : 0));
+    to.keep_house(lull::short_gap);
+  }
+  if (range.first <= range.last) {
+    to.read_after(range.first, [](row const&) {});
   }
 }
 
-position copy_journal(std::filesystem::path const& from, std::filesystem::path const& to) {
-  auto const end = [&] {
-    auto source = sqlite_log{from};
-    source.backup_to(to / "journal.db");
-    return source.end();
-  }();
-  if (verify_copy(to).hash != end.hash) {
-    throw corrupt_journal{end.seq, "the copy ends elsewhere than its source"};
+row_range copy_archive(archived_log& from,
+                       std::filesystem::path const& to,
+                       std::uint64_t last,
+                       std::filesystem::path const& earlier) {
+  // Before the listing, so that each row is in the table or in a listed segment.
+  auto first = from.before_table().seq + 1;
+  auto const how = archive_copy{.from = from.archive(), .to = to, .earlier = earlier};
+  auto const source = segment_folder{how.from};
+  auto target = segment_folder{to};
+  for (auto const& each : source.all()) {
+    auto const own = each.last >= first && each.last <= last ? from.find(each.last) : std::nullopt;
+    if ((each.last < first && each.last <= last) || (own && each.ends_with(own->hash))) {
+      target.copy(how, each);
+    } else if (each.first <= last && last < first) {  // the copy ends within it
+      first = std::min(first, each.first);
+      break;
+    }
   }
-  return end;
+  if (!target.all().empty()) {
+    posix::sync_folder(to / target.all().front().name);
+  }
+  for (auto const& each : base_folder{how.from}.bases_of(from, last)) {
+    if (base_folder{to}.copy(how, each)) {
+      break;
+    }
+  }
+  auto const gaps = target.gaps_in({first, last});
+  return {gaps.empty() ? std::max(last, std::uint64_t{1}) : gaps.front().first, last};
 }
 
-}  // namespace
+position copy_journal(archived_log& from,
+                      std::filesystem::path const& folder,
+                      std::uint64_t last,
+                      std::filesystem::path const& earlier) {
+  if (exists(folder / "journal.db")) {
+    throw std::runtime_error{folder.string() + " holds a journal already"};
+  }
+  create_directories(folder);
+  try {
+    auto const rows = copy_archive(from, folder / kArchiveFolder, last,
+                                   earlier.empty() ? earlier : earlier / kArchiveFolder);
+    auto table = sqlite_log{folder};
+    copy_rows(from, table, rows);
+    return table.end();
+  } catch (...) {
+    for (auto const* const name :
+         {"journal.db", "journal.db-wal", "journal.db-journal", "journal.mark", kArchiveFolder}) {
+      auto ignored = std::error_code{};  // the first failure is the one to report
+      remove_all(folder / name, ignored);
+    }
+    throw;
+  }
+}
 
-position backup(std::filesystem::path const& data_folder, std::filesystem::path const& target) {
-  demand_journal(data_folder);
-  std::filesystem::create_directories(target);
-  return copy_journal(data_folder, target);
+position backup(std::filesystem::path const& from, std::filesystem::path const& folder) {
+  auto const last = verify_copy(from).seq;
+  return copy_journal(*open_journal(from), folder, last);
 }
 
 position verify_copy(std::filesystem::path const& folder) {
-  demand_journal(folder);
-  auto log = sqlite_log{folder};
-  log.check_file();
-  log.read_after(0, [](row const&) {});
-  return log.end();
-}
-
-position restore(std::filesystem::path const& from, std::filesystem::path const& data_folder) {
-  if (std::filesystem::exists(data_folder / "journal.db")) {
-    throw std::runtime_error{data_folder.string() + " holds a journal: nothing was restored"};
+  auto const journal = open_checked_journal(folder);
+  if (journal->end().seq > 0) {
+    auto const pruned = journal->before_table().seq;
+    journal->read_after(pruned == 0 ? 0 : pruned + 1, [](row const&) {});
   }
-  verify_copy(from);
-  std::filesystem::create_directories(data_folder);
-  return copy_journal(from, data_folder);
+  return journal->end();
 }
 
 }  // namespace chepiao::journal

@@ -35,6 +35,14 @@ void chain::accept(row const& r) {
   durable_seq_ = r.durable_seq;
 }
 
+position position_before(row const& r) {
+  if (r.seq <= 1) {
+    return {};
+  }
+  auto const epoch = r.kind == row_kind::epoch_begin ? r.epoch - 1 : r.epoch;
+  return {.seq = r.seq - 1, .epoch = epoch, .at = r.at, .hash = r.prev};
+}
+
 row next_row(std::uint32_t book,
              position const& end,
              instant at,

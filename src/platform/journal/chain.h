@@ -27,6 +27,9 @@ class chain {
   std::uint64_t durable_seq_ = 0;
 };
 
+// A position that this row may follow, for a walk that begins with it.
+position position_before(row const&);
+
 // The row that a writer in this state of the log would write next, hashed, without its payload.
 row next_row(std::uint32_t book,
              position const& end,

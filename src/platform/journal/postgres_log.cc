@@ -59,7 +59,7 @@ std::string fenced_insert(std::string const& prefix) {
 WITH fenced AS (UPDATE "{}".fence SET commits = commits + 1
                 WHERE store = ?11 AND epoch = ?12 RETURNING 1)
 INSERT INTO journal SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10 FROM fenced
-WHERE ?2 = 1 OR EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND hash = ?8))",
+WHERE ?2 = ?13 OR EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND hash = ?8))",
                      prefix);
 }
 
@@ -170,7 +170,7 @@ struct postgres_log::impl {
     auto const reset = reset_after{s.insert};
     fill(s.insert, r.book, r.seq, r.epoch, r.kind, r.records, r.at, r.durable_seq,
          std::span<std::byte const>{r.prev}, std::span<std::byte const>{r.hash}, payload,
-         store.name, store.options.epoch.value_or(0))
+         store.name, store.options.epoch.value_or(0), first_seq)
         .step();
     if (s.db.changes() != 1) {
       throw append_failed{"another node leads now"};
@@ -206,6 +206,7 @@ struct postgres_log::impl {
   std::unique_ptr<durable_mark> mark;  // if it writes
   position end;
   std::uint64_t last_durable_seq = 0;
+  std::uint64_t first_seq = 1;  // of an empty table
   bool exists = false;
   bool began = false;
   bool broken = false;
@@ -291,6 +292,22 @@ void postgres_log::adopt(std::span<row const> rows) {
       impl_->insert(each, each.payload);
     }
     all.commit();
+  });
+}
+
+void postgres_log::adopt_first(row const& first) {
+  CHECK(impl_->end.seq == 0);
+  impl_->end = position_before(first);
+  impl_->first_seq = first.seq;
+  adopt(std::span{&first, 1});
+}
+
+// No fence is needed: the rows are in the archive, whoever leads.
+void postgres_log::drop(std::uint64_t first, std::uint64_t last) {
+  CHECK(impl_->writes && last < impl_->end.seq);
+  impl_->reading([&](impl::session& s) {
+    run_once(s.db, "DELETE FROM journal WHERE book = ?1 AND seq BETWEEN ?2 AND ?3", kPostgresBook,
+             first, last);
   });
 }
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/journal/journal.h"
+#include "platform/journal/table_log.h"
 
 namespace chepiao::postgres {
 struct mounted_store;
@@ -30,7 +30,7 @@ enum class visible_rows : std::uint8_t {
 // With an epoch it writes, and every append checks the store's fence. Without one it follows: end()
 // moves with each call of some_after(), a journal that does not exist yet is empty, and a call
 // after a sql::error connects again.
-class postgres_log final : public log {
+class postgres_log final : public table_log {
  public:
   // Throws sql::error and corrupt_journal.
   explicit postgres_log(postgres::mounted_store const&, visible_rows = visible_rows::durable);
@@ -44,10 +44,9 @@ class postgres_log final : public log {
   void read_after(std::uint64_t seq, std::function<void(row const&)> const& visit) override;
   std::vector<row> some_after(std::uint64_t seq, std::size_t bytes) override;
   std::optional<position> find(std::uint64_t seq) override;
-
-  // Adds rows as another log holds them, all or none. Throws corrupt_journal when they do not
-  // follow the last one, and append_failed; then this log is of no more use.
-  void adopt(std::span<row const>);
+  void adopt(std::span<row const>) override;
+  void adopt_first(row const&) override;
+  void drop(std::uint64_t first, std::uint64_t last) override;
 
  private:
   struct impl;

@@ -61,14 +61,7 @@ constexpr auto kFollowsOwnEpoch =
     "EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND epoch = ?3 AND hash = ?8)";
 constexpr auto kFollowsOlderEpoch =
     "EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND epoch < ?3 AND hash = ?8)";
-constexpr auto kIsFirst = "?2 = 1 AND NOT EXISTS (SELECT 1 FROM journal WHERE book = ?1)";
-
-void erase_database(std::filesystem::path const& file) {
-  for (auto const* tail : {"", "-journal", "-wal", "-shm"}) {
-    auto ignored = std::error_code{};  // what made it fail is told
-    std::filesystem::remove(file.string() + tail, ignored);
-  }
-}
+constexpr auto kIsFirst = "NOT EXISTS (SELECT 1 FROM journal WHERE book = ?1)";
 
 bool is_damage(sql::error const& e) {
   return e.primary_code() == SQLITE_CORRUPT || e.primary_code() == SQLITE_NOTADB;
@@ -127,6 +120,7 @@ struct sqlite_log::impl {
   mark_file mark;
   position end;
   std::uint64_t last_durable_seq = 0;
+  std::uint64_t first_seq = 1;  // of an empty table
   bool began = false;
   bool broken = false;
   std::int64_t wal_pages = 0;
@@ -219,6 +213,9 @@ std::uint64_t sqlite_log::impl::first_damaged_row() {
     auto query = db.prepare(select_where("TRUE ORDER BY seq"));
     query.bind(1, std::int64_t{book});
     while (auto const r = next_of(query, links.end().seq + 1)) {
+      if (links.end().seq == 0) {  // earlier rows may be in the archive
+        links = chain{book, position_before(*r)};
+      }
       links.accept(*r);
     }
   } catch (corrupt_journal const& e) {
@@ -415,18 +412,6 @@ void sqlite_log::keep_house(lull gap) {
   impl_->wal_pages = 0;
 }
 
-void sqlite_log::backup_to(std::filesystem::path const& target) {
-  if (std::filesystem::exists(target)) {
-    throw std::runtime_error{target.string() + " exists already"};
-  }
-  try {
-    sql::backup(impl_->db, target);
-  } catch (...) {
-    erase_database(target);
-    throw;
-  }
-}
-
 std::vector<row> sqlite_log::some_after(std::uint64_t seq, std::size_t bytes) {
   auto query = impl_->db.prepare(select_where("seq > ?2 ORDER BY seq"));
   query.bind(1, std::int64_t{impl_->book}).bind(2, stored(seq));
@@ -456,11 +441,35 @@ void sqlite_log::adopt(std::span<row const> rows) {
   for (auto const& each : rows) {
     links.accept(each);
     auto const begins = each.kind == row_kind::epoch_begin;
-    own.put(each.seq == 1 ? first : begins ? of_new_epoch : *own.append_row, each, each.payload);
+    auto& later = begins ? of_new_epoch : *own.append_row;
+    own.put(each.seq == own.first_seq ? first : later, each, each.payload);
   }
   own.db.execute("COMMIT");
   own.acknowledge(rows.back());
   own.broken = false;
+}
+
+void sqlite_log::adopt_first(row const& first) {
+  CHECK(impl_->end.seq == 0);
+  impl_->end = position_before(first);
+  impl_->first_seq = first.seq;
+  adopt(std::span{&first, 1});
+}
+
+void sqlite_log::drop(std::uint64_t first, std::uint64_t last) {
+  CHECK(last < impl_->end.seq);
+  try {
+    impl_->db.prepare("DELETE FROM journal WHERE book = ?1 AND seq BETWEEN ?2 AND ?3")
+        .bind(1, std::int64_t{impl_->book})
+        .bind(2, stored(first))
+        .bind(3, stored(last))
+        .run();
+  } catch (sql::error const& e) {
+    // After a failed flush, later ones prove nothing.
+    impl_->broken = impl_->broken || e.primary_code() != SQLITE_FULL;
+    throw;
+  }
+  keep_house(lull::short_gap);
 }
 
 void sqlite_log::check_file() {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/journal/journal.h"
+#include "platform/journal/table_log.h"
 
 namespace chepiao::journal {
 
@@ -24,7 +24,7 @@ struct sqlite_log_options {
 
 // The log in DIR/journal.db, see docs/reference/journal-format.md. One connection, exclusive:
 // nobody else can open the file. Used by one thread at a time.
-class sqlite_log final : public log {
+class sqlite_log final : public table_log {
  public:
   // Opens or creates, and checks the last row and the mark. The folder must exist. Throws
   // journal_in_use, unusable_storage, corrupt_journal, storage_full, sql::error,
@@ -38,12 +38,10 @@ class sqlite_log final : public log {
   void read_after(std::uint64_t seq, std::function<void(row const&)> const& visit) override;
   std::optional<position> find(std::uint64_t seq) override;
   void keep_house(lull) override;
-  void backup_to(std::filesystem::path const& target) override;
   std::vector<row> some_after(std::uint64_t seq, std::size_t bytes) override;
-
-  // Adds rows as another log holds them, durable when it returns. Throws corrupt_journal when they
-  // do not follow the last one, append_failed, sql::error; then this log is of no more use.
-  void adopt(std::span<row const>);
+  void adopt(std::span<row const>) override;
+  void adopt_first(row const&) override;
+  void drop(std::uint64_t first, std::uint64_t last) override;
 
   // Checks the database file itself, page by page; takes as long as reading all of it. Throws
   // corrupt_journal.

@@ -17,6 +17,7 @@
 #include "server/settings/mail_setup.h"
 #include "server/settings/realtime_options.h"
 #include "server/settings/server_config.h"
+#include "server/storage/archive_location.h"
 
 namespace chepiao::app {
 namespace {
@@ -117,6 +118,9 @@ std::string shared_settings_of(serve_arguments const& arguments) {
   }
   if (arguments.sale_times) {
     text += fmt::format("sale-times={}\n", table_digest(*arguments.sale_times));
+  }
+  if (!arguments.archive.empty()) {
+    text += fmt::format("archive={}\n", shared_archive_id(arguments.archive));
   }
   auto limits = sale_limits{};
   auto changes = change_rules{};

@@ -66,7 +66,7 @@ std::string make_backup(daily_work const& with) {
   auto const all = backup_folder{*with.arguments.backups};
   all.remove_unfinished();
   auto const place = all.place_for(with.time.now());
-  with.back_up(place);
+  with.back_up(place, all.newest());
   all.keep_days(with.arguments.backups_kept, place);
   return place.filename().string();
 }
@@ -122,6 +122,13 @@ std::vector<job> daily_jobs(daily_work with) {
                    .text_en = "Reconciles the ledger with the payment providers' bills",
                    .at = std::chrono::hours{14},  // the bills are ready by noon
                    .work = logged("payments", with.check_bills)});
+  }
+  if (with.archive) {
+    out.push_back({.name = "archive",
+                   .text_zh = "归档销售与代理日志",
+                   .text_en = "Moves old journal rows to the archive",
+                   .at = std::chrono::minutes{165},  // so that the backup has few rows to copy
+                   .work = logged("archive", with.archive)});
   }
   if (with.arguments.backups) {
     out.push_back({.name = "backup",

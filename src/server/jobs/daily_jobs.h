@@ -17,7 +17,8 @@ struct daily_work {
   live_catalog const& catalog;
   clock const& time;
   serve_arguments const& arguments;
-  std::function<void(std::filesystem::path const&)> back_up;
+  std::function<void(std::filesystem::path const& target, std::filesystem::path const& earlier)>
+      back_up;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
   std::function<std::string()> delete_expired;
@@ -25,6 +26,7 @@ struct daily_work {
   std::function<std::string()> mail_reports;
   std::function<std::string()> check_bills = {};     // of payment providers; empty: there are none
   std::function<std::string()> rewrite_tables = {};  // empty on SQLite
+  std::function<std::string()> archive = {};         // empty in a cluster without --archive
 };
 
 // Each day: the day that goes on sale is gone through, a backup is made, and the log of the server,

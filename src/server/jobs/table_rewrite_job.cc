@@ -2,6 +2,7 @@
 
 #include <stdexcept>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -12,19 +13,20 @@
 
 namespace chepiao::app {
 
-std::function<std::string()> table_rewrite_job(std::filesystem::path const& data_folder) {
+std::function<std::string()> table_rewrite_job(std::filesystem::path const& data_folder,
+                                               std::stop_token stop) {
   auto const mounted = postgres::find_mount(data_folder);
   if (!mounted) {
     return {};
   }
-  return [where = mounted->where] {
+  return [where = mounted->where, stop = std::move(stop)] {
     auto stores = std::vector<std::string_view>{};
     for (auto const& store : all_stores()) {
       if (store.has_personal_data) {
         stores.push_back(store.postgres_name);
       }
     }
-    auto const report = postgres::rewrite_tables(where, stores);
+    auto const report = postgres::rewrite_tables(where, stores, {.stop = stop});
     auto summary = fmt::format("{} tables rewritten", report.rewritten);
     if (!report.left_out.empty()) {
       throw std::runtime_error{

@@ -63,6 +63,8 @@ struct serve_arguments {
   std::string encoding;  // of these two tables; empty: detect it
   std::optional<std::filesystem::path> backups;
   int backups_kept = 7;
+  std::filesystem::path archive;  // empty: in the data folder; a cluster then has none
+  int archive_base_days = 7;
   int retention_years = kDefaultRetentionYears;  // 0: for ever
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
   std::string sandbox = "auto";                   // or "off"
@@ -113,6 +115,7 @@ int run_demo(demo_arguments const&);
 struct verify_arguments {
   std::filesystem::path data = "data";
   std::vector<std::string> checkpoints;  // of the logbook, kept elsewhere
+  bool reads_all = false;                // else it continues from the newest base
   import_arguments::output print = import_arguments::output::text;
 };
 int verify(verify_arguments const&);

@@ -20,6 +20,17 @@ bool is_name(std::string_view text) {
                             [](char c, char as) { return as == '0' ? is_digit(c) : c == as; });
 }
 
+std::vector<std::string> newest_first(std::filesystem::path const& folder) {
+  auto names = std::vector<std::string>{};
+  for (auto const& entry : std::filesystem::directory_iterator{folder}) {
+    if (auto name = entry.path().filename().string(); entry.is_directory() && is_name(name)) {
+      names.push_back(std::move(name));
+    }
+  }
+  std::ranges::sort(names, std::ranges::greater{});
+  return names;
+}
+
 }  // namespace
 
 backup_folder::backup_folder(std::filesystem::path folder) : folder_{std::move(folder)} {
@@ -31,6 +42,11 @@ std::filesystem::path backup_folder::place_for(instant now) const {
   auto name = "chepiao-" + to_rfc3339_utc(now).substr(0, kToTheSecond) + "Z";
   std::erase(name, ':');
   return folder_ / name;
+}
+
+std::filesystem::path backup_folder::newest() const {
+  auto const names = newest_first(folder_);
+  return names.empty() ? std::filesystem::path{} : folder_ / names.front();
 }
 
 void backup_folder::remove_unfinished() const {
@@ -48,15 +64,8 @@ void backup_folder::remove_unfinished() const {
 }
 
 void backup_folder::keep_days(int days, std::filesystem::path const& verified) const {
-  auto names = std::vector<std::string>{};
-  for (auto const& entry : std::filesystem::directory_iterator{folder_}) {
-    if (auto name = entry.path().filename().string(); entry.is_directory() && is_name(name)) {
-      names.push_back(std::move(name));
-    }
-  }
-  std::ranges::sort(names, std::ranges::greater{});  // the newest first
   auto day = std::string{};
-  for (auto const& name : names) {
+  for (auto const& name : newest_first(folder_)) {
     auto const is_newest_of_day = name.compare(0, kDayLength, day) != 0;
     day = name.substr(0, kDayLength);
     if ((!is_newest_of_day || days-- <= 0) && name != verified.filename()) {

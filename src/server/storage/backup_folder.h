@@ -13,6 +13,7 @@ class backup_folder {
   explicit backup_folder(std::filesystem::path);  // made when it is not there
 
   std::filesystem::path place_for(instant) const;
+  std::filesystem::path newest() const;  // empty if there is none
   // Removes what interrupted ones left.
   void remove_unfinished() const;
   // The newest of each day stays, for so many days that have one: who makes many on one day does

@@ -9,6 +9,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "platform/db/lazy_file.h"
 #include "server/storage/store_list.h"
 
 namespace chepiao::app {
@@ -68,6 +69,11 @@ data_folder::data_folder(std::filesystem::path path, when_missing missing)
   if (::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
     ::close(lock_);
     throw folder_in_use{path_.string() + " is in use by another chepiao process"};
+  }
+  for (auto const& s : all_stores()) {
+    if (s.kind == store_kind::read_model) {
+      sql::lazy_file::discard_unfinished(path_ / s.name);
+    }
   }
 }
 

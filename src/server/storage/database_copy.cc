@@ -11,12 +11,14 @@
 #include "platform/crypto/key_ring.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "platform/journal/backup.h"
+#include "platform/journal/open_journal.h"
 #include "platform/journal/postgres_log.h"
 #include "platform/journal/sqlite_log.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/catalogue.h"
 #include "server/storage/file_transfer.h"
 #include "server/storage/installation.h"
-#include "server/storage/journal_copy.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_list.h"
@@ -72,8 +74,8 @@ void add_tables(copy_report& report, copied_tables const& copied) {
   report.rows += copied.rows;
 }
 
-std::uint64_t& journal_rows_of(copy_report& report, postgres::store_name const& store) {
-  return store.file == "journal.db" ? report.journal_rows : report.agency_journal_rows;
+std::uint64_t& journal_rows_of(copy_report& report, journal_location const& location) {
+  return location.store == kSalesJournal.store ? report.journal_rows : report.agency_journal_rows;
 }
 
 void require_whole_audit_log(std::filesystem::path const& folder, key_ring const& keys) {
@@ -82,32 +84,57 @@ void require_whole_audit_log(std::filesystem::path const& folder, key_ring const
   }
 }
 
-// Rows never change, so only the end must come from the snapshot.
-std::uint64_t download_journal(sql::connection& snapshot,
-                               postgres::mounted_store const& store,
-                               std::filesystem::path const& folder) {
+std::uint64_t last_journal_row(sql::connection& snapshot, postgres::mounted_store const& store) {
+  if (!schema_has_tables(snapshot, store.schema)) {
+    return 0;
+  }
   auto end = snapshot.prepare(fmt::format(
       R"(SELECT coalesce(max(seq), 0) FROM "{}".journal WHERE book = 1)", store.schema));
   end.step();
-  auto const last = value_at<std::uint64_t>(end, 0);
-  if (last > 0) {
-    auto source = journal::postgres_log{store, journal::visible_rows::all};
-    auto target = journal::sqlite_log{folder};
-    copy_journal_rows(source, target, last);
-  }
-  return last;
+  return value_at<std::uint64_t>(end, 0);
 }
 
-std::uint64_t upload_journal(std::filesystem::path const& file,
-                             postgres::mounted_store const& store) {
-  if (!exists(file)) {
+void download_journal(cluster_data const& cluster,
+                      journal_location const& location,
+                      std::uint64_t last,
+                      std::filesystem::path const& data_folder,
+                      download_options const& options) {
+  auto const source = open_cluster_journal(cluster, location);
+  require_archive(*source);
+  require_own_archive(*source, source->archive());
+  auto const folder = data_folder / location.folder;
+  if (options.is_for_verifying) {
+    auto table = journal::sqlite_log{folder};
+    journal::copy_rows(*source, table, {std::min(source->before_table().seq + 1, last), last});
+    if (!cluster.archive.empty()) {
+      create_directory_symlink(absolute(source->archive()), folder / journal::kArchiveFolder);
+    }
+  } else {
+    journal::copy_journal(
+        *source, folder, last,
+        options.earlier.empty() ? options.earlier : options.earlier / location.folder);
+  }
+}
+
+std::uint64_t upload_journal(std::filesystem::path const& folder,
+                             postgres::mounted_store const& store,
+                             std::filesystem::path const& archive) {
+  if (!exists(folder / "journal.db")) {
     return 0;
   }
-  auto source = journal::sqlite_log{file.parent_path()};
-  source.check_file();
+  auto const source = journal::open_checked_journal(folder);
+  auto rows = journal::row_range{1, source->end().seq};
+  if (!archive.empty()) {
+    require_own_archive(*source, archive);
+    rows = journal::copy_archive(*source, archive, rows.last);
+  }
   auto target = journal::postgres_log{store};
-  copy_journal_rows(source, target, source.end().seq);
+  journal::copy_rows(*source, target, rows);
   return target.end().seq;
+}
+
+std::filesystem::path archive_of(cluster_data const& cluster, journal_location const& location) {
+  return cluster.archive.empty() ? cluster.archive : cluster.archive / location.shared_name;
 }
 
 // Each file is read back, which checks its digest.
@@ -141,9 +168,18 @@ postgres::mounted_store store_in_database(postgres::mount_options const& mount,
           .schema = fmt::format("{}_{}", mount.where.prefix, name)};
 }
 
-copy_report copy_database_to_folder(postgres::database const& where,
-                                    std::filesystem::path const& key_file,
-                                    std::filesystem::path const& folder) {
+std::unique_ptr<journal::archived_log> open_cluster_journal(cluster_data const& cluster,
+                                                            journal_location const& location) {
+  return std::make_unique<journal::archived_log>(
+      std::make_unique<journal::postgres_log>(
+          store_in_database({.where = cluster.where}, location.store), journal::visible_rows::all),
+      archive_of(cluster, location));
+}
+
+copy_report copy_database_to_folder(cluster_data const& cluster,
+                                    std::filesystem::path const& folder,
+                                    download_options const& options) {
+  auto const& [where, key_file, archive] = cluster;
   auto snapshot = open_snapshot(where, kCopyTimeout);
   auto const found = require_installation(snapshot);
   if (found.state == installation_state::loading) {
@@ -167,11 +203,7 @@ copy_report copy_database_to_folder(postgres::database const& where,
   for (auto const& each : postgres_stores()) {
     auto const store = store_in_database({.where = where}, each.file);
     auto const path = folder / each.file;
-    if (!schema_has_tables(snapshot, store.schema)) {  // no leader has needed it yet
-      continue;
-    }
-    if (is_journal_store(each)) {
-      journal_rows_of(report, each) = download_journal(snapshot, store, path.parent_path());
+    if (is_journal_store(each) || !schema_has_tables(snapshot, store.schema)) {  // not needed yet
       continue;
     }
     auto file = sql::connection{path};
@@ -179,6 +211,17 @@ copy_report copy_database_to_folder(postgres::database const& where,
     if (each.file == kAuditLogFile) {
       write_logbook_end(folder, snapshot.query_text(fmt::format(
                                     R"(SELECT checkpoint FROM "{}".chain_end)", store.schema)));
+    }
+  }
+  // Rows never change, so only the journals' ends must come from the snapshot.
+  for (auto const& each : kJournalLocations) {
+    journal_rows_of(report, each) =
+        last_journal_row(snapshot, store_in_database({.where = where}, each.store));
+  }
+  snapshot.execute("COMMIT");
+  for (auto const& each : kJournalLocations) {
+    if (auto const last = journal_rows_of(report, each); last > 0) {
+      download_journal(cluster, each, last, folder, options);
     }
   }
   for (auto const& s : all_stores()) {
@@ -191,14 +234,14 @@ copy_report copy_database_to_folder(postgres::database const& where,
   return report;
 }
 
-void back_up_database(postgres::database const& where,
-                      std::filesystem::path const& key_file,
-                      std::filesystem::path const& target) {
+void back_up_database(cluster_data const& cluster,
+                      std::filesystem::path const& target,
+                      std::filesystem::path const& earlier) {
   auto const folder = target.has_filename() ? target : target.parent_path();
   auto const partial = std::filesystem::path{folder} += ".partial";
   remove_all(partial);
   try {
-    copy_database_to_folder(where, key_file, partial);
+    copy_database_to_folder(cluster, partial, {.earlier = earlier});
     require_sound_copy(partial, partial);
     std::filesystem::rename(partial, folder);  // it replaces an empty folder
   } catch (...) {
@@ -206,6 +249,7 @@ void back_up_database(postgres::database const& where,
     remove_all(partial, ignored);
     throw;
   }
+  require_segments(folder, kIncompleteBackup);
 }
 
 void upgrade_folder(std::filesystem::path const& folder) {
@@ -215,7 +259,8 @@ void upgrade_folder(std::filesystem::path const& folder) {
 }
 
 copy_report copy_folder_to_database(std::filesystem::path const& folder,
-                                    postgres::database const& where) {
+                                    cluster_data const& cluster) {
+  auto const& where = cluster.where;
   auto db = postgres::connect(where, {.timeout = kCopyTimeout});
   auto const mount = postgres::mount_options{.where = where, .epoch = files_epoch(db)};
   empty_database(db, mount);
@@ -229,11 +274,14 @@ copy_report copy_folder_to_database(std::filesystem::path const& folder,
   for (auto const& each : postgres_stores()) {
     auto const store = store_in_database(mount, each.file);
     if (is_journal_store(each)) {
-      journal_rows_of(report, each) = upload_journal(folder / each.file, store);
       continue;
     }
     auto file = sql::connection{folder / each.file};
     add_tables(report, copy_tables_to_database(pair_of(file, db, store, each.file)));
+  }
+  for (auto const& each : kJournalLocations) {
+    journal_rows_of(report, each) = upload_journal(
+        folder / each.folder, store_in_database(mount, each.store), archive_of(cluster, each));
   }
   write_logbook_end(mount_point, read_logbook_end(folder));
   require_whole_audit_log(mount_point, keys);

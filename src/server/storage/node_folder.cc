@@ -10,6 +10,7 @@
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_generations.h"
+#include "platform/journal/archived_log.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
 #include "server/storage/file_mirror.h"
@@ -96,7 +97,14 @@ void drop_caches(std::filesystem::path const& folder) {
   }
   std::filesystem::remove(folder / kSeenRowMarker);
   remove_all(folder / "snapshots");
-  remove_all(folder / "agency");
+  if (!exists(folder / "agency")) {
+    return;
+  }
+  for (auto const& each : std::filesystem::directory_iterator{folder / "agency"}) {
+    if (each.path().filename() != journal::kArchiveFolder) {
+      remove_all(each);
+    }
+  }
 }
 
 // A link, so that the node sees a key that is added to the file while it runs.

@@ -20,6 +20,7 @@
 #include "platform/db/mount.h"
 #include "platform/db/sql.h"
 #include "platform/journal/mark_file.h"
+#include "platform/journal/open_journal.h"
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
@@ -65,16 +66,12 @@ std::string hash_of_catalogue(std::filesystem::path const& root) {
   return hash_of_files(root / chars_of(current), bundle_file_names());
 }
 
-// Rows never change, so any one of them identifies a journal for good.
-std::string row_anchor(std::uint64_t seq, digest256 const& hash) {
-  return fmt::format("{}:{}", seq, to_hex(hash));
-}
-
 std::optional<store_problem> check_journal_store(std::filesystem::path const& file,
                                                  store_definition const& s,
                                                  std::string const& anchor) {
   try {
-    auto log = journal::sqlite_log{file.parent_path()};
+    auto const opened = journal::open_journal(file.parent_path());
+    auto& log = *opened;
     if (log.end().seq == 0) {
       return problem_with(s, store_fault::empty);
     }
@@ -252,6 +249,10 @@ store_manifest infer_manifest(std::filesystem::path const& folder, std::int32_t 
 
 }  // namespace
 
+std::string row_anchor(std::uint64_t seq, digest256 const& hash) {
+  return fmt::format("{}:{}", seq, to_hex(hash));
+}
+
 std::string store_fingerprint(std::filesystem::path const& folder,
                               store_definition const& s,
                               std::int32_t folder_id) {
@@ -301,7 +302,8 @@ folder_inspection inspect_stores(std::filesystem::path const& folder, inspection
                                .problems = {}};
   for (auto const& s : all_stores()) {
     auto problem = is_required(s) ? check_store(folder, s, out.manifest) : std::nullopt;
-    if (!problem && depth == inspection::every_page) {
+    auto const is_skipped = depth == inspection::primary_pages && s.kind == store_kind::read_model;
+    if (!problem && depth != inspection::identity && !is_skipped) {
       problem = check_pages(folder, s);
     }
     if (problem) {

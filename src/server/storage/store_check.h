@@ -23,8 +23,9 @@ struct folder_inspection {
 };
 
 enum class inspection : std::uint8_t {
-  identity,    // that each store is there and belongs to the folder
-  every_page,  // also that no database is damaged, which reads all of them
+  identity,       // that each store is there and belongs to the folder
+  primary_pages,  // also that no database is damaged, which reads all but the read models
+  every_page,     // these too
 };
 
 // Throws storage_error for a folder that holds no primary data (folder_role.h).
@@ -41,6 +42,9 @@ void require_sound_copy(std::filesystem::path const& copy, std::filesystem::path
 
 // The listed stores that are absent or have no bytes. Safe while a server runs.
 std::vector<store_problem> absent_stores(std::filesystem::path const& folder);
+
+// A journal's fingerprint. Rows never change, so any one of them identifies a journal for good.
+std::string row_anchor(std::uint64_t seq, digest256 const& hash);
 
 // What identifies an existing store in the manifest; empty if nothing does. Safe while a server
 // runs.

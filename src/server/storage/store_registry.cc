@@ -136,6 +136,16 @@ void record_stores(std::filesystem::path const& folder) {
   save_manifest(folder, manifest);
 }
 
+void move_journal_anchor(std::filesystem::path const& folder,
+                         std::string_view store,
+                         journal::position const& row) {
+  auto const lock = lock_catalog_files();
+  if (auto manifest = read_manifest(folder)) {
+    manifest->stores[std::string{store}] = row_anchor(row.seq, row.hash);
+    save_manifest(folder, *manifest);
+  }
+}
+
 void replace_catalogue(std::filesystem::path const& folder, std::function<void()> const& replace) {
   auto const& store = store_named("catalogue");
   auto const lock = lock_catalog_files();

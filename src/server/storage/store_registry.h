@@ -4,6 +4,7 @@
 #include <functional>
 #include <mutex>
 
+#include "platform/journal/journal.h"
 #include "server/storage/store_manifest.h"
 
 // Changes to the manifest of a locked data folder. The manifest is written before any database
@@ -28,5 +29,10 @@ std::unique_lock<std::mutex> lock_catalog_files();
 
 // Runs `replace`, which changes the current catalog version, and records the result.
 void replace_catalogue(std::filesystem::path const& folder, std::function<void()> const& replace);
+
+// Lets the manifest know a journal by another row, so that a start needs no archived one.
+void move_journal_anchor(std::filesystem::path const& folder,
+                         std::string_view store,
+                         journal::position const&);
 
 }  // namespace chepiao::app

@@ -48,10 +48,4 @@ void agency_module::stop() {
   }
 }
 
-void agency_module::backup(std::filesystem::path const& folder) {
-  if (service_) {
-    service_->backup_to(folder);
-  }
-}
-
 }  // namespace chepiao::app

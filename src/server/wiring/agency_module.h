@@ -22,7 +22,6 @@ class agency_module final : public server_module {
                 outbound::caller& callback_client);
   void start() override;
   void stop() override;
-  void backup(std::filesystem::path const&) override;
   // Joins the remaining threads and closes the files. After the pipeline has stopped, because its
   // last replies may still come here.
   void close() { service_.reset(); }

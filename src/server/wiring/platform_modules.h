@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <optional>
+#include <stop_token>
 #include <utility>
 #include <vector>
 
@@ -34,15 +35,20 @@ class jobs_module final : public server_module {
   jobs_module(module_environment const& env, std::function<std::vector<job>()> list_jobs)
       : env_{env}, list_jobs_{std::move(list_jobs)} {}
   void start() override;
-  void stop() override { runner_.stop(); }
+  void stop() override {
+    stopping_.request_stop();
+    runner_.stop();
+  }
 
-  job_board& board() { return *board_; }  // after start()
+  std::stop_token stopping() const { return stopping_.get_token(); }  // for jobs that take long
+  job_board& board() { return *board_; }                              // after start()
   void wake() { runner_.ring(); }
 
  private:
   module_environment const& env_;
   std::function<std::vector<job>()> list_jobs_;
   std::optional<job_board> board_;
+  std::stop_source stopping_;
   bell_thread runner_{"jobs", {.sleep_max = seconds{10}}};
 };
 

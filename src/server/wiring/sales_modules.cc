@@ -1,7 +1,5 @@
 #include "server/wiring/sales_modules.h"
 
-#include <exception>
-#include <future>
 #include <string>
 
 #include <spdlog/spdlog.h>
@@ -58,14 +56,6 @@ sales_module::sales_module(module_environment const& env,
               .quotas = first.quotas,
               .warm_state = env.config.take_warm_state ? env.config.take_warm_state() : nullptr},
              with_limits(env.config.sales, first.limits)} {}
-
-void sales_module::backup(std::filesystem::path const& folder) {
-  auto done = std::promise<void>{};
-  writer.backup(folder / "journal.db", [&](std::exception_ptr const& failure) {
-    failure ? done.set_exception(failure) : done.set_value();
-  });
-  done.get_future().get();
-}
 
 read_model_module::read_model_module(module_environment const& env, std::uint64_t journal_end)
     : orders{open_order_store(env.config.folder, journal_end)}, projection{*orders} {}

@@ -19,7 +19,6 @@ class sales_module final : public server_module {
   sales_module(module_environment const&, journal::log&);
   void start() override { writer.start(); }
   void stop() override { writer.stop(); }
-  void backup(std::filesystem::path const&) override;
 
   pipeline writer;
 

@@ -12,9 +12,11 @@
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
 #include "server/agency/top_up_payments.h"
+#include "server/jobs/archive_job.h"
 #include "server/jobs/daily_jobs.h"
 #include "server/jobs/forecast_job.h"
 #include "server/jobs/table_rewrite_job.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/catalogue.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
@@ -39,7 +41,7 @@ Interface& override_or(Interface* replacement, Real& real) {
   return replacement != nullptr ? *replacement : real;
 }
 
-std::unique_ptr<journal::log> open_journal(module_environment const& env) {
+std::unique_ptr<journal::archived_log> open_journal(module_environment const& env) {
   env.files.create_folders(env.config.folder / "snapshots");
   if (env.overrides.journal_log != nullptr) {
     return nullptr;
@@ -163,13 +165,20 @@ void server::stop() {
   }
 }
 
-// `sales` is the first module, so that everybody whom the journal names is in the later copy of the
+// The sales journal comes first, so that everybody whom it names is in the later copy of the
 // accounts.
-void server::copy_to(std::filesystem::path const& folder) {
+void server::copy_to(std::filesystem::path const& folder, std::filesystem::path const& earlier) {
+  if (!own_journal_) {
+    throw std::runtime_error{"this journal has no files to copy"};
+  }
   create_private_folder(folder);
   copy_databases(config.folder, folder, backup_phase::before_journal);
-  for (auto* const each : module_list{&sales, &accounts, &waiting_rooms, &watch, &agencies}) {
+  journal::copy_journal(*own_journal_, folder, own_journal_->end().seq, earlier);
+  for (auto* const each : module_list{&accounts, &waiting_rooms, &watch}) {
     each->backup(folder);
+  }
+  if (auto* const service = agencies.service()) {
+    service->backup_to(folder, earlier);
   }
   copy_databases(config.folder, folder, backup_phase::after_journal);
   copy_plain_files(config.folder, folder);
@@ -181,7 +190,7 @@ void server::copy_to(std::filesystem::path const& folder) {
 }
 
 // The copy is made beside the target and renamed once it is complete and verified.
-void server::backup_to(std::filesystem::path const& given) {
+void server::backup_to(std::filesystem::path const& given, std::filesystem::path const& earlier) {
   auto target = std::filesystem::weakly_canonical(given);
   if (!target.has_filename()) {  // a trailing slash
     target = target.parent_path();
@@ -190,7 +199,8 @@ void server::backup_to(std::filesystem::path const& given) {
     throw std::runtime_error{target.string() + " is not empty"};
   }
   if (auto const mount = postgres::find_mount(config.folder)) {
-    back_up_database(mount->where, config.folder / "identity.key", target);
+    back_up_database({mount->where, config.folder / "identity.key", config.arguments.archive},
+                     target, earlier);
     return;
   }
   auto const absent = absent_stores(config.folder);
@@ -198,7 +208,7 @@ void server::backup_to(std::filesystem::path const& given) {
   partial += ".partial";
   std::filesystem::remove_all(partial);
   try {
-    copy_to(partial);
+    copy_to(partial, earlier);
     std::filesystem::remove(target);
     std::filesystem::rename(partial, target);
   } catch (...) {  // usually a full disk, which the partial copy would keep full
@@ -213,6 +223,23 @@ void server::backup_to(std::filesystem::path const& given) {
     throw std::runtime_error{describe(config.folder, absent) + "\nThe backup in " +
                              target.string() + " is complete: restore it (该备份完整，请用它恢复)"};
   }
+  require_segments(target, kIncompleteBackup);
+}
+
+// A node's own folder would not do: other nodes could not read what it had pruned.
+std::function<std::string()> server::archive_job() {
+  if (!own_journal_ || (postgres::find_mount(config.folder) && config.arguments.archive.empty())) {
+    return {};
+  }
+  return [this] {
+    auto* const service = agencies.service();
+    return archive_journals({.data_folder = config.folder,
+                             .sales = *own_journal_,
+                             .agencies = service != nullptr ? &service->task_journal() : nullptr,
+                             .now = env.time.now(),
+                             .base_days = config.arguments.archive_base_days,
+                             .stop = jobs.stopping()});
+  };
 }
 
 std::vector<job> server::list_daily_jobs() {
@@ -220,7 +247,7 @@ std::vector<job> server::list_daily_jobs() {
       {.catalog = catalog,
        .time = env.time,
        .arguments = config.arguments,
-       .back_up = [this](std::filesystem::path const& target) { backup_to(target); },
+       .back_up = [this](auto const& target, auto const& earlier) { backup_to(target, earlier); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },
@@ -232,7 +259,8 @@ std::vector<job> server::list_daily_jobs() {
            },
        .mail_reports = [this] { return reports.mailer.send_due(); },
        .check_bills = payments.bill_checker(*read_model.orders),
-       .rewrite_tables = table_rewrite_job(config.folder)});
+       .rewrite_tables = table_rewrite_job(config.folder, jobs.stopping()),
+       .archive = archive_job()});
 }
 
 }  // namespace chepiao::app

@@ -1,13 +1,16 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "back_office/reports/report_service.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
+#include "platform/journal/archived_log.h"
 #include "server/middleware/request_metrics.h"
 #include "server/storage/file_mirror.h"
 #include "server/wiring/agency_module.h"
@@ -44,11 +47,13 @@ class server {
   void stop();
 
   // Copies the data folder consistently into an empty or new one while the server runs.
-  void backup_to(std::filesystem::path const& target);
+  // It shares archive files with the backup `earlier`, if there is one.
+  void backup_to(std::filesystem::path const& target, std::filesystem::path const& earlier = {});
 
  private:
   void start();
-  void copy_to(std::filesystem::path const& folder);
+  void copy_to(std::filesystem::path const& folder, std::filesystem::path const& earlier);
+  std::function<std::string()> archive_job();
   std::vector<job> list_daily_jobs();
 
   server_overrides const overrides_;
@@ -68,7 +73,7 @@ class server {
 
  private:
   // Opened first: its lock keeps a second server away from the other files.
-  std::unique_ptr<journal::log> const own_journal_;  // null if overridden
+  std::unique_ptr<journal::archived_log> const own_journal_;  // null if overridden
   journal::log& journal_;
 
  public:

@@ -65,7 +65,7 @@ class server_module {
   virtual void start() {}
   // May be called twice, and without start() or after it threw.
   virtual void stop() {}
-  // Copies its journal and its stores of backup_phase::by_module into an existing folder.
+  // Copies its stores of backup_phase::by_module into an existing folder.
   virtual void backup(std::filesystem::path const& /*folder*/) {}
 };
 

@@ -11,7 +11,6 @@
 #include "agency/directory/limits.h"
 #include "agency/service/call_log.h"
 #include "agency/service/call_quota.h"
-#include "agency/service/copied_log.h"
 #include "agency/service/screen_log.h"
 #include "agency/service/turns.h"
 #include "agency/signing/fault.h"
@@ -207,20 +206,6 @@ TEST_F(traces, keep_the_last_screens_of_each_terminal_sealed) {
   std::filesystem::remove_all(folder_ / "second");
   std::filesystem::remove_all(folder_ / "third");
   EXPECT_EQ(bytes_on_disk().find("ZHANG"), std::string::npos);
-}
-
-TEST(copied_log, holds_what_was_there_up_to_a_row) {
-  auto const folder = test::temporary_folder{};
-  auto const target = test::temporary_folder{};
-  auto log = copied_log{folder.path()};
-  log.begin_epoch(kStart, "bureau");
-  auto const payload = std::vector<std::byte>(100'000);  // three make a piece
-  for (auto i = 0; i < 10; ++i) {
-    log.append(kStart, 1, payload);
-  }
-  auto const last = *log.find(8);
-  log.copy_to(target.path(), last.seq);
-  EXPECT_EQ(journal::verify_copy(target.path()).hash, last.hash);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 
 #include "platform/db/sql.h"
+#include "platform/journal/open_journal.h"
 #include "platform/journal/sqlite_log.h"
 #include "samples.h"
 #include "test/support/temporary_folder.h"
@@ -33,19 +34,19 @@ TEST(backup, copies_a_stopped_log_and_restores_it) {
   EXPECT_EQ(backup(folder.path(), target.path() / "copy").hash, end.hash);
   EXPECT_EQ(verify_copy(target.path() / "copy").hash, end.hash);
   auto const fresh = target.path() / "fresh";
-  EXPECT_EQ(restore(target.path() / "copy", fresh).hash, end.hash);
+  EXPECT_EQ(backup(target.path() / "copy", fresh).hash, end.hash);
   EXPECT_EQ(sqlite_log{fresh}.end().seq, 31U);
 }
 
 TEST(backup, copies_a_log_in_use_between_two_appends) {
   auto const folder = temporary_folder{};
   auto const target = temporary_folder{};
-  auto log = sqlite_log{folder.path()};
+  auto const opened = open_journal(folder.path());
+  auto& log = *opened;
   log.begin_epoch(kStart, "first");
-  append_sample(log, 1, 50'000);
-  log.backup_to(target.path() / "journal.db");
-  auto const copied = log.end();
+  auto const copied = append_sample(log, 1, 50'000);
   append_sample(log, 2);
+  copy_journal(log, target.path(), copied.seq);
   EXPECT_EQ(verify_copy(target.path()).hash, copied.hash);
   EXPECT_EQ(log.end().seq, 3U);
 }
@@ -95,7 +96,6 @@ TEST(backup, never_overwrites) {
   auto const other = temporary_folder{};
   auto const end = fill(other.path(), 5);
   EXPECT_THROW(backup(folder.path(), other.path()), std::runtime_error);
-  EXPECT_THROW(restore(folder.path(), other.path()), std::runtime_error);
   EXPECT_EQ(verify_copy(other.path()).hash, end.hash);
 }
 
@@ -105,7 +105,7 @@ TEST(backup, does_not_restore_a_damaged_copy) {
   sql::connection{folder.path() / "journal.db"}.execute(
       "UPDATE journal SET payload = x'00' WHERE seq = 2");
   auto const target = temporary_folder{};
-  EXPECT_THROW(restore(folder.path(), target.path() / "fresh"), corrupt_journal);
+  EXPECT_THROW(backup(folder.path(), target.path() / "fresh"), corrupt_journal);
   EXPECT_FALSE(std::filesystem::exists(target.path() / "fresh"));
 }
 
@@ -139,15 +139,16 @@ class file_limit {
 TEST(backup, leaves_nothing_when_it_fails_half_way) {
   auto const folder = temporary_folder{};
   auto const target = temporary_folder{};
-  auto log = sqlite_log{folder.path()};
+  auto const opened = open_journal(folder.path());
+  auto& log = *opened;
   log.begin_epoch(kStart, "first");
   append_sample(log, 1, 500'000);
   {
     auto const limit = file_limit{100'000};
-    EXPECT_THROW(log.backup_to(target.path() / "journal.db"), std::runtime_error);
+    EXPECT_THROW(copy_journal(log, target.path(), 2), std::runtime_error);
   }
   EXPECT_TRUE(std::filesystem::is_empty(target.path()));
-  log.backup_to(target.path() / "journal.db");
+  copy_journal(log, target.path(), 2);
   EXPECT_EQ(verify_copy(target.path()).hash, log.end().hash);
 }
 

@@ -200,7 +200,7 @@ class watch_nodes {
     auto told = std::promise<void>{};
     auto& sales = life_->sales;
     sales.find_order({1, 1}, [&](auto const&) {
-      sales.backup({}, [&](std::exception_ptr const&) { told.set_value(); });
+      sales.read_journal(0, 0, [&](auto const&, auto const&) { told.set_value(); });
     });
     told.get_future().get();
   }

@@ -6,7 +6,6 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/journal/backup.h"
 #include "platform/journal/sqlite_log.h"
 #include "rig.h"
 #include "test/support/temporary_folder.h"
@@ -248,24 +247,6 @@ TEST(pipeline, a_listener_ahead_of_the_journal_is_noticed) {
   auto now = life{things};
   now.sales.add_listener(ear, 17);
   EXPECT_THROW(now.sales.start(), journal::corrupt_journal);
-}
-
-TEST(pipeline, copies_the_journal_while_it_runs) {
-  auto things = durable_things{};
-  auto const folder = test::temporary_folder{};
-  auto const target = test::temporary_folder{};
-  auto log = journal::sqlite_log{folder.path()};
-  auto sales = pipeline{life::parts_of(things, log), life::with_limits({}, things)};
-  sales.start();
-  ASSERT_TRUE(submit(sales, keyed(1, hold_of(1))).get());
-  auto failure = std::promise<std::exception_ptr>{};
-  sales.backup(target.path() / "journal.db", [&](std::exception_ptr e) { failure.set_value(e); });
-  EXPECT_EQ(failure.get_future().get(), nullptr);
-  ASSERT_TRUE(submit(sales, keyed(2, hold_of(2))).get());
-  EXPECT_EQ(journal::verify_copy(target.path()).seq, 2U);
-  auto second = std::promise<std::exception_ptr>{};
-  sales.backup(target.path() / "journal.db", [&](std::exception_ptr e) { second.set_value(e); });
-  EXPECT_NE(second.get_future().get(), nullptr);
 }
 
 }  // namespace
