@@ -10,4 +10,7 @@ namespace chepiao::bench {
 // the rate; 0 when nothing was refused.
 int fill(std::filesystem::path const& data, std::uint64_t events);
 
+// The same on each of so many days up to today, with the daily jobs in between.
+int fill_days(std::filesystem::path const& data, std::uint64_t events, int days);
+
 }  // namespace chepiao::bench

@@ -23,6 +23,7 @@ namespace {
 struct wishes {
   std::filesystem::path data;
   std::uint64_t events = 1'000'000;
+  int days = 0;
   std::size_t tickets_per_departure = 300;
   journeys_run journeys;
   pipeline_run pipeline;
@@ -55,6 +56,7 @@ int run(int argc, char** argv) {
       *app.add_subcommand("fill", "sell until the journal of a data folder holds that many events");
   filling.add_option("--data", w.data)->required();
   filling.add_option("--events", w.events)->capture_default_str();
+  filling.add_option("--days", w.days, "sell as many on each of these days, up to today");
   auto& flow = on_data("pipeline", "durable commands a second: holds, then their payments");
   flow.add_option("--commands", w.pipeline.commands, "of each")->capture_default_str();
   flow.add_option("--in-flight", w.pipeline.in_flight)->capture_default_str();
@@ -95,7 +97,7 @@ int run(int argc, char** argv) {
   app.require_subcommand(0, 1);
   CLI11_PARSE(app, argc, argv);
   if (filling.parsed()) {
-    return fill(w.data, w.events);
+    return w.days > 0 ? fill_days(w.data, w.events, w.days) : fill(w.data, w.events);
   }
   if (starting.parsed()) {
     return show(sale_start(w.sale_start), w);
