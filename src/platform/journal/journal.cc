@@ -45,8 +45,4 @@ std::vector<row> log::some_after(std::uint64_t seq, std::size_t bytes) {
   return out;
 }
 
-void log::backup_to(std::filesystem::path const& target) {
-  throw std::runtime_error{"this journal has no files to copy to " + target.string()};
-}
-
 }  // namespace chepiao::journal

@@ -338,23 +338,6 @@ void pipeline::clock_moved() {
   impl_->decider_bell.notify_one();
 }
 
-void pipeline::backup(std::filesystem::path target,
-                      std::move_only_function<void(std::exception_ptr)> done) {
-  auto job = [this, target = std::move(target), done = std::move(done)]() mutable {
-    auto failure = std::exception_ptr{};
-    try {
-      if (impl_->stopping) {
-        throw std::runtime_error{"the server is stopping"};
-      }
-      impl_->given.log.backup_to(target);
-    } catch (...) {
-      failure = std::current_exception();
-    }
-    done(failure);
-  };
-  impl_->run_between_batches(std::move(job));
-}
-
 void pipeline::read_journal(std::uint64_t after, std::size_t bytes, on_rows done) {
   impl_->run_between_batches([this, after, bytes, done = std::move(done)]() mutable {
     auto rows = std::vector<journal::row>{};

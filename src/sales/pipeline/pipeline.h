@@ -212,11 +212,6 @@ class pipeline {
   bool ready() const;  // recovered, running, not stopping
   recovery_report const& recovered() const;
 
-  // Any thread. Copies the journal into a new file, on the flush thread between two batches;
-  // replies wait meanwhile. The callback is told what failed, null when nothing did; check the copy
-  // with journal::verify_copy.
-  void backup(std::filesystem::path target, std::move_only_function<void(std::exception_ptr)> done);
-
   // Any thread. Reads journal rows as log::some_after does, on the flush thread between two
   // batches. The callback gets the rows or what failed, and must not block.
   using on_rows = std::move_only_function<void(std::vector<journal::row>, std::exception_ptr)>;
