@@ -31,7 +31,8 @@ namespace {
 
 // What is wrong with the logbook of staff. Without the key nobody can tell.
 std::optional<std::string> logbook_flaw(std::filesystem::path const& folder,
-                                        std::vector<std::string> const& checkpoints) {
+                                        std::vector<std::string> const& checkpoints,
+                                        audit_scope scope) {
   auto const key = folder / "identity.key";
   if (!std::filesystem::exists(key)) {
     return std::filesystem::exists(folder / "logbook.db") || !checkpoints.empty()
@@ -39,7 +40,7 @@ std::optional<std::string> logbook_flaw(std::filesystem::path const& folder,
                : std::nullopt;
   }
   auto files = system_io{};
-  return flaw_of_logbook(folder, load_keys(files, key).logbook, checkpoints);
+  return flaw_of_logbook(folder, load_keys(files, key).logbook, checkpoints, scope);
 }
 
 // Every kept version must be intact. The journal's must be among them, unless a later one is
@@ -222,7 +223,8 @@ int verify(verify_arguments const& arguments) {
     flaws.agencies = agencies_flaw(folder.path() / "agency", arguments.reads_all, flaws);
   }
   try {
-    flaws.logbook = logbook_flaw(folder.path(), arguments.checkpoints);
+    flaws.logbook = logbook_flaw(folder.path(), arguments.checkpoints,
+                                 is_routine ? audit_scope::recent : audit_scope::all);
   } catch (std::runtime_error const& e) {
     if (flaws.stores.empty()) {
       throw;
