@@ -3,10 +3,12 @@ import assert from 'node:assert/strict'
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { hour } from '../compat/lib/clock.mjs'
 import { runCases } from '../dev/cases.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { CounterOffice } from '../drill/counter-fixture.mjs'
 import { importLine, run, Server } from '../drill/server.mjs'
-import { runJob } from './daily-job.mjs'
+import { finishDueJobs, runJob } from './daily-job.mjs'
 import { startTrialCluster } from './trial-cluster.mjs'
 import { statusOf, until } from './wait.mjs'
 
@@ -81,6 +83,26 @@ let leader
 let rowAfterFirstSales
 
 await runCases({
+  async 'with no set-up, there is a base each week, and pruning from the second'() {
+    const office = new CounterOffice()
+    try {
+      await office.open()
+      const clerk = await office.person('clerk', 'clerk')
+      const shift = await clerk.ok('POST', 'admin/shifts', { opening_float: 0 })
+      await clerk.sell(office.order(2))
+      await clerk.ok('GET', `admin/shifts/${shift.shift_id}`) // it waits until the cash is in reporting.db
+      for (const [days, outcome] of [[3, /nothing is old enough/], [4, /a base at row \d+, 0 rows pruned/], [3, /archived, 0 rows pruned/], [4, /a base at row \d+, [1-9]\d* rows pruned/]]) {
+        await office.kill()
+        office.clock.advance(days * 24 * hour)
+        await office.start()
+        await finishDueJobs(office.server)
+        assert.match(office.server.output.match(/job archive[^;\n]*/)[0], outcome)
+      }
+    } finally {
+      await office.close()
+    }
+  },
+
   async 'a young journal is left alone'() {
     const server = await started('data')
     await sell(server, 3)
@@ -149,6 +171,7 @@ await runCases({
     bytes[bytes.length >> 1] ^= 0xff
     writeFileSync(segment, bytes)
     fails(`the segment ${segment} is damaged`, 'verify', '--all', '--data', at('broken'))
+    fails(segment, 'rebuild', '--data', at('broken'))
     rmSync(segment)
     const name = 'archive/segments/00000000000000000001-'
     fails(name, 'verify', '--data', at('broken'))
@@ -167,6 +190,27 @@ await runCases({
     await server.stop()
     assert.ok(existsSync(firstSegment(at('moved/sales'))))
     assert.equal(verify('--data', at('data'), '--all').clean, true)
+  },
+
+  async 'another installation, a copy and a mistyped folder leave an archive whole'() {
+    const files = () => readdirSync(at('moved/sales/segments')).concat(readdirSync(at('moved/sales/bases')))
+    const before = files()
+    await assert.rejects(started('earlier', '--archive', at('moved')), /archive_foreign/)
+    await assert.rejects(started('new', '--archive', at('moved')), /archive_foreign/)
+    await assert.rejects(started('earlier', '--archive', at('earlier')), /archive_misplaced/)
+    cpSync(at('moved'), at('ownerless'), { recursive: true, filter: (path) => path !== at('moved/owner') })
+    await assert.rejects(started('earlier', '--archive', at('ownerless')), /archive_foreign: .*\.seg/)
+    assert.equal(verify('--data', at('earlier'), '--all').clean, true)
+
+    cpSync(at('data'), at('copy'), { recursive: true })
+    const copy = await started('copy', ...everyRun)
+    assert.match(await runJob(copy, 'archive'), /failed: archive_foreign/)
+    await copy.stop()
+    const detached = await started('copy', ...everyRun, '--archive', at('of-copy'))
+    assert.doesNotMatch(await runJob(detached, 'archive'), /failed/)
+    await detached.stop()
+    assert.equal(verify('--data', at('copy'), '--all').clean, true)
+    assert.deepEqual(files(), before)
   },
 
   async 'a cluster takes over the archive, and prunes its table'() {

@@ -16,14 +16,42 @@
 namespace chepiao::app {
 namespace {
 
-// A file that is missing would be taken from a base, which may have the same fault.
-void empty_read_models(std::filesystem::path const& folder) {
+void erase_read_models(std::filesystem::path const& folder) {
   order_store::erase_files(folder);
   erase_reporting_file(folder / kReportingFile);
+}
+
+// A file that is missing would be taken from a base, which may have the same fault.
+void empty_read_models(std::filesystem::path const& folder) {
+  erase_read_models(folder);
   if (!journal::base_folder{folder / journal::kArchiveFolder}.is_empty()) {
     system_io{}.write_atomic(folder / "store.db", {});
     system_io{}.write_atomic(folder / kReportingFile, {});
   }
+}
+
+// Returns the number of records.
+std::uint64_t fold_orders(journal::log& log, std::filesystem::path const& folder) {
+  auto orders = order_store{folder};
+  auto batches = std::vector<order_store::batch>{};
+  auto records = std::uint64_t{0};
+  constexpr auto kBatchesPerTransaction = std::size_t{256};
+  auto const flush = [&] {
+    orders.apply(batches);
+    batches.clear();
+  };
+  log.read_after(0, [&](journal::row const& row) {
+    auto decoded =
+        row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
+    records += decoded.size();
+    batches.push_back({.seq = row.seq,
+                       .records = std::make_shared<std::vector<record> const>(std::move(decoded))});
+    if (batches.size() == kBatchesPerTransaction) {
+      flush();
+    }
+  });
+  flush();
+  return records;
 }
 
 }  // namespace
@@ -44,25 +72,13 @@ int rebuild(rebuild_arguments const& arguments) {
   auto& log = *opened;
   require_segments(log, "Nothing was changed");
   empty_read_models(folder.path());  // the next start rebuilds the reports
-  auto orders = order_store{folder.path()};
-  auto batches = std::vector<order_store::batch>{};
   auto records = std::uint64_t{0};
-  constexpr auto kBatchesPerTransaction = std::size_t{256};
-  auto const flush = [&] {
-    orders.apply(batches);
-    batches.clear();
-  };
-  log.read_after(0, [&](journal::row const& row) {
-    auto decoded =
-        row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
-    records += decoded.size();
-    batches.push_back({.seq = row.seq,
-                       .records = std::make_shared<std::vector<record> const>(std::move(decoded))});
-    if (batches.size() == kBatchesPerTransaction) {
-      flush();
-    }
-  });
-  flush();
+  try {
+    records = fold_orders(log, folder.path());
+  } catch (...) {  // so that the next start can take them from a base
+    erase_read_models(folder.path());
+    throw;
+  }
   fmt::print("rebuilt the order store from {} rows with {} records\n", log.end().seq, records);
   return kDone;
 }

@@ -130,11 +130,11 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto monitor = monitoring{arguments, node_name_of(arguments)};
   auto const folder = data_folder{arguments.data, when_missing::create};
   make_stores_private(folder.path());
-  link_archives(folder.path(), arguments.archive);
   auto bases = std::optional<base_loader>{};  // it outlives every reader of the read models
   auto const files = http::static_files(server_assets());
   auto const pages = arguments.agency_only ? with_agency_home(files) : files;
   auto const is_node = !arguments.cluster.database.empty();
+  (is_node ? link_archives : relocate_archives)(folder.path(), arguments.archive);
   auto const node =
       is_node ? cluster_node::open(arguments, folder.path(), monitor, signals) : nullptr;
   if (node) {

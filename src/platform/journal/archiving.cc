@@ -43,10 +43,12 @@ std::optional<segment> first_foreign_segment(archived_log& journal,
   auto const pruned = journal.before_table();
   auto foreign = std::optional<segment>{};
   for (auto const& each : segments.all() | std::views::reverse) {
-    if (each.last < pruned.seq) {
+    auto own = std::optional{pruned};
+    try {
+      own = each.last == pruned.seq ? own : journal.find(each.last);
+    } catch (corrupt_journal const&) {  // nothing to compare with, which other checks report
       break;
     }
-    auto const own = each.last == pruned.seq ? std::optional{pruned} : journal.find(each.last);
     if (own && each.ends_with(own->hash)) {
       break;
     }

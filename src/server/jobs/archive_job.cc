@@ -157,7 +157,8 @@ class archiver {
 
   static void require_intact(std::filesystem::path const& copy, std::string_view name) {
     auto db = sql::connection{copy};
-    if (db.query_text("PRAGMA quick_check(1)") != "ok") {
+    // In SQLite 3.40, quick_check finds nulls that are not there in some WITHOUT ROWID tables.
+    if (db.query_text("PRAGMA integrity_check(1)") != "ok") {
       throw storage_error{
           "store_damaged",
           fmt::format("{} is damaged, so no base is made; run `chepiao rebuild`", name),
@@ -180,6 +181,7 @@ class archiver {
 }  // namespace
 
 std::string archive_journals(archive_run const& run) {
+  claim_linked_archive(run.data_folder);
   try {
     auto summary = "sales: " + archiver{run, run.sales, kSalesJournal}.work();
     if (run.agencies != nullptr) {

@@ -28,15 +28,18 @@ void require_archive(journal::archived_log& log) {
   }
 }
 
+void refuse_foreign_segment(std::filesystem::path const& file) {
+  throw storage_error{
+      "archive_foreign",
+      fmt::format("{} and any later segments are not of this journal. If the journal was taken "
+                  "back to an earlier row, move them away; otherwise give --archive a new folder",
+                  file.string()),
+      "归档中有不属于此日志的分段；若日志曾回退，请移走这些分段，否则请指定新的归档目录"};
+}
+
 void require_own_archive(journal::archived_log& log, std::filesystem::path const& archive) {
   if (auto const foreign = journal::first_foreign_segment(log, journal::segment_folder{archive})) {
-    throw storage_error{
-        "archive_foreign",
-        fmt::format(
-            "{} and any later segments are not of this journal. If the journal was taken "
-            "back to an earlier row, move them away; otherwise give --archive another folder",
-            (archive / foreign->name).string()),
-        "归档中有不属于此日志的分段；若日志曾回退，请移走这些分段，否则请指定其他归档目录"};
+    refuse_foreign_segment(archive / foreign->name);
   }
 }
 

@@ -22,6 +22,7 @@ inline constexpr auto kBaseSnapshotPrefix = "snapshots/";
 void require_archive(journal::archived_log&);
 // Throws storage_error unless the archive in this folder may take the journal's rows.
 void require_own_archive(journal::archived_log&, std::filesystem::path const& archive);
+[[noreturn]] void refuse_foreign_segment(std::filesystem::path const&);
 
 inline constexpr auto kIncompleteBackup =
     "It is missing or damaged in the source. The backup has everything else, and is kept";

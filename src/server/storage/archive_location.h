@@ -20,9 +20,18 @@ inline constexpr auto kSalesJournal = journal_location{"journal.db", "", "sales"
 inline constexpr auto kAgencyJournal = journal_location{"agency/journal.db", "agency", "agency"};
 inline constexpr auto kJournalLocations = std::array{kSalesJournal, kAgencyJournal};
 
-// Links the archives of a locked data folder to `shared`, and moves there what they hold. Does
-// nothing if `shared` is empty. Throws storage_error and std::system_error.
+// The functions below take a locked data folder, and throw storage_error and std::system_error.
+
+// Links a single server's archives to `shared`, and brings there what they hold. It first checks
+// that `shared` holds nothing of another journal or owner. Does nothing if `shared` is empty.
+void relocate_archives(std::filesystem::path const& data_folder,
+                       std::filesystem::path const& shared);
+// Only links them, for a cluster's node.
 void link_archives(std::filesystem::path const& data_folder, std::filesystem::path const& shared);
+
+// Records the data folder, or a node's cluster, as the only writer of the folder that its archives
+// link to. That is refused while it has another, such as the original of a copied data folder.
+void claim_linked_archive(std::filesystem::path const& data_folder);
 
 // A random name that the folder gets at the first call, by which nodes tell that they share it.
 // Throws std::system_error.

@@ -187,6 +187,10 @@ bool is_node_folder(std::filesystem::path const& folder) {
   return exists(folder / kNodeMarker);
 }
 
+std::string cached_installation(std::filesystem::path const& folder) {
+  return read_cache_owner(folder).value_or(cache_owner{}).installation;
+}
+
 bool has_caches_of(std::filesystem::path const& folder, std::string const& installation_id) {
   auto const owner = read_cache_owner(folder);
   return owner && owner->installation == installation_id;

@@ -24,6 +24,7 @@ void prepare_node_folder(std::filesystem::path const& folder,
 void refresh_node_folder(std::filesystem::path const& folder);
 
 bool is_node_folder(std::filesystem::path const&);
+std::string cached_installation(std::filesystem::path const& folder);  // its id; empty if none
 bool has_caches_of(std::filesystem::path const& folder, std::string const& installation_id);
 
 // Public identifiers of the keys that the folder's key file holds now, newest first, as
