@@ -231,7 +231,7 @@ await runCases({
   async 'commands and nodes need the same archive'() {
     fails('archive_needed', 'backup', at('unsaved'), ...database())
     await assert.rejects(node('without').start(), /archive_needed/)
-    await assert.rejects(node('mistyped', '--archive', at('mistyped')).start(), /archive_needed/)
+    await assert.rejects(node('mistyped', '--archive', at('sharde')).start(), /archive_needed/)
     cpSync(at('shared'), at('unshared'), { recursive: true, filter: (path) => path !== at('shared/id') })
     const other = node('other', '--archive', at('unshared'))
     await other.start()
