@@ -39,5 +39,19 @@ TEST(store_size, counts_small_tables_and_estimates_large_ones) {
   }
 }
 
+using postgres_store_size = test::postgres_fixture;
+
+TEST_F(postgres_store_size, is_that_of_the_tables_in_its_schema) {
+  auto const folder = test::temporary_folder{};
+  auto const mounted =
+      postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
+  filled_store(folder.path() / "identity.db");
+  auto const size = measure_store(folder.path() / "identity.db");
+  EXPECT_GT(size.tables.at("large"), 3'000'000);
+  EXPECT_LT(size.tables.at("empty"), 100'000);
+  EXPECT_FALSE(size.tables.contains("items"));
+  EXPECT_GT(size.total, size.tables.at("large") + size.tables.at("medium"));
+}
+
 }  // namespace
 }  // namespace chepiao::store_size_tests

@@ -55,6 +55,34 @@ TEST(retention_job, reports_a_failure_after_the_other_steps_and_can_be_turned_of
   EXPECT_EQ(retention_job(time, 0, steps)(), "records are kept for ever");
 }
 
+TEST(retention_job, deletes_from_a_running_server_after_ten_years) {
+  auto const folder = test::temporary_folder{};
+  auto time = test::manual_clock{};
+  auto world = test::small_world{};
+  world.add({.number = "G1", .stops = {"A", "B"}, .classes = {{"second", 10}}});
+  world.finish();
+  auto const config = test::small_server_config(folder.path(), world, {});
+  auto const overrides = server_overrides{.time = &time, .with_timers = false};
+  {
+    auto earlier = server{config, overrides};
+    for (auto const* const what : {"first", "second"}) {
+      earlier.accounts.audit_log.write(
+          {.at = time.now(), .peer = {}, .what = what, .asked = {}, .outcome = {}});
+    }
+    ASSERT_TRUE(test::people::answer_of<std::vector<known_traveller>>([&](auto done) {
+      earlier.accounts.service.remember(test::kAlice, {test::wei()}, std::move(done));
+    }));
+  }
+  time.advance(std::chrono::days{3653});
+  auto running = server{config, overrides};
+  auto const job = retention_work(running);
+  EXPECT_THAT(job(), testing::StartsWith("deleted: 0 audit log entries, 0 invoices, 0 travellers"));
+  time.advance(std::chrono::days{8});
+  EXPECT_EQ(job(),
+            "deleted: 1 audit log entries, 0 invoices, 1 travellers, 0 waiting-room pages, "
+            "0 staff records of orders, 0 agency records");
+}
+
 TEST(traveller_use, is_a_recent_order_or_watch_job) {
   auto const folder = test::temporary_folder{};
   auto orders = order_store{folder.path()};
