@@ -86,42 +86,42 @@ store_definition directory_store() {
   auto const office = office_as_integer("number");
   auto const account_xor_office =
       fmt::format("(account | {0}) - (account & {0})", office_as_integer("office"));
-  return {.name = kFile,
-          .postgres_name = "agency_directory",
-          .loss = "agency offices, users, terminals, keys and prices",
-          .is_in_first_release = true,
-          .has_personal_data = true,
-          .backup = backup_phase::by_module,
-          .depends_on = {"identity.key"},
-          .upgrade =
-              [](std::filesystem::path const& folder, key_ring const& keys) {
-                auto time = system_clock{};
-                auto random = system_rng{};
-                [[maybe_unused]] auto const checked =
-                    record_file{folder, directory_key(keys), time, random,
-                                std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
-              },
-          .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
-          .encrypted = {{"offices", "contact", "'offices.contact'", office},
-                        {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
-                         "account"},
-                        {"members", "username", "'members.username'", "account"},
-                        {"terminals", "remark", "'terminals.remark'", "id"},
-                        {"terminals", "secret", "'terminals.secret'", "id"},
-                        {"terminals", "old_secret", "'terminals.secret'", "id"},
-                        {"api_configs", "secret", "'api_configs.secret'", "number"},
-                        {"api_configs", "old_secret", "'api_configs.secret'", "number"},
-                        {"api_configs", "callback", "'api_configs.callback'", "number"},
-                        {"api_configs", "old_callback", "'api_configs.callback'", "number"},
-                        {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}},
-          .plain_blobs = {"api_configs.key_hash", "terminals.invitation"},
-          .exempt = {{"configuration",
-                      {"api_config_callbacks", "api_config_use", "api_configs", "installation",
-                       "member_flags", "members", "numbers", "office_grants", "offices",
-                       "price_rules", "price_tiers", "settings", "terminal_facts",
-                       "terminal_groups", "terminals"}},
-                     {"at most one row for each account", {"former_members"}},
-                     {"the latest 10,000", {"deleted_terminals"}}}};
+  return {
+      .name = kFile,
+      .postgres_name = "agency_directory",
+      .loss = "agency offices, users, terminals, keys and prices",
+      .is_in_first_release = true,
+      .has_personal_data = true,
+      .backup = backup_phase::by_module,
+      .depends_on = {"identity.key"},
+      .upgrade =
+          [](std::filesystem::path const& folder, key_ring const& keys) {
+            auto time = system_clock{};
+            auto random = system_rng{};
+            [[maybe_unused]] auto const checked =
+                record_file{folder, directory_key(keys), time, random,
+                            std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
+          },
+      .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
+      .encrypted = {{"offices", "contact", "'offices.contact'", office},
+                    {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
+                     "account"},
+                    {"members", "username", "'members.username'", "account"},
+                    {"terminals", "remark", "'terminals.remark'", "id"},
+                    {"terminals", "secret", "'terminals.secret'", "id"},
+                    {"terminals", "old_secret", "'terminals.secret'", "id"},
+                    {"api_configs", "secret", "'api_configs.secret'", "number"},
+                    {"api_configs", "old_secret", "'api_configs.secret'", "number"},
+                    {"api_configs", "callback", "'api_configs.callback'", "number"},
+                    {"api_configs", "old_callback", "'api_configs.callback'", "number"},
+                    {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}},
+      .plain_blobs = {"api_configs.key_hash", "terminals.invitation"},
+      .exempt = {{"configuration",
+                  {"api_config_callbacks", "api_config_use", "api_configs", "installation",
+                   "member_flags", "members", "numbers", "office_grants", "offices", "price_rules",
+                   "price_tiers", "settings", "terminal_facts", "terminal_groups", "terminals"}},
+                 {"at most one row for each account", {"former_members"}},
+                 {"the latest 10,000", {"deleted_terminals"}}}};
 }
 
 record_file::record_file(std::filesystem::path const& data_folder,
