@@ -17,6 +17,12 @@
 #include "platform/runtime/bell_thread.h"
 
 namespace chepiao::api::cloud {
+
+struct queued_nonce {
+  std::int64_t digest = 0;
+  shared_nonces::callback done;
+};
+
 namespace {
 
 constexpr auto kQueuedNoncesMax = std::size_t{8192};
@@ -39,11 +45,6 @@ ON CONFLICT DO NOTHING RETURNING digest)";
 constexpr auto kDeleteOldNonces = R"(
 DELETE FROM nonces WHERE ctid = ANY(ARRAY(
   SELECT ctid FROM nonces WHERE at < ?1 ORDER BY at LIMIT 20000)))";
-
-struct queued_nonce {
-  std::int64_t digest = 0;
-  shared_nonces::callback done;
-};
 
 void answer_nonce(queued_nonce& nonce, std::optional<signing::fault> why) {
   try {
