@@ -108,7 +108,8 @@ milliseconds base_loader::load_next_chunk() {
     return milliseconds::max();
   }
   try {
-    if (!files_[complete_]->load_next() && ++complete_ == files_.size()) {
+    complete_ += files_[complete_]->load_next() ? 0 : 1;
+    if (complete_ == files_.size()) {
       spdlog::info("the read models are complete");
     }
     return milliseconds{0};

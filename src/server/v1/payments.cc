@@ -205,7 +205,9 @@ void take(pipeline& sales, take_payment what, int tries, pipeline::on_done tell)
 
 // The callback for a command about a payment that may have left the engine. `next` gets the final
 // outcome, and keeps the context alive.
-pipeline::on_done or_with_archived(request_context const& c, auto command, pipeline::on_done next) {
+pipeline::on_done or_with_archived(request_context const& c,
+                                   auto const& command,
+                                   pipeline::on_done next) {
   return [&c, command, next = std::move(next)](result<void> done) mutable {
     if (done || done.error().code != refusal_code::unknown_payment) {
       return next(std::move(done));

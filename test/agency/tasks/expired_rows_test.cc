@@ -16,12 +16,12 @@ class expired_agency_rows : public testing::Test {
     home.recharge(kAlice, 1000);
     for (auto const id : {1U, 2U}) {
       home.add_terminal(id);
-      home.take(id);
+      EXPECT_TRUE(home.take(id));
     }
   }
 
   agency::task_id run_task(std::string request) {
-    home.take(1);
+    EXPECT_TRUE(home.take(1));
     auto const task = home.publish(home.wish(kAlice, std::move(request)));
     EXPECT_TRUE(home.report(1, home.take_one(1).lease, outcome::done));
     return task;
