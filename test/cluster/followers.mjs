@@ -178,9 +178,9 @@ await runCases({
     follower.process.kill('SIGSTOP')
     const activation = await activateLine(3, { server: leader, token, call })
     renameFilesColumn('name', 'hidden')
-    const logged = follower.output.length
+    const logged = follower.log.length
     follower.process.kill('SIGCONT')
-    await until('the follower fails to fetch it', () => /"name" does not exist/.test(follower.output.slice(logged)))
+    await until('the follower fails to fetch it', () => /"name" does not exist/.test(follower.log.slice(logged)))
     const meanwhile = await atFollower.call('GET', search)
     renameFilesColumn('hidden', 'name')
     assert(isLocal(meanwhile) && meanwhile.body.journeys.length === 2)

@@ -70,8 +70,8 @@ async function assertPaused() {
 
 /** `end` undoes what `begin` did. With `isWriting`, a hold is under way meanwhile. */
 async function assertRidesOut(begin, end, { isWriting } = {}) {
-  const before = { epoch: epoch(), logged: leader.output.length }
-  const log = () => leader.output.slice(before.logged)
+  const before = { epoch: epoch(), logged: leader.log.length }
+  const log = () => leader.log.slice(before.logged)
   await begin()
   const n = ++holds
   if (isWriting) assert.equal((await hold(n)).status, 503)

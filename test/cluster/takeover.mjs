@@ -82,9 +82,10 @@ await runCases({
   async 'a signed call whose nonce cannot be stored is refused, and old nonces are deleted'() {
     const table = 'chepiao_agency_journal.nonces'
     cluster.sql(`INSERT INTO ${table} VALUES (1, 0); ALTER TABLE ${table} RENAME TO hidden`)
-    assert.equal(await codeOf(poll()), 42901)
-    assert.match(leader.output, /storing the nonces of signed calls failed/)
+    const refusal = await codeOf(poll())
     cluster.sql('ALTER TABLE chepiao_agency_journal.hidden RENAME TO nonces')
+    assert.equal(refusal, 42901)
+    assert.match(leader.output, /storing the nonces of signed calls failed/)
     await until('the old nonce is gone', async () => (await codeOf(poll())) === 0 && cluster.sql(`SELECT count(*) FROM ${table} WHERE at = 0`) === '0')
   },
 

@@ -38,7 +38,7 @@ function overwriteRootPages(file) {
   closeSync(handle)
 }
 
-// The server's output is read from a pipe, so a line may follow the response.
+// A background thread or a job may log after the response.
 async function logs(server, pattern) {
   for (const end = Date.now() + 5_000; !pattern.test(server.output) && Date.now() < end; ) await new Promise((resolve) => setTimeout(resolve, 10))
   return pattern.test(server.output)

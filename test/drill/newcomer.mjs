@@ -1,6 +1,6 @@
 // What README.md promises to somebody who has just installed it: a watch job that ends with a ticket, in minutes.
-import { once } from 'node:events'
 import { join } from 'node:path'
+import { until } from '../cluster/wait.mjs'
 import { Client, day, traveller } from './client.mjs'
 import { newFolder, removeFolder, Server } from './server.mjs'
 
@@ -53,9 +53,7 @@ async function hasVerifiedCallback(demo, client, name) {
   const body = { type: 'query_av', params: { from: 'VNP', to: 'AOH', date: day(1) }, callback: { key_id: keys[0].key_id } }
   const task = (await client.call('POST', '/api/v1/tasks', { token, key: `${name}-task`, body })).body
   const line = `callback for task ${task.task_id}: DONE, signature verified`
-  const signal = AbortSignal.timeout(60_000)
-  while (!demo.output.includes(line) && !signal.aborted) await once(demo.process.stdout, 'data', { signal }).catch(() => {})
-  return demo.output.includes(line)
+  return until('the callback', () => demo.output.includes(line), { seconds: 60 }).catch(() => false)
 }
 
 async function ordered(client, token, id) {

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { CapturedStream } from './captured-stream.mjs'
 import { newDatabase, onPostgres, releaseLease } from './postgres.mjs'
 
 export const program = process.env.CHEPIAO ?? new URL('../../build/dev/chepiao', import.meta.url).pathname
@@ -57,6 +58,9 @@ const anybody = ['--documents', 'any', '--cancellations-per-day', '0', '--unguar
 const onlyNode = ['--allow-no-standby', '--lease-seconds', '60', '--clock-skew-seconds', '0']
 
 export class Server {
+  #stdout
+  #stderr
+
   constructor(data, ...settings) {
     this.data = data
     this.settings = settings
@@ -84,13 +88,27 @@ export class Server {
     if (done.code !== 0) throw new Error(`the move to PostgreSQL failed: ${done.out}${done.err}`)
   }
 
-  // A node may open its port while it still follows.
-  async #untilLeader() {
-    const leads = () => fetch(`http://127.0.0.1:${this.port}/leaderz`).then(({ ok }) => ok, () => false)
-    while (!(await leads())) {
+  // The log of the latest start.
+  get log() {
+    return this.#stderr?.text ?? ''
+  }
+
+  // The log, and what was printed beside it.
+  get output() {
+    return this.log + (this.#stdout?.text ?? '')
+  }
+
+  async #whileRunningUntil(probe, intervalMs) {
+    for (;; await sleep(intervalMs)) {
+      const found = await probe()
+      if (found) return found
       if (this.process.exitCode !== null || this.process.signalCode !== null) throw new Error(`the server ended: ${this.output}`)
-      await sleep(50)
     }
+  }
+
+  // A node may open its port while it still follows.
+  #untilLeader() {
+    return this.#whileRunningUntil(() => fetch(`http://127.0.0.1:${this.port}/leaderz`).then(({ ok }) => ok, () => false), 50)
   }
 
   // Ready when it resolves; the same port at each start.
@@ -98,23 +116,18 @@ export class Server {
     if (onPostgres && !this.database) this.#migrate()
     else if (this.database) releaseLease(this.database)
     this.started = performance.now()
+    const streams = [new CapturedStream(), new CapturedStream()]
+    ;[this.#stdout, this.#stderr] = streams
     this.process = spawn(program, [...this.arguments(), ...(this.database ? [...this.clusterFlags, ...onlyNode] : [])], {
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: ['ignore', ...streams.map(({ fd }) => fd)],
       env: { ...process.env, ...this.env },
     })
-    this.output = ''
-    this.exit = once(this.process, 'exit').then(([code, signal]) => ({ code, signal }))
-    const url = new Promise((resolve, reject) => {
-      const look = (chunk) => {
-        this.output += chunk
-        const found = this.output.match(/http:\/\/127\.0\.0\.1:(\d+)/)
-        if (found) resolve(Number(found[1]))
-      }
-      this.process.stdout.on('data', look)
-      this.process.stderr.on('data', look)
-      this.exit.then(() => reject(new Error(`the server ended: ${this.output}`)))
+    this.exit = once(this.process, 'exit').then(([code, signal]) => {
+      for (const stream of streams) stream.close()
+      return { code, signal }
     })
-    this.port = await url
+    const address = () => streams.map(({ text }) => text).join('').match(/http:\/\/127\.0\.0\.1:(\d+)/)
+    this.port = Number((await this.#whileRunningUntil(address, 2))[1])
     if (this.database) await this.#untilLeader()
     this.readyAfter = performance.now() - this.started
   }

@@ -70,21 +70,17 @@ async function privateMetrics(check, client, port) {
 
 async function allOn(check, data, collector) {
   const server = new Server(data, '--log-format', 'json', '--log-requests', '--otlp', collector.url, '--metrics-listen', '127.0.0.1:0')
-  const started = server.start()
-  let log = ''
-  server.process.stderr.on('data', (chunk) => (log += chunk))
-  const closed = once(server.process, 'close')
-  await started
+  await server.start()
   const client = new Client(server.port)
   try {
     const continued = await traces(check, client, collector)
     const secrets = await outage(check, client, collector)
-    await privateMetrics(check, client, Number(log.match(/metrics are on port (\d+)/)[1]))
+    await privateMetrics(check, client, Number(server.log.match(/metrics are on port (\d+)/)[1]))
     const last = contextOf(await client.call('GET', '/api/v1/stations'))
     check('it stops cleanly', (await server.stop()).code === 0)
-    await closed
     check('and exports what was queued', (await collector.span(last)).traceId === last.trace)
 
+    const { log } = server
     const lines = log.trimEnd().split('\n').map((line) => JSON.parse(line))
     check('every log line is a JSON object with time, level and message', lines.every(({ time, level, message }) => Date.parse(time) && level && message))
     const line = lines.find(({ span_id: id }) => id === continued.span)
