@@ -4,7 +4,8 @@ scope: chepiao
 restapi:
   listen: 0.0.0.0:8008
 
-etcd3:
+# Not `etcd3`: with that API, Patroni 3.0.2 lets a primary that wakes up depose its successor, whose commits are then lost.
+etcd:
   hosts: [etcd1:2379, etcd2:2379, etcd3:2379]
 
 bootstrap:

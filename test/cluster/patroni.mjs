@@ -39,7 +39,7 @@ class Member {
       scope: 'chepiao',
       name: this.name,
       restapi: { listen: `127.0.0.1:${this.apiPort}`, connect_address: `127.0.0.1:${this.apiPort}`, authentication: credentials('patroni') },
-      etcd3: { hosts: [`127.0.0.1:${this.links?.etcd.port ?? etcdPort}`], use_proxies: true },
+      etcd: { hosts: [`127.0.0.1:${this.links?.etcd.port ?? etcdPort}`], use_proxies: true },
       bootstrap: {
         dcs: { ...TIMINGS, synchronous_mode: true, synchronous_mode_strict: true, postgresql: { use_pg_rewind: true, parameters: PARAMETERS } },
         initdb: ['data-checksums', 'no-sync', { encoding: 'UTF8' }, { locale: 'C' }],
@@ -122,7 +122,7 @@ export class PatroniCluster {
   async #startEtcd() {
     const [clients, peers] = [this.etcdPort, this.etcdPeerPort].map((port) => `http://127.0.0.1:${port}`)
     this.processes.start('etcd', 'etcd', [
-      '--data-dir', 'etcd', '--listen-client-urls', clients, '--advertise-client-urls', clients, '--logger', 'zap',
+      '--data-dir', 'etcd', '--listen-client-urls', clients, '--advertise-client-urls', clients, '--logger', 'zap', '--enable-v2',
       '--listen-peer-urls', peers, '--initial-advertise-peer-urls', peers, '--initial-cluster', `default=${peers}`,
     ], { env: { ETCD_UNSUPPORTED_ARCH: process.arch } })
     await until('etcd', async () => (await statusOf(this.etcdPort, '/health')) === 200)

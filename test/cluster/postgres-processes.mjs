@@ -1,4 +1,4 @@
-// Killing a PostgreSQL server as a power failure would. Patroni detaches it, so it is in no process group of ours.
+// Freezing a PostgreSQL server, and killing it as a power failure would. Patroni detaches it, so it is in no process group of ours.
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,16 +24,21 @@ function readOrEmpty(file) {
 const allPids = () => readdirSync('/proc').map(Number).filter(Boolean)
 const parentOf = (pid) => Number(readOrEmpty(`/proc/${pid}/status`).match(/^PPid:\s*(\d+)/m)?.[1])
 
-/** Kills the server of this data folder and its backends. It is found by its arguments, because it writes its pid file late. */
-export function killPostgres(data) {
+/** Stops the server of this data folder and its backends, and returns their pids. It is found by its arguments, because it writes its pid file late. */
+export function freezePostgres(data) {
   const servers = allPids().filter((pid) => {
     const [program, ...words] = readOrEmpty(`/proc/${pid}/cmdline`).split('\0')
     return program === join(POSTGRES_BIN, 'postgres') && words.includes(data)
   })
-  // Stopped first, so that it neither forks nor reacts to the death of its backends.
+  // The server first, so that it neither forks nor reacts to what happens to its backends.
   for (const pid of servers) signal(pid, 'SIGSTOP')
   const backends = allPids().filter((pid) => servers.includes(parentOf(pid)))
-  for (const pid of [...backends, ...servers]) signal(pid, 'SIGKILL')
+  for (const pid of backends) signal(pid, 'SIGSTOP')
+  return [...backends, ...servers]
+}
+
+export function killPostgres(data) {
+  for (const pid of freezePostgres(data)) signal(pid, 'SIGKILL')
 
   // A reboot would also free the shared memory and invalidate the pid file.
   const pidFile = join(data, 'postmaster.pid')

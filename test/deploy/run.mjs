@@ -63,7 +63,7 @@ try {
       const etcd = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1').unref()
       await once(etcd, 'listening')
       const env = {
-        SECRETS_DIR: secrets, PATRONI_NAME: 'db1', PATRONI_ETCD3_HOSTS: `127.0.0.1:${etcd.address().port}`, PATRONI_POSTGRESQL_DATA_DIR: join(copy, 'data'),
+        SECRETS_DIR: secrets, PATRONI_NAME: 'db1', PATRONI_ETCD_HOSTS: `127.0.0.1:${etcd.address().port}`, PATRONI_POSTGRESQL_DATA_DIR: join(copy, 'data'),
         PATRONI_RESTAPI_LISTEN: `127.0.0.1:${nextPort()}`, PATRONI_POSTGRESQL_LISTEN: `127.0.0.1:${nextPort()}`,
       }
       assert.equal(output(['deploy/patroni/start-patroni.sh', '--validate-config', 'deploy/patroni/patroni.yml'], { env }), '')

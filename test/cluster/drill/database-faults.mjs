@@ -1,4 +1,5 @@
 // The loss of the database's primary, and what clients must see until a standby is promoted.
+import { freezePostgres, signal } from '../postgres-processes.mjs'
 import { until } from '../wait.mjs'
 import { duringWrites } from './node-faults.mjs'
 
@@ -51,4 +52,20 @@ export async function killPrimary(drill, _, round) {
   const promoted = await until("the new primary's timeline", async () => (await standby.status()).timeline)
   report.note('the synchronous standby is promoted to a new timeline', promoted > timeline ? [] : [`timeline ${promoted} after ${timeline}`])
   await alerts.expect('ChepiaoNoLeader', 'ChepiaoDatabaseUnreachable')
+}
+
+/** As when its disk hangs. Its Patroni hangs in a query, and wakes up after the successor has sold, believing that it still leads. */
+export async function freezePrimary(drill) {
+  const { stack: { database }, workload, report } = drill
+  const { primary, standby } = await database.untilRedundant()
+  await duringWrites(drill)
+  const frozen = freezePostgres(primary.data)
+  try {
+    await until(`the promotion of ${standby.name}`, async () => (await standby.status()).xlog?.location, { every: 250 })
+    await workload.timeToNextSale()
+  } finally {
+    for (const pid of frozen) signal(pid, 'SIGCONT')
+  }
+  const after = await database.untilRedundant()
+  report.note('a primary that wakes up does not depose its successor', after.primary === primary ? [primary.name] : [])
 }

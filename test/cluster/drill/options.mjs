@@ -7,8 +7,8 @@ import { parseArgs } from 'node:util'
 
 const USAGE = `usage: ./dev drill cluster [--short] [OPTION...]
 
-  --leader-faults N  --primary-kills N  --partitions N  --database-stalls N  --unfit-nodes N
-  --disk-losses N  --broker-kills N  --rolling-restarts N  --unfenced
+  --leader-faults N  --primary-kills N  --primary-freezes N  --partitions N  --database-stalls N
+  --unfit-nodes N  --disk-losses N  --broker-kills N  --rolling-restarts N  --unfenced
                            the faults; if any is given, the others are left out
   --stacks N               divide the faults among N clusters that run at the same time
   --upgrade-to PROGRAM     the first rolling restart upgrades to it, from an older cluster format
@@ -16,8 +16,8 @@ const USAGE = `usage: ./dev drill cluster [--short] [OPTION...]
   --seed N                 the order of the faults and the clients' choices
   --summary FILE           write the results as JSON`
 
-const FULL = { 'leader-faults': 500, 'primary-kills': 30, partitions: 50, 'database-stalls': 30, 'unfit-nodes': 12, 'disk-losses': 12, 'broker-kills': 4, 'rolling-restarts': 4 }
-const SHORT = { 'leader-faults': 4, 'primary-kills': 1, partitions: 3, 'database-stalls': 3, 'unfit-nodes': 2, 'disk-losses': 1, 'broker-kills': 1, 'rolling-restarts': 1 }
+const FULL = { 'leader-faults': 500, 'primary-kills': 30, 'primary-freezes': 10, partitions: 50, 'database-stalls': 30, 'unfit-nodes': 12, 'disk-losses': 12, 'broker-kills': 4, 'rolling-restarts': 4 }
+const SHORT = { 'leader-faults': 4, 'primary-kills': 1, 'primary-freezes': 1, partitions: 3, 'database-stalls': 3, 'unfit-nodes': 2, 'disk-losses': 1, 'broker-kills': 1, 'rolling-restarts': 1 }
 
 function parse(args) {
   const texts = [...Object.keys(FULL), 'stacks', 'upgrade-to', 'without', 'seed', 'summary'].map((name) => [name, { type: 'string' }])

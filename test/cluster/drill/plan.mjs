@@ -1,5 +1,5 @@
 // The sequence of faults for the given counts.
-import { killPrimary } from './database-faults.mjs'
+import { freezePrimary, killPrimary } from './database-faults.mjs'
 import * as stalls from './database-stalls.mjs'
 import { killBroker } from './event-stream.mjs'
 import { freezeLeader, killLeader, killLeaderDuringRefund, loseDisk, restartInTurn } from './node-faults.mjs'
@@ -16,6 +16,7 @@ function restartOrUpgrade(drill, leader) {
 const FAULTS = {
   'leader-faults': [killLeader, freezeLeader, killLeaderDuringRefund, freezeLeader, killLeader, freezeLeader],
   'primary-kills': [killPrimary],
+  'primary-freezes': [freezePrimary],
   partitions: [
     cuts.delayLeadersWrites, cuts.cutLeaderFromFollowers, cuts.cutPrimaryFromStandbys, cuts.isolatePrimary,
     cuts.cutLeaderFromDatabase, cuts.cutPrimaryFromEtcd, cuts.cutFollowerFromDatabase,
