@@ -13,6 +13,12 @@ namespace {
 constexpr auto kMarkPause = milliseconds{10};
 constexpr auto kMarkRetryPause = milliseconds{500};
 
+// After a failover the connection may lead to a server that lacks the row. A mark beyond its
+// journal would keep every node from starting there.
+constexpr auto kAdvanceMark = R"(
+UPDATE durable SET seq = greatest(seq, ?1)
+WHERE EXISTS (SELECT FROM journal WHERE book = 1 AND journal.seq = ?1))";
+
 }  // namespace
 
 durable_mark::durable_mark(postgres::mounted_store store)
@@ -39,7 +45,7 @@ void durable_mark::run(std::stop_token const& stop) {
                                {.schema = store_.schema, .timeout = milliseconds{2000}});
         db->execute("SET synchronous_commit = off");
       }
-      run_once(*db, "UPDATE durable SET seq = greatest(seq, ?1)", seq);
+      run_once(*db, kAdvanceMark, seq);
       published = seq;
       std::this_thread::sleep_for(kMarkPause);
     } catch (sql::error const& e) {

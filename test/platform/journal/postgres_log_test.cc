@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/journal/durable_mark.h"
 #include "platform/journal/memory_log.h"
 #include "samples.h"
 #include "test/support/test_postgres.h"
@@ -87,6 +88,12 @@ TEST_F(postgres_journal, shows_a_follower_only_what_a_leader_saw_acknowledged) {
   EXPECT_EQ((postgres_log{store({}), visible_rows::all}.end().seq), 4U);
   postgres_log{store(1)}.begin_epoch(kStart, "next");
   EXPECT_EQ(follower.some_after(3, 1 << 20).size(), 2U);
+}
+
+TEST_F(postgres_journal, is_not_marked_durable_beyond_its_end) {
+  write(3);
+  durable_mark{store(1)}.advance_to(5);  // by a leader that wrote row 5 to another server
+  EXPECT_EQ(postgres_log{store({})}.end().seq, 4U);
 }
 
 TEST_F(postgres_journal, names_a_changed_or_missing_row) {
