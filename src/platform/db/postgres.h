@@ -81,7 +81,7 @@ bool is_away(database const&);
 milliseconds set_timeout(sql::connection&, milliseconds);
 
 // For a thread that cannot go on without its reads: a query that meets a lock or `unavailable` is
-// logged and run again, unless its transaction was lost. Writes still fail. Does nothing on SQLite.
+// logged and run again. Writes, and reads in a transaction, still fail. Does nothing on SQLite.
 void let_reads_wait(sql::connection&);
 
 // The last migration applied to the connection's schema; nothing if there was none.

@@ -200,9 +200,9 @@ result postgres_connection::repeating_reads(statement_kind kind, Run const& run)
     try {
       return run();
     } catch (sql::error const& e) {
-      auto const is_transaction_lost = !session_ && transaction_ != transaction_kind::none;
+      // A transaction holds locks, for which the holder of this one may be waiting.
       if (!do_reads_wait_ || kind != statement_kind::read || e.primary_code() != SQLITE_BUSY ||
-          is_transaction_lost) {
+          transaction_ != transaction_kind::none) {
         throw;
       }
       report_failure("a query that is run again", e);

@@ -259,6 +259,17 @@ TEST_F(postgres_failure, lets_a_read_outwait_a_lock_if_asked_to) {
   EXPECT_EQ(read.get(), "0");
 }
 
+TEST_F(postgres_failure, lets_no_transaction_outwait_a_lock) {
+  auto db = writer();
+  db.execute("SET lock_timeout = 1");
+  postgres::let_reads_wait(db);
+  auto blocker = admin();
+  auto const lock = transaction{blocker};
+  blocker.execute("LOCK items");
+  auto const work = transaction{db};
+  EXPECT_EQ(test::error_code_of([&] { db.query_text("SELECT count(*) FROM items"); }), SQLITE_BUSY);
+}
+
 TEST_F(postgres_failure, tells_a_database_that_is_away_from_a_wrong_url) {
   EXPECT_TRUE(postgres::is_away({.url = "postgresql://me@/db?host=/nonexistent"}));
   EXPECT_FALSE(postgres::is_away({.url = "postgresql://me:a@secret@/db"}));
