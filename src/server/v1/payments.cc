@@ -1,7 +1,9 @@
+#include <exception>
 #include <string_view>
 #include <utility>
 
 #include "contract/orders.h"
+#include "platform/base/failure.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/pipeline_till.h"
 #include "server/common/caller.h"
@@ -203,6 +205,14 @@ void take(pipeline& sales, take_payment what, int tries, pipeline::on_done tell)
   });
 }
 
+refusal_id reported(std::exception_ptr const& failure) {
+  try {
+    std::rethrow_exception(failure);
+  } catch (std::exception const& e) {
+    return report_failure("a notice about an archived payment", e);
+  }
+}
+
 // The callback for a command about a payment that may have left the engine. `next` gets the final
 // outcome, and keeps the context alive.
 pipeline::on_done or_with_archived(request_context const& c,
@@ -217,7 +227,7 @@ pipeline::on_done or_with_archived(request_context const& c,
         .state()
         ->when_settled([next = std::move(next)](async_state::outcome const& last) mutable {
           if (last.refused) return next(std::unexpected{last.refused->why});
-          next(last.failure ? refuse(refusal_code::internal) : result<void>{});
+          next(last.failure ? refuse(reported(last.failure)) : result<void>{});
         });
   };
 }
@@ -233,6 +243,10 @@ void take_payment_notice(request_context const& c, reply_to reply) {
     return reply->respond(refused(said.error()));
   }
   auto answer = [provider, reply = std::move(reply)](result<void> done) {
+    // Every provider repeats a notice after a 503, which monitoring does not take for a bug.
+    if (!done && row_of(done.error().code).http_status == 503) {
+      return reply->respond(refused(done.error()));
+    }
     auto text = provider->answer(done.has_value());
     reply->respond({.status = text.status,
                     .content_type = text.content_type,

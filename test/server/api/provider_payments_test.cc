@@ -122,6 +122,17 @@ TEST(provider_payment, begins_here_is_made_there_and_ends_as_a_ticket) {
   EXPECT_EQ(s.client.get("/api/v1/payments/" + payment, as(s.world.sign_up("hong"))).status, 404);
 }
 
+TEST(provider_payment, notice_gets_503_while_sales_are_unavailable) {
+  auto s = paying_shop{};
+  auto const begun = s.begin(s.hold(), "wechat_pay");
+  auto const payment = s.town.wechat.scan(text_at(begun, "/way/text"));
+  ASSERT_TRUE(s.town.wechat.pay(payment));
+  s.world.backend().sales.writer.stop();
+  auto const response = s.tell(s.notice_of(brand::wechat_pay, payment));
+  EXPECT_EQ(response.status, 503) << response.body;
+  EXPECT_TRUE(response.header("retry-after"));
+}
+
 TEST(provider_payment, is_not_made_by_who_only_says_so) {
   auto s = paying_shop{};
   auto const order = s.hold();
