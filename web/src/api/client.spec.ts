@@ -132,6 +132,32 @@ it('waits out a busy server', async () => {
   await expect(settings).resolves.toEqual({ today: 'x' })
 })
 
+describe('during a takeover', () => {
+  const unavailable = (code: string) => async () => answer(503, { code })
+
+  it('waits for the new leader', async () => {
+    const started = Date.now()
+    fetched.mockImplementation(async () => (Date.now() - started < 4000 ? answer(503, { code: 'no_leader' }) : answer(201, { order_id: 'a' })))
+    const order = post('/orders', newOrder)
+    await vi.runAllTimersAsync()
+    await expect(order).resolves.toEqual({ order_id: 'a' })
+  })
+
+  it.each([
+    ['no_leader', unavailable('no_leader')],
+    ['outcome_unknown', unavailable('outcome_unknown')],
+    ['outcome_unknown', () => Promise.reject(new TypeError('failed'))],
+  ])('reports %s by what the first attempt may have done (%#)', async (code, first) => {
+    fetched.mockImplementationOnce(first).mockImplementation(unavailable('no_leader'))
+    expect(await problemOf(post('/orders', newOrder))).toMatchObject({ code, status: 503 })
+  })
+
+  it('leaves no read in doubt', async () => {
+    fetched.mockImplementation(unavailable('outcome_unknown'))
+    expect(await problemOf(get('/settings'))).toMatchObject({ code: 'no_leader' })
+  })
+})
+
 it('solves a challenge and asks again with the answer', async () => {
   const asked = vi
     .fn()

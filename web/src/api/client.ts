@@ -3,7 +3,7 @@
 import { createFinalURL, defaultPathSerializer } from 'openapi-fetch'
 import { noteServerDate } from './clock'
 import type { Method, OptionsArgument, Path, RequestOptions, Result, StreamPath, UrlOptions } from './contract'
-import { ApiError, networkProblem, problemOf, unexpectedProblem } from './problem'
+import { ApiError, isTakeoverProblem, networkProblem, problemOf, unexpectedProblem } from './problem'
 
 interface SendOptions {
   // Present on everything that changes something; it makes sending again safe.
@@ -25,6 +25,8 @@ interface Call extends SendOptions {
 
 const root = '/api/v1'
 const retryDelaysMs = [300, 900]
+// Together longer than a cluster's takeover.
+const takeoverDelaysMs = [1000, 1000, 1000, 1500, 1500]
 
 interface SessionSource {
   // Renewed before, if it was about to end.
@@ -202,15 +204,25 @@ function headersOf({ body, key, answer, ifMatch }: Call, bearer: string | undefi
   return headers
 }
 
+// Resolves to the first response that is no 503.
 async function reach(address: string, init: RequestInit, repeatable: boolean): Promise<Response> {
+  let isInDoubt = false
   for (let attempt = 0; ; ++attempt) {
-    const delay = repeatable ? retryDelaysMs[attempt] : undefined
+    let problem = networkProblem
     try {
       const response = await fetch(address, init)
-      if (response.status !== 503 || delay === undefined) return response
+      if (response.status !== 503) return response
+      problem = await problemOf(response)
     } catch (error) {
       if (init.signal?.aborted) throw error
-      if (delay === undefined) throw new ApiError(networkProblem)
+    }
+    const isTakeover = isTakeoverProblem(problem)
+    isInDoubt ||= init.method !== 'GET' && (problem === networkProblem || problem.code === 'outcome_unknown')
+    const delay = repeatable ? (isTakeover ? takeoverDelaysMs : retryDelaysMs)[attempt] : undefined
+    if (delay === undefined) {
+      // That the last attempt was not processed says nothing about an earlier one.
+      if (isInDoubt && problem !== networkProblem) throw new ApiError({ ...problem, code: 'outcome_unknown' })
+      throw new ApiError(isTakeover ? { ...problem, code: 'no_leader' } : problem)
     }
     await new Promise((resolve) => setTimeout(resolve, delay))
   }

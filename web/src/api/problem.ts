@@ -30,6 +30,9 @@ export const networkProblem: Problem = { code: 'network_failure', status: 0, tex
 
 export const unexpectedProblem: Problem = { ...networkProblem, code: 'unexpected_answer' }
 
+// A cluster is changing its leader, or waits for its database.
+export const isTakeoverProblem = ({ code }: Problem): boolean => code === 'no_leader' || code === 'outcome_unknown'
+
 export async function problemOf(response: Response): Promise<Problem> {
   const body = (await response.json().catch(() => ({}))) as Record<string, unknown>
   const text = (value: unknown) => (typeof value === 'string' && value ? value : undefined)

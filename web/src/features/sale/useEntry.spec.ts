@@ -36,11 +36,11 @@ it('asks again when the server says so, until it is my turn', async () => {
   expect(useAdmissionStore().valid()).toBe(false)
 })
 
-it('keeps the place on the screen while there is no connection, and asks again by itself', async () => {
+it.each([networkProblem, { ...networkProblem, code: 'no_leader', status: 503 }])('keeps the place on the screen after $code, and asks again by itself', async (failure) => {
   const asked = vi.spyOn(api, 'saleEntry').mockResolvedValue(sampleEntry({ place: 12, ask_after_ms: 2000 }))
   const mine = waiting()
   await mine.ask()
-  asked.mockRejectedValue(new ApiError(networkProblem))
+  asked.mockRejectedValue(new ApiError(failure))
   await vi.advanceTimersByTimeAsync(2000)
   expect(mine.offline.value).toBe(true)
   expect(mine.problem.value).toBeUndefined()

@@ -6,7 +6,7 @@ import { useAdmissionStore } from '@/stores/admission'
 
 const againMs = 5000
 const againMaxMs = 30_000
-const passing = new Set(['network_failure', 'unexpected_answer', 'overloaded', 'stopping', 'storage_full', 'storage_failed', 'rate_limited'])
+const passing = new Set(['network_failure', 'unexpected_answer', 'rate_limited'])
 
 // My place in a sale: asked for when the server says so, and again and again while there is no connection.
 export function useEntry(saleId: string) {
@@ -30,7 +30,7 @@ export function useEntry(saleId: string) {
   // Whoever never came has no place yet; that is no failure.
   function fail(found: Problem) {
     if (found.code === 'waiting_room') return
-    if (!passing.has(found.code)) {
+    if (found.status !== 503 && !passing.has(found.code)) {
       problem.value = found
       return
     }
