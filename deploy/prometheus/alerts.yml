@@ -56,6 +56,13 @@ groups:
         annotations:
           summary: The leader changed more than three times in 15 minutes.
           runbook: docs/operations/runbook.md#chepiaoleaderflapping
+      - alert: ChepiaoNodeUnfit
+        expr: chepiao_cluster_node_fit == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has a problem that bars its election."
+          runbook: docs/operations/runbook.md#chepiaonodeunfit
       - alert: ChepiaoDatabaseUnreachable
         expr: chepiao_cluster_database_up == 0
         for: 1m

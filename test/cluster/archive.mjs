@@ -221,6 +221,10 @@ await runCases({
     await leader.start()
     await until('a leader', async () => (await statusOf(leader.port, '/leaderz')) === 200)
     await assertHasSales(leader)
+    const early = node('early', '--archive', at('shared'))
+    await early.start()
+    await until('the node', async () => (await statusOf(early.port, '/readyz')) === 200)
+    await early.stop()
     for (let round = 0; round < 3; ++round) {
       await sell(leader, 2)
       assert.doesNotMatch(await runJob(leader, 'archive'), /failed/)
@@ -231,6 +235,8 @@ await runCases({
   async 'commands and nodes need the same archive'() {
     fails('archive_needed', 'backup', at('unsaved'), ...database())
     await assert.rejects(node('without').start(), /archive_needed/)
+    rmSync(at('early/archive')) // the link: now it is a node from before the cluster had an archive
+    await assert.rejects(node('early').start(), /archive_needed/)
     await assert.rejects(node('mistyped', '--archive', at('sharde')).start(), /archive_needed/)
     cpSync(at('shared'), at('unshared'), { recursive: true, filter: (path) => path !== at('shared/id') })
     const other = node('other', '--archive', at('unshared'))

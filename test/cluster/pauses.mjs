@@ -115,6 +115,16 @@ await runCases({
     assert.deepEqual([refused.status, refused.headers['retry-after']], [503, '1'], refused.text)
   },
 
+  async 'check and the status name the session that locks a table'() {
+    const named = /table_locked: database session \d+ locks chepiao_sales_journal\.journal\. /
+    await withStoreLocked({ database: urlWith({}) }, { table: 'chepiao_sales_journal.journal' }, () => {
+      assert.match(check('--allow-no-standby').out, named)
+      assert.match(run('cluster', 'status', '--database', direct).err, named)
+    })
+    await assertSells()
+    assert.equal(run('cluster', 'status', '--database', direct).err, '')
+  },
+
   async 'a cut link is a pause, which ends event streams'() {
     const stream = await fetch(`http://127.0.0.1:${leader.port}/api/v1/departures/${departure}/availability?from=S0&to=S1`)
     assert.equal(stream.status, 200)

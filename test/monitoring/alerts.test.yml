@@ -59,6 +59,16 @@ tests:
       - { expr: *firing, eval_time: 4m, exp_samples: [] }
       - { expr: *firing, eval_time: 6m, exp_samples: [{ labels: '{alertname="ChepiaoNotReady"}', value: 1 }] }
 
+  - name: a leader that still sells is unfit
+    interval: 30s
+    input_series:
+      - *up
+      - { series: 'chepiao_ready{instance="a"}', values: 1x180 }
+      - { series: 'chepiao_cluster_node_fit{instance="a"}', values: 0x180 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 4m, exp_samples: [] }
+      - { expr: *firing, eval_time: 6m, exp_samples: [{ labels: '{alertname="ChepiaoNodeUnfit"}', value: 1 }] }
+
   - name: a node keeps restarting
     interval: 30s
     input_series:

@@ -54,7 +54,7 @@ function selectorsIn(expression) {
   ])
 }
 
-await withServers(async ({ leader, follower, folder, spans }) => {
+await withServers(async ({ leader, follower, folder, orderSpans }) => {
   const prometheus = await startPrometheus(folder, [leader, follower])
   // Over a range, because a scrape that times out on a busy machine leaves a gap.
   const hasData = async (query) => (await prometheus.query(`(${query})[2m:1s]`)).length > 0
@@ -96,10 +96,9 @@ await withServers(async ({ leader, follower, folder, spans }) => {
         assert.deepEqual((await prometheus.rules()).filter(({ health }) => health !== 'ok'), [])
         await until('the alert', () => hasData('ALERTS{alertname="ChepiaoNoSynchronousStandby"}'))
       },
-      async "a forwarded request is one trace: the leader's span is a child of the follower's"() {
-        const ofOrder = () => spans.filter(({ name }) => name === 'POST /api/v1/orders')
-        await until('both spans', () => ofOrder().length === 2)
-        const [first, child] = ofOrder().sort((a, b) => ('parentSpanId' in a) - ('parentSpanId' in b))
+      "a forwarded request is one trace: the leader's span is a child of the follower's"() {
+        assert.equal(orderSpans.length, 2)
+        const [first, child] = orderSpans.sort((a, b) => ('parentSpanId' in a) - ('parentSpanId' in b))
         assert.deepEqual([child.traceId, child.parentSpanId], [first.traceId, first.spanId])
       },
     })

@@ -36,7 +36,7 @@ async function causeSamples(leader, follower) {
   await until('the first backup', async () => (await scrape(leader)).includes('chepiao_job_last_run_timestamp_seconds{name="backup"}'))
 }
 
-/** Calls `use({leader, follower, folder, spans})` and stops the nodes afterwards. `spans` fills with what they export. */
+/** Calls `use({leader, follower, folder, orderSpans})` and stops the nodes afterwards. Those spans are of an order at the follower. */
 export async function withServers(use) {
   const folder = newFolder('monitoring')
   const spans = []
@@ -64,7 +64,10 @@ export async function withServers(use) {
     }
     const [leader, follower] = nodes
     await causeSamples(leader, follower)
-    return await use({ leader, follower, folder, spans })
+    // Now, because a caller that blocks the event loop makes the exports time out.
+    const ofOrder = () => spans.filter(({ name }) => name === 'POST /api/v1/orders')
+    await until("the order's spans", () => ofOrder().length >= 2)
+    return await use({ leader, follower, folder, orderSpans: ofOrder() })
   } finally {
     await Promise.all(nodes.map((node) => node.kill()))
     receiver.close()

@@ -1,5 +1,6 @@
 #include "cli/commands/cluster_command.h"
 
+#include <cstdio>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -9,6 +10,7 @@
 #include <CLI/CLI.hpp>
 
 #include "platform/cluster/cluster_status.h"
+#include "platform/cluster/table_locks.h"
 #include "server/settings/exit_code.h"
 
 namespace chepiao::app {
@@ -48,6 +50,9 @@ int show_cluster_status(cluster_arguments const& arguments) {
   if (!cluster::has_cluster_tables(db)) {
     throw std::runtime_error{
         "no node has served from this database yet (还没有节点使用过这个数据库)"};
+  }
+  for (auto const& each : cluster::describe_table_locks(db, where)) {
+    fmt::print(stderr, "{}\n", each);
   }
   auto const status = cluster::read_status(db, where);
   if (arguments.is_json) {

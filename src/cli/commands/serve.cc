@@ -13,7 +13,6 @@
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"
-#include "platform/journal/open_journal.h"
 #include "platform/text/hex.h"
 #include "server/cluster/cluster_node.h"
 #include "server/cluster/lease_gate.h"
@@ -31,7 +30,6 @@
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
 #include "server/settings/listen_address.h"
-#include "server/storage/archive_check.h"
 #include "server/storage/archive_location.h"
 #include "server/storage/base_loader.h"
 #include "server/storage/data_folder.h"
@@ -138,9 +136,6 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto const node =
       is_node ? cluster_node::open(arguments, folder.path(), monitor, signals) : nullptr;
   if (node) {
-    if (arguments.archive.empty() || !exists(folder.path() / "store.db")) {
-      require_archive(*journal::open_journal(folder.path()));
-    }
     bases.emplace(folder.path());
   }
   if (is_node && !(node && node->follow_until_elected(options, pages, signals))) {

@@ -29,9 +29,10 @@ constexpr auto kProblemTexts = std::to_array<problem_text>({
     {kNameTaken, "another running node has this name; give each its own --node",
      "另一个运行中的节点使用了相同的名称，请用 --node 区分"},
     {kSettingsDiffer,
-     "these settings differ from the cluster's; correct them, or make them the cluster's with "
-     "`chepiao cluster accept-settings {}`",
-     "这些设置与集群不一致；请更正，或用 chepiao cluster accept-settings {} 将其设为集群的设置"},
+     "these settings differ from the cluster's; restart this node with the cluster's. Only if its "
+     "own are the new ones, run `chepiao cluster accept-settings {}`",
+     "这些设置与集群不一致；请用集群的设置重启本节点。仅当本节点的设置才是新设置时，"
+     "运行 chepiao cluster accept-settings {}"},
     {kTooFewConnections,
      "the database allows fewer connections than a leader needs; raise max_connections, or the "
      "limit of the role or database",

@@ -35,6 +35,7 @@
 #include "server/listeners/monitoring.h"
 #include "server/listeners/stop_signals.h"
 #include "server/settings/listen_address.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/file_mirror.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/storage_error.h"
@@ -119,7 +120,11 @@ struct cluster_node::impl {
         member{options} {
     prepare_node_folder(folder, options.where, arguments.cluster.key_file);
     mounted.emplace(folder, postgres_stores(), postgres::mount_options{.where = options.where});
-    require_seen_rows(folder, *journal::open_journal(folder));
+    auto const log = journal::open_journal(folder);
+    if (arguments.archive.empty() || !exists(folder / "store.db")) {
+      require_archive(*log);
+    }
+    require_seen_rows(folder, *log);
     pull_files(folder);
   }
   ~impl() { close_follower(); }

@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include "platform/cluster/membership.h"
+#include "platform/cluster/table_locks.h"
 #include "platform/journal/open_journal.h"
 #include "server/cluster/cluster_node.h"
 #include "server/cluster/seen_rows.h"
+#include "server/storage/archive_check.h"
 #include "server/storage/installation.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/storage_error.h"
@@ -46,6 +48,11 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
   auto out = database_findings{};
   auto& warnings = out.warnings;
   auto db = open_snapshot(options.where, milliseconds{10'000});
+  // What follows would wait for such a lock.
+  out.failures = cluster::describe_table_locks(db, options.where);
+  if (!out.failures.empty()) {
+    return out;
+  }
   if (auto const found = read_installation(db)) {
     require_active(*found);
     require_schemas(db, *found);
@@ -53,7 +60,11 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
     if (has_caches_of(arguments.data, found->id)) {
       auto const mounted =
           postgres::mount{arguments.data, postgres_stores(), {.where = options.where}};
-      if (auto const seq = find_lost_row(arguments.data, *journal::open_journal(arguments.data))) {
+      auto const log = journal::open_journal(arguments.data);
+      if (arguments.archive.empty()) {
+        require_archive(*log);
+      }
+      if (auto const seq = find_lost_row(arguments.data, *log)) {
         out.failures.push_back(describe(database_behind(*seq)));
       }
     }
