@@ -33,6 +33,7 @@ async function causeSamples(leader, follower) {
   } finally {
     client.close()
   }
+  await until('the sizes', async () => (await scrape(leader)).includes('chepiao_table_size_bytes{'))
   await until('the first backup', async () => (await scrape(leader)).includes('chepiao_job_last_run_timestamp_seconds{name="backup"}'))
 }
 

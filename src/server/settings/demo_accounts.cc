@@ -17,6 +17,9 @@ std::vector<api::demo_account> demo_accounts::list() {
 
 // Is this still an account of a demo? Its password is public.
 bool demo_accounts::is_open_to_all(std::string const& username) {
+  if (!people_.account_named(username)) {  // a sign-in would hash all the same, and sales wait
+    return false;
+  }
   auto const open = await_result<session>(
       [&](auto done) { people_.sign_in(username, kDemoPassword, "start-up", std::move(done)); });
   if (open) {

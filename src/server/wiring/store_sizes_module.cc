@@ -13,6 +13,9 @@
 namespace chepiao::app {
 namespace {
 
+// Measuring opens a connection for each store, which would delay the first sales after a takeover.
+constexpr auto kFirstSizesAfter = seconds{2};
+
 // Only these become labels, which leaves out the tables of SQLite itself.
 bool is_declared_table(store_definition const& store, std::string_view table) {
   auto const has_it = [&](auto const& tables) { return std::ranges::count(tables, table) > 0; };
@@ -45,7 +48,10 @@ std::optional<store_size> size_of_store(std::filesystem::path const& folder,
 
 void store_sizes_module::start() {
   if (env_.overrides.with_timers) {
-    runner_.start([this] {
+    runner_.start([this, is_first = true]() mutable -> milliseconds {
+      if (std::exchange(is_first, false)) {
+        return kFirstSizesAfter;
+      }
       measure();
       return milliseconds::max();
     });
