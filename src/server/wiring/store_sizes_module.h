@@ -11,8 +11,8 @@
 
 namespace chepiao::app {
 
-// The size metrics of stores and tables. They are measured at start and then every 15 minutes, so
-// a scrape reads only memory. Thread: "sizes".
+// The size metrics of stores and tables. They are measured just after start and every 15 minutes,
+// so a scrape reads only memory. Thread: "sizes".
 class store_sizes_module final : public server_module {
  public:
   explicit store_sizes_module(module_environment const& env) : env_{env} {}
