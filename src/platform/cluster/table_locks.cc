@@ -8,6 +8,7 @@ namespace chepiao::cluster {
 namespace {
 
 // The modes that conflict with a write. A lock that is still awaited blocks later writes too.
+// Our own sessions lock a table only for a moment, to rewrite or migrate it.
 constexpr auto kSelectTableLocks = R"(
 SELECT pid, min(nspname || '.' || relname), count(DISTINCT relation)
 FROM pg_locks JOIN pg_class ON pg_class.oid = relation
@@ -15,6 +16,8 @@ FROM pg_locks JOIN pg_class ON pg_class.oid = relation
 WHERE database = (SELECT oid FROM pg_database WHERE datname = current_database())
   AND relkind = 'r' AND starts_with(nspname || '_', ?1)
   AND mode IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
+  AND pid NOT IN (SELECT pid FROM pg_stat_activity
+                  WHERE application_name = current_setting('application_name'))
 GROUP BY pid ORDER BY pid LIMIT 10)";
 
 }  // namespace
