@@ -12,6 +12,6 @@ export const en: typeof zh = {
   client_failure: 'Something went wrong. Please try again.',
   network_failure: 'We can’t reach the server. Check your connection and try again.',
   no_leader: 'The service is briefly unavailable. Please try again in a moment.',
-  outcome_unknown: 'The service was interrupted, and your request may have gone through. Please check in a moment, before you try again.',
+  outcome_unknown: 'The service was interrupted, and your request may have gone through. Please wait a moment and check before you try again.',
   unexpected_answer: 'The server sent an unexpected response. Please try again later.',
 }
