@@ -52,6 +52,7 @@ areas:
   - booking_documents
   - personal_data
   - order_quotes
+  - products
   - waiting_room
   - agency_tasks
   - agency_account

@@ -53,7 +53,6 @@ schemas:
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
       passenger_type:
         type: string
-        enum: [adult, child, student, disabled]
         description: Reduced tickets are looked at with a document.
       departure_id: {type: string, description: Which run.}
       service: {type: string, description: Train number as shown.}
@@ -79,6 +78,10 @@ schemas:
         const: true
         description: "Present on a test ticket: one that was paid through the sandbox, or changed from such a ticket."
       checked_in: {type: boolean, description: The ticket has been checked in.}
+      passenger_type_name: {$ref: ProductName, description: "If the operator has defined the type."}
+      product: {$ref: ProductName, description: Absent for the standard fare.}
+      extras: {type: array, items: {$ref: ProductName}, description: "One for each unit, if there are any."}
+      pass_id: {type: string, description: The pass that reserved it. Its barcode opens the gate as the ticket's does.}
 
   Boarding:
     type: object

@@ -238,6 +238,7 @@ schemas:
         default: 1
         description: If no seats are free for the whole journey, it may be split into up to this many parts, with a different seat in each. All
           passengers change seats at the same stops; the parts share a `leg` and are refunded together. Cannot be combined with `seats`.
+      product: {type: string, x-max-bytes: 64, description: "The code of one of the class's `products`. Left out: the default fare."}
     additionalProperties: false
 
   NewPassenger:
@@ -261,6 +262,8 @@ schemas:
         default: false
         description: "A child under 6 without a place of its own: free, one for each adult of the order. Further ones get seats and pay the child's
           fare."
+      extras: {type: array, items: {$ref: NewExtra}, maxItems: 20, description: Not on the waitlist.}
+      pass_id: {type: string, description: "The order of a pass that this passenger holds. It pays for every leg that it is valid for, and must be valid for one. Not on the waitlist."}
     additionalProperties: false
 
   NewOrder:
@@ -326,6 +329,8 @@ schemas:
         default: false
         description: "Also accept trains that are added to the timetable later: between the same stations, on the same day, in the same class, and
           no dearer than the deposit."
+      product: {type: string, x-max-bytes: 64, description: "A fare without a contingent. Left out: the default fare."}
+      promo_code: {type: string, maxLength: 256, x-empty: allowed, description: "As in an order. It reduces the wishes that it applies to, and is used only if the order gets seats."}
     additionalProperties: false
 
   Orders:

@@ -339,6 +339,7 @@ schemas:
         x-max-bytes: 256
         maxLength: 256
         description: "The quote for the same body: it is done at that cost, or refused."
+      as_credit: {type: boolean, description: "The money goes to a voucher, not back to where it came from."}
     additionalProperties: false
 
   BookingChange:
@@ -365,6 +366,7 @@ schemas:
         maxItems: 64
         items: {$ref: SeatChoice}
         description: "One for each passenger who needs a seat, in the order of `ticket_ids`. Default: any seats, together if possible."
+      product: {type: string, x-max-bytes: 64, description: "The new fare. Left out: each ticket's own if it is to be had, or else the default one."}
     additionalProperties: false
 
   JourneyAlternatives:

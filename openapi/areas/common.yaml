@@ -41,7 +41,9 @@ schemas:
 
   PassengerType:
     type: string
-    enum: [adult, child, student, disabled]
+    x-max-bytes: 64
+    description: "`adult`, `child`, `student`, `disabled`, or the code of one of the operator's own types. The settings list those on sale."
+    examples: [adult]
 
   OrderStatus:
     type: string
@@ -128,6 +130,12 @@ schemas:
       schedule_change:
         $ref: ScheduledLeg
         description: The train and scheduled times now. Present if they are not those that were sold.
+      passenger_type_name: {$ref: ProductName, description: "The names of the passenger's type, if the operator has defined it."}
+      product: {$ref: ProductName, description: The fare. Absent for the standard fare and with a pass.}
+      extras: {type: array, items: {$ref: TicketExtra}, description: "One for each unit, if there are any. `price` includes them."}
+      discounts: {type: array, items: {$ref: TicketDiscount}, description: "If there are any. `price` is after them."}
+      pass: {$ref: TicketPass, description: The pass that pays the fare.}
+      non_refundable: {$ref: Money, description: "What a refund keeps at least, because an earlier fare of this ticket would not have given it back."}
 
   Order:
     x-rendered: true
@@ -160,7 +168,8 @@ schemas:
             description: They may also be of other orders of the booking, or tickets that a disruption had refunded.
           fee: {$ref: Money}
           reference: {$ref: OrderReference}
-      tickets: {type: array, items: {$ref: Ticket}, description: "None while it waits for seats, or waited in vain."}
+          extras_only: {type: boolean, const: true, description: "Present if only the extras change: the trains and seats stay."}
+      tickets: {type: array, items: {$ref: Ticket}, description: "None for a card, and while it waits for seats or waited in vain."}
       waits_for: {oneOf: [{$ref: Waiting}, {type: "null"}]}
       legs:
         type: array
@@ -177,6 +186,9 @@ schemas:
       discount:
         $ref: Money
         description: What the promo code took off. `total` and the tickets' prices are after the discount.
+      card: {$ref: OrderCard, description: "The pass or gift card that the order buys. Then it has no tickets, and is TICKETED once paid."}
+      paid_by_voucher: {$ref: Money, description: "What vouchers have paid, if any. It is no longer `due`, and goes back to them if the order ends unpaid."}
+      refunded_as_credit: {$ref: Money, description: "The part of `refunded` that went to a voucher, if any. `/orders/{id}/voucher` has its code."}
 
   WaitingWish:
     type: object

@@ -240,7 +240,7 @@ schemas:
       ticket_id: {type: string}
       status: {type: string, enum: [held, sold, checked_in]}
       place: {type: string, enum: [seat, standing, lap, none]}
-      passenger_type: {type: string, enum: [adult, child, student, disabled]}
+      passenger_type: {type: string, description: The code of a passenger type.}
       channel: {type: string, enum: [web, counter, agency]}
       test: {type: boolean, description: Paid through the sandbox.}
       lost: {type: boolean, description: The departure no longer carries it. It is about to be moved or refunded.}

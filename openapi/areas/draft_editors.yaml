@@ -127,7 +127,7 @@ operations:
         in: query
         required: false
         description: "The passenger type. Default: adult."
-        schema: {type: string, enum: [adult, child, student, disabled]}
+        schema: {type: string, description: The code of a passenger type.}
       - name: berth
         in: query
         required: false

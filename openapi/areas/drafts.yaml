@@ -1056,7 +1056,7 @@ schemas:
           type: object
           required: [type]
           properties:
-            type: {type: string, enum: [adult, child, student, disabled]}
+            type: {type: string, description: The code of a passenger type.}
             valid_from: {type: string, format: date}
             valid_until: {type: string, format: date}
             kinds: {type: array, items: {type: string}}

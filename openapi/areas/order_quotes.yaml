@@ -43,3 +43,8 @@ schemas:
             to: {$ref: StationRef}
             place: {type: string, enum: [seat, standing, lap, none]}
             price: {$ref: Money}
+            passenger_type_name: {$ref: ProductName, description: "The names of the passenger's type, if the operator has defined it."}
+            product: {$ref: ProductName, description: The fare. Absent for the standard fare and with a pass.}
+            extras: {type: array, items: {$ref: TicketExtra}, description: "One for each unit, if there are any. `price` includes them."}
+            discounts: {type: array, items: {$ref: TicketDiscount}, description: "If there are any. `price` is after them."}
+            pass: {$ref: TicketPass, description: The pass that pays the fare.}

@@ -308,7 +308,7 @@ schemas:
       at: {type: string, format: date-time}
       order_id: {type: string}
       what: {type: string, enum: [paid, returned, fee]}
-      method: {type: [string, "null"], description: "Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance."}
+      method: {type: [string, "null"], description: "Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher."}
       total: {$ref: Money}
 
   NewPayment:
@@ -337,6 +337,7 @@ schemas:
         x-max-bytes: 256
         description: "What the quote for the same body answered: it is done at that cost, or refused."
         maxLength: 256
+      as_credit: {type: boolean, description: "The money goes to a voucher, not back to where it came from."}
     additionalProperties: false
 
   NewChange:
@@ -362,6 +363,7 @@ schemas:
         x-max-bytes: 256
         description: "What the quote for the same body answered: it is done at that cost, or refused."
         maxLength: 256
+      product: {type: string, x-max-bytes: 64, description: "The new fare. Left out: each ticket's own if it is to be had, or else the default one."}
     additionalProperties: false
 
   QuoteLine:
@@ -373,6 +375,7 @@ schemas:
       new_price: {description: Of the ticket instead; null for a refund., oneOf: [{$ref: Money}, {type: "null"}]}
       fee: {$ref: Money}
       difference_fee: {$ref: Money}
+      new_product: {$ref: ProductName, description: "The fare of the first new ticket, unless it is the standard fare."}
 
   Quote:
     type: object
@@ -385,9 +388,11 @@ schemas:
       fee: {$ref: Money}
       to_pay: {$ref: Money}
       to_return: {$ref: Money}
-      tickets: {type: array, items: {$ref: QuoteLine}, minItems: 1}
+      tickets: {type: array, items: {$ref: QuoteLine}, description: Empty for the refund of a card.}
       promo_code: {type: string, description: The promo code whose discount a change keeps.}
       discount: {$ref: Money, description: That discount. The new prices are after it.}
+      lost_discount: {$ref: Money, description: "The part of `fee`, if any, that pays back a return, group or transfer discount on the tickets that stay."}
+      used: {$ref: Money, description: "Of a pass: the part of its price that was used, and is not given back."}
     examples:
       - order_id: 0194f7a1c5d2700083b65a1f0c9e4d27
         quote: 0000000000000000000000000000c35a

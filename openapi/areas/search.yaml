@@ -432,7 +432,7 @@ schemas:
 
   PaymentMethod:
     type: string
-    enum: [sandbox, alipay, wechat_pay, stripe, counter, balance]
+    enum: [sandbox, alipay, wechat_pay, stripe, counter, balance, voucher]
     description: "`sandbox` moves no money; `counter` is for staff."
 
   SeatPosition:
@@ -472,6 +472,7 @@ schemas:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: Of one adult; null where there is no fare, so that it cannot be bought.
       child_price: {$ref: Money, description: "Of one child with a seat. Only with `child_prices`, and where there is a fare."}
+      products: {type: array, items: {$ref: FareOffer}, description: "The fares that can be bought today, sold out or not. `price` above is that of the default one."}
 
   Leg:
     type: object
@@ -818,6 +819,12 @@ schemas:
         properties:
           title_zh: {type: string}
           title_en: {type: string}
+      passenger_types: {type: array, items: {$ref: PassengerTypeOffer}, description: "Those on sale, adult first."}
+      product_kinds:
+        type: array
+        items: {$ref: ProductKind}
+        description: The kinds of product in `/products` beyond the default fare. Empty for an operator with one fare.
+      vouchers: {type: boolean, description: "Whether the shop should offer to pay with a voucher: gift cards are on sale, or vouchers have a balance."}
 
   Translation:
     type: object

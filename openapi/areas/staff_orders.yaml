@@ -349,7 +349,7 @@ schemas:
         $ref: Money
         description: The total of `held`, the deposit of `waitlisted`, what was paid, or what goes back. Left out if zero.
       fee: {$ref: Money}
-      method: {type: string, enum: [sandbox, alipay, wechat_pay, stripe, counter, balance]}
+      method: {type: string, enum: [sandbox, alipay, wechat_pay, stripe, counter, balance, voucher]}
       other_order:
         type: object
         description: The other order of a change, or the one that a late payment bought instead.

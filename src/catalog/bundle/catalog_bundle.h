@@ -27,6 +27,7 @@ struct catalog_bundle {
   std::string sale_times{};      // sale_times.csv, as --sale-times
   std::string invoice_terms{};   // invoices.toml
   std::string settings{};        // selling.toml: the selling flags of `chepiao serve`, by name
+  std::string products{};        // products.toml
 };
 
 }  // namespace chepiao

@@ -23,6 +23,7 @@ inline constexpr auto kSideFiles = std::to_array<side_file>({
     {"sale_times.csv", &catalog_bundle::sale_times, "bad_sale_times"},
     {"invoices.toml", &catalog_bundle::invoice_terms, "bad_invoice_terms"},
     {"selling.toml", &catalog_bundle::settings, "bad_settings"},
+    {"products.toml", &catalog_bundle::products, "bad_products"},
 });
 
 // The file of one of the texts that rules.toml adds to, counted from 1.

@@ -97,7 +97,10 @@ tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, 
   take(&tariff::pairs, "fares between stations", replaces_prices);
   take(&tariff::rates, "rates by distance", replaces_prices);
   take(&tariff::bands, "distance bands", replaces_prices);
-  take(&tariff::passengers, "discounts", false);
+  // passengers.csv has both, so either replaces both.
+  auto const has_types = !own.passengers.empty() || !own.categories.empty();
+  take(&tariff::passengers, "discounts", has_types);
+  take(&tariff::categories, "passenger types", has_types);
   take(&tariff::multipliers, "multipliers", supplied.has_rules);
   take(&tariff::rules, "passenger rules", supplied.has_rules);
   if (replaces_prices || !own.areas.fares.empty()) {

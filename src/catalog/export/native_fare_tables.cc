@@ -9,6 +9,7 @@
 #include "catalog/export/csv_table.h"
 #include "catalog/export/native_fares_export.h"
 #include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "catalog/feed/cell_text.h"
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/known_names.h"
@@ -59,14 +60,37 @@ class fare_table_writer {
       write_area_fares();
       write_transfer_fares();
     }
-    auto passengers = csv_table{"passengers.csv", {"type", "percent"}};
-    for (auto const& rate : prices_.passengers) {
-      passengers.add({passenger_name(rate.type), std::to_string(rate.percent)});
-    }
-    passengers.write_if_filled(files_);
+    write_passengers();
   }
 
  private:
+  void write_passengers() {
+    if (prices_.categories.empty()) {
+      auto rates = csv_table{"passengers.csv", {"type", "percent"}};
+      for (auto const& rate : prices_.passengers) {
+        rates.add({passenger_name(rate.type), std::to_string(rate.percent)});
+      }
+      return rates.write_if_filled(files_);
+    }
+    auto types = csv_table{"passengers.csv",
+                           {"type", "percent", "name_zh", "name_en", "age_min", "age_max",
+                            "proof_zh", "proof_en", "needs_companion", "trips_per_year"}};
+    auto const cell = [](auto const& value) {
+      return value ? std::to_string(static_cast<int>(*value)) : std::string{};
+    };
+    for (auto type : offered_passenger_types(prices_)) {
+      if (find_category(prices_, type.name.code) == nullptr) {
+        type.name = {type.name.code};
+      }
+      types.add({guarded_cell(type.name.code), std::to_string(type.percent),
+                 guarded_cell(type.name.name_zh), guarded_cell(type.name.name_en),
+                 cell(type.age_min), cell(type.age_max), guarded_cell(type.proof_zh),
+                 guarded_cell(type.proof_en), cell(type.needs_companion),
+                 cell(type.trips_per_year)});
+    }
+    types.write_if_filled(files_);
+  }
+
   station const& station_at(station_id id) const { return schedule_.stations[position(id)]; }
   std::string class_cell(place_class_id id) const {
     return guarded_cell(schedule_.place_classes[position(id)].code);

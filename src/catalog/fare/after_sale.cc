@@ -161,7 +161,7 @@ bool station_list::has(station_id id) const {
 
 bool rule_selector::fits_all() const {
   return kinds.empty() && numbers.empty() && stations.codes.empty() && pairs.empty() &&
-         channel.empty();
+         channel.empty() && products.empty();
 }
 
 std::uint8_t to_byte(after_sale_marks marks) {

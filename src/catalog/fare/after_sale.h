@@ -128,6 +128,7 @@ struct rule_selector {
   station_list stations;             // the journey begins or ends at one of them
   std::vector<pair> pairs;
   std::string channel;  // empty: any
+  std::vector<std::string> products{};  // codes of fares and passes
   bool fits_all() const;
   friend bool operator==(rule_selector const&, rule_selector const&) = default;
 };

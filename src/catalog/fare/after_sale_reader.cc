@@ -55,7 +55,8 @@ rule_selector read_selector(toml_reader const& e) {
                             .numbers = e.texts("numbers"),
                             .stations = {.codes = e.texts("stations"), .ids = {}},
                             .pairs = {},
-                            .channel = e.text("channel")};
+                            .channel = e.text("channel"),
+                            .products = e.texts("products")};
   for (auto const& pair : e.subtables("pairs")) {
     pair.allow_keys({"ends"});
     made.pairs.push_back({.ends = {.codes = pair.texts("ends"), .ids = {}}});
@@ -158,7 +159,7 @@ ticket_change_rules read_change(toml_reader const& e) {
 
 after_sale_rules read_after_sale_rules(toml_reader const& e) {
   e.allow_keys({"id", "name", "valid_from", "valid_until", "kinds", "numbers", "stations", "pairs",
-                "channel", "refund", "change"});
+                "channel", "products", "refund", "change"});
   constexpr auto kIdMax = std::numeric_limits<std::uint16_t>::max();
   auto const from = read_day(e, "valid_from");
   if (!from) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/fare/base_fare.h"
+#include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_fare.h"
 #include "catalog/fare/price_factor.h"
 #include "catalog/fare/refusals.h"
@@ -38,6 +39,22 @@ result<fare_answer> fare_by(tariff const& prices,
   made.to_pay =
       price_for(prices, j, passenger, moment.sold_on,
                 {.parts = *base, .public_price = made.public_price, .executed = made.executed});
+  return made;
+}
+
+// An operator's own type is priced as an adult first.
+passenger_type priced_type(fare_question const& q) {
+  return q.category == nullptr
+             ? q.passenger
+             : passenger_by_name(q.category->name.code).value_or(passenger_type::adult);
+}
+
+result<fare_answer> fare_asked(tariff const& prices, fare_journey const& j, fare_question const& q) {
+  auto made = TRY(
+      fare_by(prices, j, priced_type(q), {.sold_at = q.sold_at, .load_permille = q.load_permille}));
+  if (q.category != nullptr && !passenger_by_name(q.category->name.code)) {
+    made.to_pay = share_of_fare(prices, made.to_pay, q.category->percent);
+  }
   return made;
 }
 
@@ -94,8 +111,7 @@ transfer_fare const* transfer_between(tariff const& prices, std::int32_t from, s
 result<fare_answer> fare_of(tariff const& prices,
                             timetable const& schedule,
                             fare_question const& q) {
-  return fare_by(prices, journey_of(schedule, q), q.passenger,
-                 {.sold_at = q.sold_at, .load_permille = q.load_permille});
+  return fare_asked(prices, journey_of(schedule, q), q);
 }
 
 result<fare_trace> trace_fare(tariff const& prices,
@@ -105,8 +121,7 @@ result<fare_trace> trace_fare(tariff const& prices,
   auto journey = journey_of(schedule, q);
   journey.trace = &trace;
   trace.metres = journey.metres();
-  trace.prices = TRY(fare_by(prices, journey, q.passenger,
-                             {.sold_at = q.sold_at, .load_permille = q.load_permille}));
+  trace.prices = TRY(fare_asked(prices, journey, q));
   return trace;
 }
 
@@ -140,7 +155,7 @@ result<minor_units> fare_of_journey(tariff const& prices,
   for (auto i = std::size_t{0}; i < legs.size(); ++i) {
     auto const leg = TRY(fare_of(prices, schedule, legs[i]));
     auto const* const zone =
-        area_fare_for(prices, journey_of(schedule, legs[i]), legs[i].passenger);
+        area_fare_for(prices, journey_of(schedule, legs[i]), priced_type(legs[i]));
     auto const here = zone == nullptr ? -1 : zone->leg_group;
     auto const* const t =
         i > 0 && group >= 0 && here >= 0 ? transfer_between(prices, group, here) : nullptr;
@@ -162,6 +177,24 @@ result<minor_units> fare_of_journey(tariff const& prices,
     group = here;
   }
   return total;
+}
+
+minor_units transfer_discount(tariff const& prices,
+                              timetable const& schedule,
+                              std::span<fare_question const> legs,
+                              minor_units total) {
+  if (legs.size() < 2 || prices.areas.transfers.empty()) {
+    return {};
+  }
+  auto const together = fare_of_journey(prices, schedule, legs);
+  auto apart = minor_units{};
+  for (auto const& leg : legs) {
+    apart += fare_of(prices, schedule, leg).value_or(fare_answer{}).to_pay;
+  }
+  if (!together || *together >= apart) {
+    return {};
+  }
+  return rounded_share(total, count(apart - std::max(*together, minor_units{})), count(apart), {});
 }
 
 }  // namespace chepiao

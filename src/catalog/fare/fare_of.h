@@ -19,6 +19,7 @@ struct fare_question {
   instant sold_at;
   std::int32_t load_permille = 0;      // sold share of the class's places, 0 to 1000
   std::optional<seat_position> berth;  // none: where berths differ, the dearest
+  passenger_category const* category = nullptr;  // if there is one, it replaces `passenger`
 };
 
 struct fare_answer {
@@ -37,5 +38,12 @@ result<fare_answer> fare_of(tariff const&, timetable const&, fare_question const
 result<minor_units> fare_of_journey(tariff const&,
                                     timetable const&,
                                     std::span<fare_question const> legs);
+
+// What transfer fares take off tickets for these legs that cost `total` together: the share that
+// they take off the standard fares. Nothing where they add to them, or a leg has no fare.
+minor_units transfer_discount(tariff const&,
+                              timetable const&,
+                              std::span<fare_question const> legs,
+                              minor_units total);
 
 }  // namespace chepiao

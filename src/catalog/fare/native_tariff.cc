@@ -14,6 +14,7 @@
 #include "catalog/fare/fare_table_row.h"
 #include "catalog/fare/gtfs_fare_upgrade.h"
 #include "catalog/fare/native_area_fares.h"
+#include "catalog/fare/native_passengers.h"
 #include "catalog/timetable/known_names.h"
 #include "platform/text/ascii.h"
 
@@ -84,20 +85,6 @@ class native_fare_reader {
     auto columns = table_columns{{"class", "km_from", "km_to"}, {"kind", "berth", "amount"}};
     columns.optional.insert(columns.optional.end(), kFarePartNames.begin(), kFarePartNames.end());
     tables_.read("bands.csv", columns, [&](fare_table_row& row) { add_band(row); });
-  }
-
-  void read_passengers() {
-    auto seen = first_fare_rows<passenger_type, std::int64_t>{};
-    tables_.read("passengers.csv", {{"type", "percent"}}, [&](fare_table_row& row) {
-      auto const type = row.passenger();
-      auto const percent = row.number("percent", "%");
-      if (percent > 100) {
-        row.reject("bad_percent", value_problem("percent", row["percent"], "is more than 100"));
-      }
-      if (seen.admit(row, type, percent)) {
-        made_.passengers.push_back({.type = type, .percent = static_cast<std::int32_t>(percent)});
-      }
-    });
   }
 
  private:
@@ -225,7 +212,7 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
   if (!t.areas.fares.empty()) {
     t.version = kGtfsTariffVersion;  // so that the fares of an exported feed are not converted
   }
-  reader.read_passengers();
+  read_native_passengers(tables, t);
   auto const rules = folder.find("fares.toml");
   auto const is_stated = rules && read_fare_rules(*rules, schedule, report, t);
   if (!is_stated && !has_prices(t)) {

@@ -63,7 +63,7 @@ minor_units price_for(tariff const& prices,
     auto const* const own = area_fare_for(prices, j, type);
     if (own != nullptr && own->passenger == type) {
       j.record(&fare_trace::passenger_area, own);
-      return own->amount;
+      return std::min(own->amount, adult.executed);
     }
   }
   if (auto const* const rule = rule_for(prices, j, type, sold_on)) {
@@ -75,9 +75,14 @@ minor_units price_for(tariff const& prices,
     return adult.executed;
   }
   j.record(&fare_trace::discount, &*rate);
-  auto const cut = minor_units{count(adult.executed) * rate->percent / 100};
-  auto const price = rounded(cut, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
-  return price == minor_units{} ? cut : price;  // a discount is not rounded to a free journey
+  return share_of_fare(prices, adult.executed, rate->percent);
+}
+
+minor_units share_of_fare(tariff const& prices, minor_units fare, std::int32_t percent) {
+  auto const exact = minor_units{count(fare) * percent / 100};
+  auto const price = rounded(exact, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
+  auto const overshoots = percent < 100 ? price > fare : price < fare;
+  return percent == 100 || overshoots || price == minor_units{} ? exact : price;
 }
 
 }  // namespace chepiao

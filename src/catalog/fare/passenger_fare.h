@@ -20,4 +20,8 @@ minor_units price_for(tariff const&,
                       std::optional<service_day> sold_on,
                       adult_fare const&);
 
+// `percent` of a fare, rounded to the tariff's step. Rounding never makes a reduced fare dearer
+// than the full one or free, nor a raised fare cheaper.
+minor_units share_of_fare(tariff const&, minor_units fare, std::int32_t percent);
+
 }  // namespace chepiao

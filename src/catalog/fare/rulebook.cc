@@ -64,13 +64,23 @@ after_sale_rules const& rulebook::choose(service const& s,
                                          station_id to,
                                          service_day sale_day,
                                          timetable const&,
-                                         std::string_view channel) const {
+                                         std::string_view channel,
+                                         std::string_view product) const {
+  auto const fits = [&](after_sale_rules const& set) {
+    auto const& wanted = set.selector;
+    return covers(set.sold, sale_day) && (wanted.channel.empty() || wanted.channel == channel) &&
+           fits_one(wanted.kinds, {s.kind}) && fits_one(wanted.numbers, s.numbers) &&
+           fits_stations(wanted, from, to);
+  };
+  for (auto const& set : sets) {
+    if (std::ranges::count(set.selector.products, product) > 0 && fits(set)) {
+      return set;
+    }
+  }
   auto const* last_for_all = static_cast<after_sale_rules const*>(nullptr);
   for (auto const& set : sets) {
     auto const& wanted = set.selector;
-    if (covers(set.sold, sale_day) && (wanted.channel.empty() || wanted.channel == channel) &&
-        fits_one(wanted.kinds, {s.kind}) && fits_one(wanted.numbers, s.numbers) &&
-        fits_stations(wanted, from, to)) {
+    if (wanted.products.empty() && fits(set)) {
       return set;
     }
     if (wanted.fits_all() && (last_for_all == nullptr || last_for_all->sold.from < set.sold.from)) {

@@ -26,13 +26,14 @@ struct rulebook {
 
   // The first set that is for this sale. Where none is valid that day: the one for all sales whose
   // time is the last to begin. A book has one of those. `channel`: who sells; sets that are for one
-  // channel fit no other.
+  // channel fit no other. Sets that name the product go before those that name none.
   after_sale_rules const& choose(service const&,
                                  station_id from,
                                  station_id to,
                                  service_day sale_day,
                                  timetable const&,
-                                 std::string_view channel = {}) const;
+                                 std::string_view channel = {},
+                                 std::string_view product = {}) const;
 
   // Fills in the ids of stations and the festivals. Codes that the timetable does not know fit no
   // journey.

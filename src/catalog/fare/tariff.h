@@ -14,6 +14,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/io.h"
 #include "platform/base/money.h"
+#include "platform/base/product_terms.h"
 #include "platform/base/result.h"
 #include "platform/base/passenger_type.h"
 
@@ -31,6 +32,21 @@ struct distance_rate {
 struct passenger_rate {
   passenger_type type{};
   std::int32_t percent = 100;
+};
+
+// A passenger type that the operator has defined, or one of the four built-in types that the
+// operator has described.
+struct passenger_category {
+  coded_name name;
+  std::int32_t percent = 100;  // of the adult price; a built-in type has a passenger_rate instead
+  std::optional<std::int32_t> age_min{};  // in whole years on the day of travel, included
+  std::optional<std::int32_t> age_max{};  // included
+  std::string proof_zh{};                 // what the passenger must carry
+  std::string proof_en{};
+  // Without these two, the selling settings decide for children and students.
+  std::optional<bool> needs_companion{};
+  std::optional<std::int32_t> trips_per_year{};  // 0: any number
+  friend bool operator==(passenger_category const&, passenger_category const&) = default;
 };
 
 // An exact price for a pair of stations; goes before any rate.
@@ -61,6 +77,7 @@ struct tariff {
   std::vector<fare_multiplier> multipliers;
   std::vector<passenger_rule> rules;
   executed_rules executed;
+  std::vector<passenger_category> categories;  // in the order in which they are shown
 
   void build_index();
 

@@ -10,6 +10,31 @@
 namespace chepiao {
 namespace {
 
+void write_category(passenger_category const& in, auto& out) {
+  out.set_code(in.name.code);
+  out.set_name_zh(in.name.name_zh);
+  out.set_name_en(in.name.name_en);
+  out.set_percent(in.percent);
+  out.set_proof_zh(in.proof_zh);
+  out.set_proof_en(in.proof_en);
+  if (in.age_min) out.set_age_min(*in.age_min);
+  if (in.age_max) out.set_age_max(*in.age_max);
+  if (in.needs_companion) out.set_needs_companion(*in.needs_companion);
+  if (in.trips_per_year) out.set_trips_per_year(*in.trips_per_year);
+}
+
+passenger_category read_category(auto const& in) {
+  auto out = passenger_category{.name = {in.code(), in.name_zh(), in.name_en()},
+                                .percent = in.percent(),
+                                .proof_zh = in.proof_zh(),
+                                .proof_en = in.proof_en()};
+  if (in.has_age_min()) out.age_min = in.age_min();
+  if (in.has_age_max()) out.age_max = in.age_max();
+  if (in.has_needs_companion()) out.needs_companion = in.needs_companion();
+  if (in.has_trips_per_year()) out.trips_per_year = in.trips_per_year();
+  return out;
+}
+
 // File: magic, SHA-256 of the rest, then the message.
 constexpr auto kMagic = std::string_view{"chepiao tariff 1"};
 constexpr auto kFileMax = std::uint64_t{1} << 30;
@@ -34,6 +59,9 @@ fare::v1::Tariff to_message(tariff const& t) {
     auto& out = *message.add_passengers();
     out.set_type(std::to_underlying(passenger.type));
     out.set_percent(passenger.percent);
+  }
+  for (auto const& category : t.categories) {
+    write_category(category, *message.add_categories());
   }
   for (auto const& pair : t.pairs) {
     auto& out = *message.add_pairs();
@@ -62,6 +90,9 @@ tariff from_message(fare::v1::Tariff const& message) {
   for (auto const& passenger : message.passengers()) {
     t.passengers.push_back(
         {.type = static_cast<passenger_type>(passenger.type()), .percent = passenger.percent()});
+  }
+  for (auto const& category : message.categories()) {
+    t.categories.push_back(read_category(category));
   }
   for (auto const& pair : message.pairs()) {
     t.pairs.push_back({.kind = pair.kind(),

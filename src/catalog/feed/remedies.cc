@@ -77,6 +77,7 @@ constexpr auto kImportRemedies = std::to_array<coded_words>({
      {"Correct the rows that were rejected, and import again.", "请更正被拒绝的行后重新导入。"}},
     {"bad_network bad_fares bad_fare_map bad_formations bad_rules bad_quotas sale_times "
      "change_table bad_forecasts bad_transfer_times bad_sale_times bad_invoice_terms bad_settings "
+     "bad_products "
      "bad_transfer_value too_many_areas",
      {"Correct the file at the place that is named.", "请更正文件中提示的位置。"}},
     {"bad_transfer_type", {"Use a transfer_type from 0 to 5.", "transfer_type 应为 0 至 5。"}},
@@ -231,6 +232,7 @@ constexpr auto kImportRemedies = std::to_array<coded_words>({
      {"Write a whole number. Amounts are in the minor unit: 55300 for 553.00.",
       "请填写整数。金额以最小货币单位计，例如 553.00 元写作 55300。"}},
     {"bad_percent", {"Write a whole number from 0 to 100.", "请填写 0 至 100 的整数。"}},
+    {"bad_passenger_type", {"Correct the column that is named.", "请更正所指出的列。"}},
     {"bad_band overlapping_band",
      {"Give each band a range of kilometres that overlaps no other, and a berth of lower, middle, "
       "upper or none.",

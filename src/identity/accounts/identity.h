@@ -72,6 +72,7 @@ struct traveller {
   document_type document{};
   std::string document_number;
   passenger_type type{};
+  std::string category{};  // the code of one of the operator's own types; then `type` is adult
 };
 
 struct known_traveller {
@@ -85,6 +86,7 @@ struct masked_traveller {
   document_type document{};
   std::string masked_number;
   passenger_type type{};
+  std::string category{};  // as in traveller; only of a saved one
 };
 
 struct identity_options {

@@ -184,7 +184,8 @@ class rule_set_collection final : public rule_file_collection {
   }
 
   static bool has_conditions(boost::json::object const& set) {
-    constexpr auto kConditions = std::array{"kinds", "numbers", "stations", "pairs", "channel"};
+    constexpr auto kConditions =
+        std::array{"kinds", "numbers", "stations", "pairs", "channel", "products"};
     return std::ranges::any_of(kConditions, [&](char const* name) {
       auto const* const value = field_reader{set}.find(name);
       return value != nullptr && !(value->is_array() && value->get_array().empty());

@@ -30,6 +30,7 @@ inline constexpr auto kBundleTexts = std::to_array<bundle_text>({
     {"sale_times", "sale_times.csv", &catalog_bundle::sale_times},
     {"invoice_terms", "invoices.toml", &catalog_bundle::invoice_terms},
     {"settings", "selling.toml", &catalog_bundle::settings},
+    {"products", "products.toml", &catalog_bundle::products},
 });
 
 struct bundle_file {

@@ -63,6 +63,10 @@ parsed_texts parse_texts(catalog_snapshot& out) {
         read_table_text(out.schedule(), content.sale_times, "sale_times.csv", read_sale_times);
   });
   parse("invoice_terms", content.invoice_terms, [&] { invoice_terms_of(content); });
+  parse("products", content.products, [&] {
+    out.products = product_book::parse(content.products, "products.toml");
+    out.products.bind(out.schedule(), out.prices());
+  });
   selling_settings::parse(content.settings, problems).apply_to(out.limits, out.changes);
   return parsed;
 }

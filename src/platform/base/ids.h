@@ -39,6 +39,8 @@ enum class document_hash : std::uint64_t {};
 // A version of one product's after-sale rules, as the ticket keeps it. 0: sold before there were
 // any.
 enum class rule_set_id : std::uint16_t {};
+// A voucher. It is not its code, which is secret: that is the id with a signature.
+enum class voucher_id : std::uint64_t {};
 
 // A service on one service day: the thing that has stock. Text form "<service>-<yyyymmdd>", e.g.
 // "1042-20261122".

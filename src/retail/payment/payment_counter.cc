@@ -17,6 +17,7 @@ std::optional<payment::brand> brand_of(payment_method method) {
     case payment_method::sandbox:
     case payment_method::counter:
     case payment_method::balance:
+    case payment_method::voucher:
       return std::nullopt;
   }
   std::unreachable();

@@ -38,7 +38,8 @@ void book::index_order(std::uint32_t slot) {
 }
 
 void book::occupy(ticket_row const& t) {
-  if (!takes_room(t.place)) {
+  count_products(t, 1);
+  if (!takes_room(t.place) || t.borrows_place) {
     return;
   }
   auto& stock = departures_[t.departure].stock;
@@ -64,7 +65,9 @@ void book::give(std::uint32_t ticket) {
   auto const& t = tickets_[ticket];
   auto& to = departures_[t.departure];
   CHECK(to.live_tickets > 0);
-  if (to.stock && takes_room(t.place)) {  // else it is closed, and nobody will sit there
+  count_products(t, -1);
+  // Without stock it is closed, and nobody will sit there.
+  if (to.stock && takes_room(t.place) && !t.borrows_place) {
     auto const position = to.stock->class_position(t.place_class);
     CHECK(position.has_value());
     if (t.place == ticket_place::seat) {
@@ -85,7 +88,8 @@ void book::give(std::uint32_t ticket) {
 // Nobody travels with the ticket: a student's journey is not used up.
 void book::unsell(std::uint32_t ticket) {
   auto const& t = tickets_[ticket];
-  if (t.type == passenger_type::student) {
+  count_pass(t, -1);
+  if (counts_trips(t)) {
     conduct_.remove_student_day(t.document, departures_[t.departure].id.day + t.boards_after);
   }
   if (departures_[t.departure].route.run && is_not_run(ticket)) {
@@ -150,6 +154,7 @@ ticket_row book::row_of(held_ticket const& held) {
   row.set_terms(held.public_price, held.rules, held.marks);
   row.departure = slot_of(held.departure);
   CHECK(row.departure != kNone);
+  row.offer = offers_.acquire(held.offer);
   row.from = held.from;
   row.to = held.to;
   row.seat = held.seat;
@@ -162,15 +167,17 @@ ticket_row book::row_of(held_ticket const& held) {
   return row;
 }
 
-void book::add_tickets(std::uint32_t order, std::vector<held_ticket> const& tickets) {
+void book::add_tickets(std::uint32_t order, std::vector<held_ticket> const& tickets, bool borrow) {
   CHECK(!tickets.empty() && tickets.size() <= kTicketsPerOrderMax);
   auto const first = tickets_.add(tickets.size());
   orders_[order].first_ticket = first;
   orders_[order].tickets = static_cast<std::uint8_t>(tickets.size());
   for (auto i = std::uint32_t{0}; i < tickets.size(); ++i) {
-    auto const row = row_of(tickets[i]);
+    auto row = row_of(tickets[i]);
+    row.borrows_place = borrow;
     tickets_.set(first + i, row);
-    if (row.type == passenger_type::student) {
+    count_pass(row, 1);
+    if (counts_trips(row)) {
       conduct_.add_student_day(row.document, tickets[i].departure.day + row.boards_after);
     }
     take(row);
@@ -217,7 +224,12 @@ void book::apply(order_reserved const& e, instant at) {
   } else if (e.promo) {
     promos_.take(slot, e.account, *e.promo);
   }
-  add_tickets(slot, e.tickets);
+  auto const keeps_places = e.replaces && e.replaces->keeps_places;
+  if (keeps_places) {
+    CHECK(e.replaces->tickets.size() == e.tickets.size() && e.replaces->others.empty());
+    supplements_[slot].keeps_places = true;
+  }
+  add_tickets(slot, e.tickets, keeps_places);
 }
 
 void book::apply(order_waitlisted const& e, instant at) {
@@ -229,6 +241,9 @@ void book::apply(order_waitlisted const& e, instant at) {
                       .deposit = e.deposit,
                       .added = e.added});
   ++accounts_[orders_[slot].account].waiting;
+  if (e.promo) {
+    promos_.take(slot, e.account, *e.promo);
+  }
   if (e.admitted) {
     halls_.use(*e.admitted);
   }
@@ -259,9 +274,12 @@ void book::give_up(std::uint32_t slot, order_status next, instant at) {
       unsell(o.first_ticket + i);
     }
     abandon_change(slot, at);
-    if (exchanges_.find(slot) == nullptr) {
-      promos_.give_back(slot, owner(o));
+    if (auto const redeemed = supplement(slot).vouchers.redeemed; redeemed > minor_units{}) {
+      pay_back(slot, ledger_account::customer_funds, redeemed, at);
     }
+  }
+  if (exchanges_.find(slot) == nullptr) {
+    promos_.give_back(slot, owner(o));
   }
   --accounts_[o.account].open;
   note_if_over(slot, at);
@@ -291,7 +309,7 @@ void book::apply(payment_captured const& e, instant) {
   auto& o = orders_[slot];
   o.method = e.method;
   o.is_provider_test = e.is_test;
-  if (exchanges_.find(slot) == nullptr) {
+  if (!waits && exchanges_.find(slot) == nullptr) {
     promos_.mark_paid(slot);
   }
   ledger_.transfer(money(o), source_of(e.method), ledger_account::customer_funds, e.amount);
@@ -314,6 +332,9 @@ void book::apply(tickets_changed const& e, instant at) {
   CHECK(e.old_order == change.old_order && e.others == change.others);
   CHECK(e.credit == change.credit && e.returned == change.left_over(price));
   exchanges_.complete(slot);
+  if (supplement(slot).keeps_places) {
+    hand_over_places(slot, change);
+  }
   for (auto const& part : change.parts()) {
     auto const old = existing(part.order);
     for (auto const index : ticket_indices(part.tickets)) {
@@ -351,6 +372,7 @@ void book::apply(order_granted const& e, instant at) {
   move_on(o, order_status::ticketed);
   --accounts_[o.account].waiting;
   CHECK(total(o) + e.returned == deposit);
+  promos_.grant(slot, owner(o), e.discount);
   ledger_.transfer(money(o), ledger_account::customer_funds, ledger_account::revenue, total(o));
   pay_back(slot, ledger_account::customer_funds, e.returned, at);
 }
@@ -399,7 +421,10 @@ void book::apply(tickets_refunded const& e, instant at) {
   for (auto const index : e.tickets) {
     unsell(o.first_ticket + index);
   }
-  pay_back(slot, ledger_account::revenue, e.amount, at);
+  give_back(slot, ledger_account::revenue, e.amount, e.voucher, at);
+  if (e.reclaimed > minor_units{}) {
+    supplements_[slot].reclaimed += e.reclaimed;
+  }
   ledger_.transfer(money(o), ledger_account::revenue, ledger_account::fees, e.fee);
   note_gone(slot, {.tickets = mask, .amount = e.amount}, at);
 }

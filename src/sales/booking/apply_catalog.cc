@@ -49,7 +49,7 @@ void book::rename_departure(std::uint32_t slot, departure_id to) {
   auto& row = departures_[slot];
   CHECK(slot_of(to) == kNone);
   for (auto const each : to.day != row.id.day ? live_tickets_on(row) : std::vector<ticket_ref>{}) {
-    if (auto const t = ticket(orders_[each.order], each.index); t.type == passenger_type::student) {
+    if (auto const t = ticket(orders_[each.order], each.index); counts_trips(t)) {
       conduct_.remove_student_day(t.document, row.id.day + t.boards_after);
       conduct_.add_student_day(t.document, to.day + t.boards_after);
     }
@@ -79,7 +79,7 @@ void book::update_ticket(departure_revised::ticket_update const& to, std::uint32
   auto const& row = departures_[departure];
   auto t = tickets_[slot];
   CHECK(to.from < to.to && std::to_underlying(to.to) < row.stops && to.boards_after < 128);
-  if (t.type == passenger_type::student && t.boards_after != to.boards_after) {
+  if (counts_trips(t) && t.boards_after != to.boards_after) {
     conduct_.remove_student_day(t.document, row.id.day + t.boards_after);
     conduct_.add_student_day(t.document, row.id.day + to.boards_after);
   }

@@ -14,6 +14,9 @@ void book::pay_back(std::uint32_t slot, ledger_account from, minor_units amount,
   if (back.to_balance > minor_units{}) {
     ledger_.transfer(money(o), from, ledger_account::balances, back.to_balance);
   }
+  if (back.to_vouchers > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::vouchers, back.to_vouchers);
+  }
   if (back.due > minor_units{}) {
     ledger_.transfer(money(o), from, ledger_account::payouts, back.due);
   }

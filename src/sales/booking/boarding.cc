@@ -36,7 +36,8 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
                        .coach = names.coach,
                        .label = names.label,
                        .checked_in = t.checked_in,
-                       .is_test = is_test_order(*this, slot, o.status)});
+                       .is_test = is_test_order(*this, slot, o.status),
+                       .offer = offer(t)});
       }
     }
   }

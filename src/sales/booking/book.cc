@@ -42,6 +42,9 @@ account_row book::account(account_id id) const {
 }
 
 minor_units book::total(order_row const& o) const {
+  if (auto const* const card = o.tickets == 0 ? cards_.find(slot_of(o.id)) : nullptr) {
+    return card->terms.price;
+  }
   auto sum = minor_units{};
   for (auto i = std::size_t{0}; i < o.tickets; ++i) {
     sum += ticket(o, i).price();
@@ -50,12 +53,13 @@ minor_units book::total(order_row const& o) const {
 }
 
 minor_units book::due(std::uint32_t slot) const {
+  auto const redeemed = supplement(slot).vouchers.redeemed;
   if (auto const* const waits = waiting_.find(slot); waits != nullptr) {
-    return waits->deposit;
+    return waits->deposit - redeemed;
   }
   auto const price = total(orders_[slot]);
   auto const* const change = exchanges_.find(slot);
-  return change == nullptr ? price : change->due(price);
+  return (change == nullptr ? price : change->due(price)) - redeemed;
 }
 
 std::uint64_t book::refunded_by(std::uint32_t slot, std::size_t refunds) const {
@@ -128,7 +132,9 @@ std::vector<std::uint32_t> book::expired_by(instant now, std::size_t max) const 
 }
 
 std::optional<instant> book::next_closing() const {
-  return closings_.empty() ? std::nullopt : std::optional{closings_.begin()->first};
+  auto const card = cards_.next_closing();
+  return closings_.empty() ? card
+                           : std::min(closings_.begin()->first, card.value_or(instant::max()));
 }
 
 std::vector<departure_id> book::closing_by(instant now, std::size_t max) const {
@@ -173,6 +179,10 @@ bool book::may_leave(std::uint32_t slot) const {
     case order_status::changed:
       return true;
     case order_status::ticketed:
+      if (o.tickets == 0) {
+        auto const* const card = cards_.find(slot);
+        return card == nullptr || !card->is_open;
+      }
       for (auto i = std::size_t{0}; i < o.tickets; ++i) {
         if (departure(ticket(o, i)).stock) {
           return false;
@@ -189,7 +199,10 @@ bool book::may_leave(std::uint32_t slot) const {
 
 namespace {
 
-held_ticket told(ticket_row const& t, departure_id departure, printed_seats::names const& printed) {
+held_ticket told(ticket_row const& t,
+                 departure_id departure,
+                 printed_seats::names const& printed,
+                 shared_offer const& offer) {
   return {.passenger = t.passenger,
           .document = t.document,
           .type = t.type,
@@ -206,7 +219,8 @@ held_ticket told(ticket_row const& t, departure_id departure, printed_seats::nam
           .boards_after = t.boards_after,
           .public_price = t.public_price(),
           .rules = t.rules(),
-          .marks = t.marks()};
+          .marks = t.marks(),
+          .offer = offer};
 }
 
 // The order was paid for and nobody travels.
@@ -236,7 +250,12 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                         .replaces = {},
                         .waits_for = {},
                         .is_test = is_test_order(*this, slot, status),
-                        .promo = promos_.use_of(slot)};
+                        .promo = promos_.use_of(slot),
+                        .vouchers = supplement(slot).vouchers};
+  if (auto const* const card = cards_.find(slot)) {
+    out.card = card_view{.terms = card->terms, .rides_used = card->rides_used};
+    out.returned = status == order_status::refunded ? supplement(slot).card_returned : minor_units{};
+  }
   if (auto const* const row = waiting_.find(slot); row != nullptr) {
     out.waits_for = waiting_view{.passengers = row->passengers,
                                  .wishes = row->wishes,
@@ -258,7 +277,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                                  .fee = change->fee,
                                  .others = change->others,
                                  .rebooks = change->rebooks,
-                                 .booking = booking_id(*this, slot)};
+                                 .booking = booking_id(*this, slot),
+                                 .keeps_places = supplement(slot).keeps_places};
     if (status != order_status::reserved && !ended_unused(status)) {
       out.returned = change->left_over(out.total);
     }
@@ -279,7 +299,7 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
     auto const& t = ticket(o, i);
     auto const* const history = find_history(o.first_ticket + i);
     auto const id = history != nullptr ? history->latest.departure : departure(t).id;
-    out.tickets.push_back(told(t, id, printed_[t.printed()]));
+    out.tickets.push_back(told(t, id, printed_[t.printed()], offer(t)));
     out.routes.push_back(route_of(o, i));
   }
   return out;

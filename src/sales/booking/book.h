@@ -16,6 +16,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/booking/cards.h"
 #include "sales/booking/catalog_state.h"
 #include "sales/booking/conduct.h"
 #include "sales/booking/disruptions.h"
@@ -26,7 +27,9 @@
 #include "sales/booking/hold_queue.h"
 #include "sales/booking/itinerary_pool.h"
 #include "sales/booking/ledger.h"
+#include "sales/booking/offer_pool.h"
 #include "sales/booking/order_row.h"
+#include "sales/booking/order_supplement.h"
 #include "sales/booking/printed_seats.h"
 #include "sales/booking/promo_codes.h"
 #include "sales/booking/slot_index.h"
@@ -110,12 +113,18 @@ class book {
   minor_units worth(ticket_set const&) const;
   departure_row const& departure(ticket_row const& t) const { return departures_[t.departure]; }
   printed_seats::names const& printed(ticket_row const& t) const { return printed_[t.printed()]; }
+  shared_offer const& offer(ticket_row const& t) const { return offers_[t.offer]; }
+  bool has_offers() const { return !offers_.empty(); }  // any ticket
+  // Whether it counts against a limit on its passenger's trips.
+  bool counts_trips(ticket_row const& t) const {
+    return t.type == passenger_type::student || (t.offer != 0 && offer(t)->counts_trips);
+  }
   account_id owner(order_row const& o) const { return accounts_[o.account].id; }
   account_row account(account_id) const;  // zeros for one without orders
   currency money(order_row const& o) const { return currencies_[o.money]; }
-  minor_units total(order_row const&) const;  // of its tickets
+  minor_units total(order_row const&) const;  // of its tickets, or its card
   // What is to be paid for an order that is not paid: its tickets, or what they cost beyond those
-  // that they replace, or the deposit of one that waits for seats.
+  // that they replace, or the deposit of one that waits for seats; less what vouchers have paid.
   minor_units due(std::uint32_t slot) const;
   // Bit i: ticket i is gone, refunded or changed.
   std::uint64_t refunded(std::uint32_t slot) const;
@@ -136,6 +145,8 @@ class book {
   std::optional<instant> unclosed_since() const { return unclosed_since_; }
   class halls const& halls() const { return halls_; }
   promo_codes const& promos() const { return promos_; }
+  class cards const& cards() const { return cards_; }
+  order_supplement supplement(std::uint32_t slot) const;
   catalog_state const& catalog() const { return catalog_; }
   // What ticket `index` of the order was sold as, and what has become of that.
   ticket_route route_of(order_row const&, std::size_t index) const;
@@ -170,7 +181,7 @@ class book {
   // were not paid, and orders that have waited for long enough expire.
   std::optional<instant> next_expiry() const;
   std::vector<std::uint32_t> expired_by(instant, std::size_t max) const;
-  std::optional<instant> next_closing() const;
+  std::optional<instant> next_closing() const;  // of a departure or a card
   std::vector<departure_id> closing_by(instant, std::size_t max) const;  // by time
   // Orders of which nothing can be asked any more: they are over, or their departures are closed,
   // and no key answers with them. The orders of a booking wait for each other. They leave in
@@ -236,6 +247,12 @@ class book {
   void apply(seats_blocked const&, instant at);
   void apply(order_affected const&, instant at);
   void apply(promo_code_defined const& e, instant at) { promos_.define(e, at); }
+  void apply(card_ordered const&, instant at);
+  void apply(card_issued const&, instant at);
+  void apply(card_refunded const&, instant at);
+  void apply(card_closed const&, instant at);
+  void apply(voucher_redeemed const&, instant at);
+  void apply(voucher_adjusted const&, instant at);
   // After each record: did money move?
   void note_transfers(instant at);
 
@@ -263,6 +280,10 @@ class book {
   void load_journey_changes(byte_reader&);
   // Since snapshot version 12.
   void load_archive_number(byte_reader& in) { till_.load_archive_number(in); }
+  // Since snapshot version 13: offers, cards, vouchers and supplements.
+  bool has_product_state() const;
+  void save_products(deferred_bytes&) const;
+  void load_products(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -288,9 +309,14 @@ class book {
   void run_only(departure_id, stop_index from, stop_index to);
   void index_order(std::uint32_t slot);
   std::uint32_t add_order(order_id, account_id, currency, instant at, instant pay_by);
-  void add_tickets(std::uint32_t order, std::vector<held_ticket> const&);
+  void add_tickets(std::uint32_t order, std::vector<held_ticket> const&, bool borrow = false);
   ticket_row row_of(held_ticket const&);
   void occupy(ticket_row const&);
+  void count_products(ticket_row const&, int step);
+  void count_pass(ticket_row const&, int step);
+  void hand_over_places(std::uint32_t slot, exchange_row const&);
+  void give_back(std::uint32_t slot, ledger_account from, minor_units amount, voucher_id, instant at);
+  void load_offers(byte_reader&);
   void take(ticket_row const&);
   void give(std::uint32_t ticket);
   void unsell(std::uint32_t ticket);
@@ -344,6 +370,9 @@ class book {
   till till_;
   class halls halls_;
   promo_codes promos_;
+  class cards cards_;
+  offer_pool offers_;
+  std::map<std::uint32_t, order_supplement> supplements_;  // by order slot
   std::optional<instant> unclosed_since_;
   catalog_state catalog_;
   std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot

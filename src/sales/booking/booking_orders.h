@@ -9,6 +9,8 @@
 
 namespace chepiao {
 
+constexpr auto kOrdersPerBookingMax = std::size_t{64};
+
 // The orders of a booking in the book. `slot` is that of any of them.
 
 // The first order's id.

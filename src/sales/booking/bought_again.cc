@@ -6,6 +6,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
@@ -24,11 +25,20 @@ order_id second_id(order_id old, payment_id payment) {
   return {high, in.get<std::uint64_t>()};
 }
 
-passenger_ref traveller_of(held_ticket const& t) {
-  return {.passenger = t.passenger,
-          .document = t.document,
-          .type = t.type,
-          .on_lap = t.place == ticket_place::lap};
+// Adds what the ticket has of products to its passenger and its leg, which is the last.
+void add_products(held_ticket const& t, hold_seats& wish) {
+  auto const who = std::ranges::find(wish.passengers, t.document, &passenger_ref::document);
+  if (who == wish.passengers.end()) {
+    return;
+  }
+  for (auto const& unit : t.offer->extras) {
+    who->extras.push_back({.code = unit.name.code, .legs = std::uint64_t{1} << t.leg});
+  }
+  if (t.offer->pass) {
+    who->pass = t.offer->pass->pass;
+  } else {
+    wish.legs.back().product = t.offer->product.code;
+  }
 }
 
 // Nothing for who stood or changed seats on the way: that is more than the same seats.
@@ -55,8 +65,10 @@ std::optional<hold_seats> same_wish(order_view const& old) {
       leg.seats.push_back({.coach = t.coach, .label = t.label});
     }
     if (t.leg == 0) {
-      wish.passengers.push_back(traveller_of(t));
+      wish.passengers.push_back(passenger_of(t));
+      wish.passengers.back().on_lap = t.place == ticket_place::lap;
     }
+    add_products(t, wish);
   }
   auto const all = wish.legs.size() * wish.passengers.size();
   return all == old.tickets.size() ? std::optional{std::move(wish)} : std::nullopt;

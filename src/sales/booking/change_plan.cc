@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/bundle_discounts.h"
+#include "sales/booking/changed_products.h"
+#include "sales/booking/check_capacity.h"
 #include "sales/booking/check_children.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/check_party.h"
@@ -12,6 +15,7 @@
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/leg_tickets.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/promo_discount.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/replaced_legs.h"
@@ -20,8 +24,6 @@
 
 namespace chepiao {
 namespace {
-
-constexpr auto kOrdersPerBookingMax = std::size_t{64};
 
 // A change that the operator caused costs nothing, and leaves no mark on the new ticket. Otherwise
 // the rules of every leg must allow it, and the dearest apply.
@@ -56,7 +58,7 @@ bool is_comparable_class(sale const& s,
   auto const fare_in = [&](class_seats const& of) {
     auto there = place;
     there.seats = &of;
-    auto const fare = leg_fare({s.rules, there, now, {}}, place.stops, old.who.type, 0, {});
+    auto const fare = leg_fare({s.rules, there, now, {}}, place.stops, old.who, 0, {});
     return fare ? fare->to_pay : ticket_row::kPriceMax;
   };
   return std::ranges::none_of(
@@ -65,13 +67,19 @@ bool is_comparable_class(sale const& s,
 }
 
 // Who sat on the lap of somebody who stays gets a place, and pays for it.
-std::vector<passenger_ref> party_of(std::vector<replaced_legs> const& old) {
+std::vector<passenger_ref> party_of(book const& b,
+                                    tariff const& prices,
+                                    std::vector<replaced_legs> const& old) {
   auto laps = std::ranges::count_if(
       old, [](replaced_legs const& one) { return one.who.type != passenger_type::child; });
   auto party = std::vector<passenger_ref>{};
   for (auto const& one : old) {
     party.push_back(one.who);
     party.back().on_lap = one.who.on_lap && laps-- > 0;
+    resolve_type(prices, party.back());  // a type that is no longer sold pays as an adult
+    if (auto const& pass = b.offer(b.ticket(one.legs.front().tickets.front()))->pass) {
+      party.back().pass = pass->pass;
+    }
   }
   return party;
 }
@@ -93,7 +101,12 @@ class change_planner {
                  change_tickets const& request,
                  std::vector<replaced_legs> const& old,
                  instant now)
-      : book_{b}, sale_{s}, request_{request}, old_{old}, now_{now}, party_{party_of(old)} {
+      : book_{b},
+        sale_{s},
+        request_{request},
+        old_{old},
+        now_{now},
+        party_{party_of(b, s.rules.prices, old)} {
     for (auto const& one : old) {
       add_to(given_back_, ticket_ids_in(one.live));
       add_to(plan_.replaces.rebooks, ticket_ids_in(one.lost));
@@ -121,12 +134,17 @@ class change_planner {
       TRY(add_tickets(sale_, plan_.places[i], party_, legs_[i], static_cast<std::uint8_t>(i),
                       field_of(i), now_, tickets));
     }
-    TRY(check_children_left(book_, sale_.rules.limits, {given_back_, tickets}));
+    TRY(check_children_left(book_, sale_.rules, {given_back_, tickets}));
+    for (auto i = std::size_t{0}; i < old_.size(); ++i) {
+      TRY(set_fares(i));
+    }
     plan_.cost.promo = keep_promo(book_, replaced_, tickets);
     plan_.pay_by = std::min(now_ + sale_.rules.limits.hold_time, fresh_.departs);
     for (auto i = std::size_t{0}; i < old_.size(); ++i) {
       TRY(add_cost(i));
     }
+    TRY(check_capacity(book_, sale_.rules, tickets, given_back_));
+    reclaim_discounts();
     plan_.cost.fee = plan_.replaces.fee + plan_.replaces.difference_fee;
     auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = plan_.cost.fee};
     plan_.cost.to_pay = row.due(total_price(tickets));
@@ -192,27 +210,77 @@ class change_planner {
                });
   }
 
+  // Changes name no channel, so products are sold as on the web.
+  pricing terms() const { return {book_, sale_.rules, plan_.places, sales_channel::web, now_}; }
+
+  // One for each leg.
+  std::vector<held_ticket> tickets_of(std::size_t passenger) const {
+    auto own = std::vector<held_ticket>{};
+    for (auto leg = std::size_t{0}; leg < legs_.size(); ++leg) {
+      own.push_back(plan_.cost.tickets[leg * party_.size() + passenger]);
+    }
+    return own;
+  }
+
+  void set_tickets(std::size_t passenger, std::vector<held_ticket> own) {
+    for (auto leg = std::size_t{0}; leg < legs_.size(); ++leg) {
+      plan_.cost.tickets[leg * party_.size() + passenger] = std::move(own[leg]);
+    }
+  }
+
+  result<void> set_fares(std::size_t passenger) {
+    auto const& old = old_[passenger];
+    auto const at = terms();
+    auto const products = changed_products{at, old, given_back_};
+    auto own = tickets_of(passenger);
+    TRY(products.set_fares(legs_, party_.size(), own));
+    auto const orders = booking_slots(book_, book_.slot_of(plan_.replaces.order)).size();
+    auto const is_same_way = fresh_.from == old.terms.from && fresh_.to == old.terms.to;
+    carry_bundle_discounts(
+        at, party_[passenger], products.old_tickets(), is_same_way || now_ < old.free_until,
+        static_cast<std::uint16_t>(kFirstBundleOfChanges + orders * kPartyMax + passenger), own);
+    set_tickets(passenger, std::move(own));
+    return {};
+  }
+
+  void reclaim_discounts() {
+    auto const reclaimed =
+        discounts_to_reclaim(book_, book_.slot_of(plan_.replaces.order),
+                             {.removed = given_back_, .excused = {}, .added = plan_.cost.tickets});
+    plan_.cost.reclaimed = reclaimed;
+    plan_.cost.lines.front().fee += reclaimed;
+    plan_.replaces.fee += reclaimed;
+  }
+
+  // An upgrade to another fare is the passenger's choice, also when the change itself is owed.
+  bool names_other_fare(std::size_t passenger) const {
+    auto const& first = old_[passenger].legs.front().tickets.front();
+    auto const& had = book_.offer(book_.ticket(first))->product.code;
+    return std::ranges::any_of(tickets_of(passenger), [&](held_ticket const& t) {
+      return !legs_[t.leg].product.empty() && t.offer->product.code != had;
+    });
+  }
+
   result<void> add_cost(std::size_t passenger) {
     auto const& old = old_[passenger];
-    auto const ticket_on = [&](std::size_t leg) -> held_ticket& {
-      return plan_.cost.tickets[leg * party_.size() + passenger];
-    };
-    auto own = std::vector<held_ticket>(legs_.size());
-    for (auto i = std::size_t{0}; i < own.size(); ++i) {
-      own[i] = ticket_on(i);
-    }
-    auto const excess = total_price(own) - old.terms.price - book_.worth(old.lost);
-    if (excess > minor_units{} && keeps_fare(passenger)) {
+    auto const at = terms();
+    auto const products = changed_products{at, old, given_back_};
+    auto own = tickets_of(passenger);
+    auto const old_fares = old.terms.price + book_.worth(old.lost) - products.old_extras_price();
+    auto const excess = total_price(own) - old_fares;
+    if (excess > minor_units{} && keeps_fare(passenger) && !names_other_fare(passenger)) {
       spread_discount(excess, own);
       plan_.cost.promo = promo_share(book_, replaced_);  // the old fare has the old discount
     }
+    TRY(products.add_extras(legs_, own));
     auto fresh = fresh_;
     fresh.price = total_price(own);
-    auto const cost = TRY(cost_of_replacing(old, fresh, now_));
-    for (auto i = std::size_t{0}; i < own.size(); ++i) {
-      ticket_on(i).price = own[i].price;
-      ticket_on(i).marks = to_byte(cost.marks);
+    auto cost = TRY(cost_of_replacing(old, fresh, now_));
+    cost.difference_fee = products.carry_forfeit(cost.difference_fee, own);
+    for (auto& t : own) {
+      t.marks = to_byte(cost.marks);
     }
+    set_tickets(passenger, std::move(own));
     plan_.replaces.fee += cost.fee;
     plan_.replaces.difference_fee += cost.difference_fee;
     plan_.cost.lines.push_back({.tickets = mask_in(old.live, plan_.replaces.order),

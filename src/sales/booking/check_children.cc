@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
@@ -21,6 +23,7 @@ struct remaining_ticket {
   stop_index to{};
   bool is_child = false;
   bool on_lap = false;
+  std::string category{};  // as in passenger_ref
   bool in_booking = false;
   // The slot of the unpaid order that decides whether it stays valid; kNone if there is none.
   std::uint32_t depends_on = book::kNone;
@@ -100,13 +103,17 @@ std::vector<std::uint32_t> live_orders_of_owner(book const& b,
 }
 
 template <typename Ticket>
-remaining_ticket remaining_from(Ticket const& t, departure_id departure, bool in_booking) {
+remaining_ticket remaining_from(Ticket const& t,
+                                shared_offer const& offer,
+                                departure_id departure,
+                                bool in_booking) {
   return {.departure = departure,
           .place_class = t.place_class,
           .from = t.from,
           .to = t.to,
           .is_child = t.type == passenger_type::child,
           .on_lap = t.place == ticket_place::lap,
+          .category = offer->passenger.code,
           .in_booking = in_booking};
 }
 
@@ -125,7 +132,7 @@ std::vector<remaining_ticket> remaining_tickets(book const& b,
                                                 departure_row const& departure) {
   auto out = std::vector<remaining_ticket>{};
   for (auto const& t : removal.replacements) {
-    out.push_back(remaining_from(t, t.departure, true));
+    out.push_back(remaining_from(t, t.offer, t.departure, true));
   }
   auto const first = b.slot_of(removal.tickets.front().order);
   auto const booking = booking_id(b, first);
@@ -136,8 +143,9 @@ std::vector<remaining_ticket> remaining_tickets(book const& b,
     for (auto i = std::size_t{0}; i < o.tickets; ++i) {
       if ((gone >> i & 1U) == 0) {
         auto const& t = b.ticket(o, i);
-        set_dependency(b, slot, i,
-                       out.emplace_back(remaining_from(t, b.departure(t).id, in_booking)));
+        set_dependency(
+            b, slot, i,
+            out.emplace_back(remaining_from(t, b.offer(t), b.departure(t).id, in_booking)));
       }
     }
   }
@@ -147,8 +155,7 @@ std::vector<remaining_ticket> remaining_tickets(book const& b,
 
 result<void> check_segments_of(ticket_row const& adult,
                                std::span<remaining_ticket const> remaining,
-                               sale_limits const& limits) {
-  auto const children_need_adults = limits.children == sale_limits::child_rule::accompanied;
+                               selling_rules const& rules) {
   for (auto at = std::to_underlying(adult.from); at < std::to_underlying(adult.to); ++at) {
     auto booking = segment_party{};
     auto account = segment_party{};
@@ -156,7 +163,8 @@ result<void> check_segments_of(ticket_row const& adult,
       if (t.place_class != adult.place_class || stop_index{at} < t.from || t.to <= stop_index{at}) {
         continue;
       }
-      auto const needs_adult = t.on_lap || (t.is_child && children_need_adults);
+      auto const needs_adult =
+          t.on_lap || (t.is_child && needs_companion(rules, passenger_type::child, t.category));
       account.add(t, needs_adult);
       if (t.in_booking) {
         booking.add(t, needs_adult);
@@ -175,7 +183,7 @@ result<void> check_segments_of(ticket_row const& adult,
 }  // namespace
 
 result<void> check_children_left(book const& b,
-                                 sale_limits const& limits,
+                                 selling_rules const& rules,
                                  ticket_removal const& removal) {
   auto remaining = std::vector<remaining_ticket>{};
   auto collected_for = book::kNone;  // the slot of a departure
@@ -188,7 +196,7 @@ result<void> check_children_left(book const& b,
       remaining = remaining_tickets(b, removal, b.departure(t));
     }
     if (std::ranges::any_of(remaining, &remaining_ticket::is_child)) {
-      TRY(check_segments_of(t, remaining, limits));
+      TRY(check_segments_of(t, remaining, rules));
     }
   }
   return {};

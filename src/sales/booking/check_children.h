@@ -5,7 +5,7 @@
 
 #include "platform/base/result.h"
 #include "sales/booking/book.h"
-#include "sales/command/sale_limits.h"
+#include "sales/booking/rules.h"
 #include "sales/event/event.h"
 
 namespace chepiao {
@@ -23,6 +23,6 @@ struct ticket_removal {
 //
 // Removing only children always passes, so an order that already breaks the rules can be refunded.
 // Refusals: child_alone, too_many_lap_children.
-result<void> check_children_left(book const&, sale_limits const&, ticket_removal const&);
+result<void> check_children_left(book const&, selling_rules const&, ticket_removal const&);
 
 }  // namespace chepiao

@@ -6,12 +6,15 @@
 #include <utility>
 
 #include "sales/booking/own_order.h"
+#include "sales/booking/passenger_rules.h"
+#include "sales/booking/passes.h"
+#include "sales/command/product_refusals.h"
 #include "sales/inventory/relay.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kPartySizeMax = static_cast<int>(kTogetherMax);
+constexpr auto kPartySizeMax = static_cast<int>(kPartyMax);
 
 std::string field(std::size_t passenger, char const* name) {
   return "passengers[" + std::to_string(passenger) + "]." + name;
@@ -77,20 +80,27 @@ bool is_travelled(book const& b, std::uint32_t slot, leg_place const& leg) {
 
 }  // namespace
 
-result<travel_party> check_party(hold_seats const& asked, sale_limits const& limits) {
+result<travel_party> check_party(book const& b, selling_rules const& rules, hold_seats const& asked) {
+  auto const& limits = rules.limits;
   auto const& all = asked.passengers;
   auto const passengers_max = std::min(limits.passengers_per_order_max, kPartySizeMax);
   if (all.empty()) return refuse(refusal_code::invalid_field, "passengers");
   if (std::cmp_greater(all.size(), passengers_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
-  TRY(check_documents(all));
-  TRY(check_legs_asked(asked, limits));
   auto party = travel_party(all.begin(), all.end());
-  auto laps = static_cast<std::size_t>(std::ranges::count_if(all, std::not_fn(is_child)));
+  TRY(resolve_types(rules.prices, party));
+  for (auto i = std::size_t{0}; i < party.size(); ++i) {
+    if (party[i].pass && !identify_holder(b, party[i], asked.channel)) {
+      return refuse(refusal_code::unknown_pass, field(i, "pass_id"));
+    }
+  }
+  TRY(check_documents(party));
+  TRY(check_legs_asked(asked, limits));
+  auto laps = static_cast<std::size_t>(std::ranges::count_if(party, std::not_fn(is_child)));
   for (auto i = std::size_t{0}; i < party.size(); ++i) {
     auto& who = party[i];
-    if (who.on_lap && !is_child(who)) {
+    if (who.on_lap && type_code(who.type, who.category) != "child") {
       return refuse(refusal_code::invalid_field, field(i, "on_lap"));
     }
     who.on_lap = who.on_lap && laps > 0;
@@ -105,8 +115,11 @@ result<void> check_company(book const& b,
                            std::span<passenger_ref const> party,
                            std::span<leg_place const> legs,
                            std::optional<order_id> accompanies) {
-  if (s.rules.limits.children == sale_limits::child_rule::alone ||
-      std::ranges::any_of(party, std::not_fn(is_child))) {
+  auto const is_dependent = [&](passenger_ref const& who) {
+    return needs_companion(s.rules, who.type, who.category);
+  };
+  if (std::ranges::any_of(party, std::not_fn(is_child)) ||
+      std::ranges::none_of(party, is_dependent)) {
     return {};
   }
   if (!accompanies) return refuse(refusal_code::child_alone, field(0, "type"));

@@ -15,12 +15,13 @@
 namespace chepiao {
 
 // Who travels together, as places are given to them.
-using travel_party = boost::container::static_vector<passenger_ref, kTogetherMax>;
+using travel_party = boost::container::static_vector<passenger_ref, kPartyMax>;
 
 // The passengers of an order: each adult has at most one child on the lap; further ones get a place
 // of their own and pay for it. Refusals: invalid_field (nobody, legs), too_many_passengers,
-// duplicate_passenger.
-result<travel_party> check_party(hold_seats const&, sale_limits const&);
+// unknown_pass, duplicate_passenger. Their types are resolved, and the holder of a pass travels on
+// its document.
+result<travel_party> check_party(book const&, selling_rules const&, hold_seats const&);
 
 // Has each child an adult who travels in the same class of the same departures, and as far? Of the
 // party, or of an order of the account that they accompany. Refusals: child_alone, unknown_order.

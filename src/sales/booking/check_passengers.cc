@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/student_trips.h"
 
@@ -65,7 +66,7 @@ std::vector<service_day> days_with(book const& b,
                                    overlooked_tickets overlooked) {
   auto days = b.habits().student_days(document);
   b.visit_tickets_of(document, [&](std::uint32_t slot, ticket_row const& t) {
-    if (t.type == passenger_type::student && overlooked.contains(slot)) {
+    if (b.counts_trips(t) && overlooked.contains(slot)) {
       auto const day = std::ranges::find(days, b.departure(t).id.day + t.boards_after);
       if (day != days.end()) {
         days.erase(day);
@@ -84,17 +85,17 @@ std::vector<service_day> days_with(book const& b,
 
 bool are_trips_used_up(book const& b,
                        selling_rules const& rules,
-                       document_hash document,
+                       passenger_ref const& who,
                        std::span<leg_place const> legs,
                        overlooked_tickets overlooked) {
-  auto const& limits = rules.limits;
-  if (limits.student_trips_per_year == 0) {
+  auto const most = trips_per_year(rules, who.type, who.category);
+  if (most == 0) {
     return false;
   }
-  auto const days = days_with(b, document, legs, overlooked);
+  auto const days = days_with(b, who.document, legs, overlooked);
   return std::ranges::any_of(legs, [&](leg_place const& leg) {
     auto const year = academic_year_of(boarding_day(*leg.train, leg.id, leg.stops.from));
-    return trips_in(days, year, limits.student_trip_days) > limits.student_trips_per_year;
+    return trips_in(days, year, rules.limits.student_trip_days) > most;
   });
 }
 
@@ -109,13 +110,12 @@ result<void> check_passengers(book const& b,
   auto const watched =
       s.rules.limits.documents == sale_limits::document_rule::one_journey_at_a_time;
   for (auto i = std::size_t{0}; i < party.size(); ++i) {
-    if (watched) {
+    if (watched || party[i].pass) {  // a pass must not reserve seats that its holder cannot use
       if (auto const no = conflict(b, s, party[i].document, legs, overlooked)) {
         return refuse(*no, field(i, "document_number"));
       }
     }
-    if (party[i].type == passenger_type::student &&
-        are_trips_used_up(b, s.rules, party[i].document, legs, overlooked)) {
+    if (are_trips_used_up(b, s.rules, party[i], legs, overlooked)) {
       return refuse(refusal_code::student_trips_used_up, field(i, "type"));
     }
   }

@@ -22,7 +22,7 @@ struct overlooked_tickets {
 // Would these journeys be more than a student may make in a year?
 bool are_trips_used_up(book const&,
                        selling_rules const&,
-                       document_hash,
+                       passenger_ref const&,
                        std::span<leg_place const>,
                        overlooked_tickets);
 

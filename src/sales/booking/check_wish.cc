@@ -7,9 +7,14 @@
 #include <string>
 #include <utility>
 
+#include "catalog/fare/refusals.h"
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_fares.h"
+#include "sales/booking/passenger_rules.h"
+#include "sales/booking/promo_discount.h"
+#include "sales/booking/ticket_pricing.h"
 #include "sales/booking/ticket_terms.h"
+#include "sales/command/product_refusals.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
@@ -35,14 +40,18 @@ struct party_fare {
 // As they would pay now; without a berth, for the dearest.
 result<party_fare> fare_of_party(moment_of_sale const& at,
                                  std::vector<passenger_ref> const& people,
+                                 product const& product,
                                  std::optional<seat_position> berth) {
   auto out = party_fare{};
   out.prices.reserve(people.size());
   auto const load = load_permille(at.place, at.place.stops);
   for (auto const& who : people) {
-    auto const fare = TRY(leg_fare(at, at.place.stops, who.type, load, berth));
+    auto const fare = TRY(leg_fare(at, at.place.stops, who, load, berth));
     out.public_price = fare.public_price;
-    out.prices.push_back(fare.to_pay);
+    out.prices.push_back(product_price(product, at.rules.prices, fare.to_pay));
+    if (out.prices.back() > ticket_row::kPriceMax) {
+      return refuse(refusal_code::no_fare, at.field("class"));
+    }
   }
   return out;
 }
@@ -60,6 +69,7 @@ constexpr auto kBerths = std::to_array<berth_kind>({
 // Nothing where all berths of the class cost the same, or it has none.
 result<std::vector<berth_fare>> fares_by_berth(moment_of_sale const& at,
                                                std::vector<passenger_ref> const& people,
+                                               product const& product,
                                                party_fare const& dearest) {
   auto out = std::vector<berth_fare>{};
   auto differ = false;
@@ -68,7 +78,7 @@ result<std::vector<berth_fare>> fares_by_berth(moment_of_sale const& at,
         at.place.seats->seats.end()) {
       continue;
     }
-    auto fare = TRY(fare_of_party(at, people, kind.position));
+    auto fare = TRY(fare_of_party(at, people, product, kind.position));
     differ = differ || fare != dearest;
     out.push_back(
         {.level = kind.level, .public_price = fare.public_price, .prices = std::move(fare.prices)});
@@ -81,8 +91,7 @@ result<void> check_trips(book const& b,
                          std::vector<passenger_ref> const& people,
                          leg_place const& leg) {
   for (auto i = std::size_t{0}; i < people.size(); ++i) {
-    if (people[i].type == passenger_type::student &&
-        are_trips_used_up(b, s.rules, people[i].document, std::span{&leg, 1}, {})) {
+    if (are_trips_used_up(b, s.rules, people[i], std::span{&leg, 1}, {})) {
       return refuse(refusal_code::student_trips_used_up,
                     "passengers[" + std::to_string(i) + "].type");
     }
@@ -96,6 +105,7 @@ result<checked_wish> check_wish(book const& b,
                                 sale const& s,
                                 wish_request const& wanted,
                                 std::vector<passenger_ref> const& people,
+                                product const& product,
                                 waiting_limit until,
                                 instant now,
                                 leg_field field) {
@@ -109,10 +119,18 @@ result<checked_wish> check_wish(book const& b,
     return refuse(refusal_code::too_many_passengers, field("class"));
   }
   TRY(check_trips(b, s, people, place));
-  auto const terms = terms_of(s.rules, place, now);
+  for (auto const& who : people) {
+    if (!is_offered(product, ride_of(s.rules.schedule, place),
+                    {s.rules.schedule.today(now),
+                     boarding_day(*place.train, place.id, place.stops.from),
+                     channel_name(sales_channel::web), type_code(who.type, who.category)})) {
+      return refuse(refusal_code::product_not_offered, "product");
+    }
+  }
+  auto const terms = terms_of(s.rules, place, now, product.name.code);
   auto const sale = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
-  auto fare = TRY(fare_of_party(sale, people, std::nullopt));
-  auto berths = TRY(fares_by_berth(sale, people, fare));
+  auto fare = TRY(fare_of_party(sale, people, product, std::nullopt));
+  auto berths = TRY(fares_by_berth(sale, people, product, fare));
   return checked_wish{.place = place,
                       .wish = {.departure = wanted.departure,
                                .place_class = wanted.place_class,
@@ -127,6 +145,30 @@ result<checked_wish> check_wish(book const& b,
                                .berths = std::move(berths),
                                .leg = leg_of(s.rules.schedule, *place.train, wanted.departure.day,
                                              wanted.from, wanted.to)}};
+}
+
+// Every berth gets the same amounts off, so that the discount does not depend on which is given.
+result<void> apply_promo(promo_terms const& terms, currency money, waiting_wish& wish) {
+  auto cheapest = std::vector<held_ticket>(wish.prices.size());
+  for (auto i = std::size_t{0}; i < cheapest.size(); ++i) {
+    cheapest[i].departure = wish.departure;
+    cheapest[i].boards_after = wish.boards_after;
+    cheapest[i].price = wish.prices[i];
+    for (auto const& berth : wish.berths) {
+      cheapest[i].price = std::min(cheapest[i].price, berth.prices[i]);
+    }
+  }
+  wish.discount = TRY(discount_on(terms, cheapest, money));
+  auto reduced = cheapest;
+  spread_discount(wish.discount, reduced);
+  for (auto i = std::size_t{0}; i < cheapest.size(); ++i) {
+    auto const off = cheapest[i].price - reduced[i].price;
+    wish.prices[i] = wish.prices[i] - off;
+    for (auto& berth : wish.berths) {
+      berth.prices[i] = berth.prices[i] - off;
+    }
+  }
+  return {};
 }
 
 minor_units price_of_party(waiting_wish const& wish) {

@@ -23,11 +23,15 @@ result<checked_wish> check_wish(book const&,
                                 sale const&,
                                 wish_request const&,
                                 std::vector<passenger_ref> const&,
+                                product const& fare,
                                 waiting_limit until,
                                 instant now,
                                 leg_field);
 
 // What the whole party pays, on the dearest berths.
 minor_units price_of_party(waiting_wish const&);
+
+// Takes the code's discount off the wish's prices. Refusals: those of discount_on.
+result<void> apply_promo(promo_terms const&, currency, waiting_wish&);
 
 }  // namespace chepiao

@@ -22,6 +22,11 @@ result<outcome> decide(book const&, sale const&, record_reversal const&, instant
 result<outcome> decide(book const&, sale const&, change_balance const&, instant now);
 result<outcome> decide(book const&, sale const&, refund_tickets const&, instant now);
 result<outcome> decide(book const&, sale const&, change_tickets const&, instant now);
+result<outcome> decide(book const&, sale const&, change_extras const&, instant now);
+result<outcome> decide(book const&, sale const&, order_card const&, instant now);
+result<outcome> decide(book const&, sale const&, redeem_voucher const&, instant now);
+result<outcome> decide(book const&, sale const&, issue_voucher const&, instant now);
+result<outcome> decide(book const&, sale const&, void_voucher const&, instant now);
 
 // For who had these seats, was let in to their sale, and paid a little late.
 result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant now);
@@ -30,6 +35,7 @@ result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant 
 result<quote_view> quote(book const&, sale const&, hold_seats const&, instant now);
 result<quote_view> quote(book const&, sale const&, refund_tickets const&, instant now);
 result<quote_view> quote(book const&, sale const&, change_tickets const&, instant now);
+result<quote_view> quote(book const&, sale const&, change_extras const&, instant now);
 
 // Waits for seats that are not free: an order that is INIT until its deposit is paid.
 result<outcome> decide(book const&, sale const&, join_waitlist const&, instant now);
@@ -49,7 +55,7 @@ result<outcome> decide(book const&, sale const&, widen_waitlist const&, instant 
 constexpr auto kExpiredPerRecordMax = std::size_t{256};
 result<outcome> decide(book const&, sale const&, expire_holds const&, instant now);
 
-// Closes departures whose run is over for good, and lets orders go of which nothing can be asked
+// Closes departures whose run is over for good and cards whose time is over, and lets orders go of which nothing can be asked
 // any more. Some at a time; no events when there are none.
 constexpr auto kClosedPerRecordMax = std::size_t{64};
 constexpr auto kSettledPerRecordMax = std::size_t{4096};

@@ -7,6 +7,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/check_capacity.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_operation.h"
@@ -139,7 +140,7 @@ bool travels_there(book const& b, document_hash who, departure_id there) {
 }
 
 // The tickets as they would be on another departure: the same people, class and price. Nothing when
-// one of them finds no seat there.
+// one of them finds no seat there, or no room for an extra.
 struct moved {
   std::vector<held_ticket> tickets;
   std::vector<event> openings;
@@ -182,7 +183,7 @@ std::optional<moved> move_to(
   }
   auto const seated = static_cast<std::size_t>(std::ranges::count_if(
       people, [](held_ticket const& t) { return t.place != ticket_place::lap; }));
-  if (seated == 0 || seated > kTogetherMax) {
+  if (seated == 0 || seated > kPartyMax) {
     return std::nullopt;
   }
   auto const found = find_seats(s, *place, leg_request{}, {.people = seated}, {});
@@ -198,6 +199,9 @@ std::optional<moved> move_to(
   auto next = seats.begin();
   for (auto& t : people) {
     t.departure = other;
+    if (!t.offer->product.code.empty()) {  // the operator owes the fare, whatever is left of it
+      t.offer.edit().is_outside_contingent = true;
+    }
     t.from = way->from;
     t.to = way->to;
     t.boards_after = static_cast<std::uint8_t>(
@@ -210,6 +214,9 @@ std::optional<moved> move_to(
       t.coach = made_up.coaches[seat.coach].number;
       t.label = seat.label;
     }
+  }
+  if (!check_capacity(b, s.rules, people, party)) {
+    return std::nullopt;
   }
   out.tickets = std::move(people);
   return out;

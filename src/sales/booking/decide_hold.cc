@@ -5,7 +5,9 @@
 
 #include <boost/container/small_vector.hpp>
 
+#include "sales/booking/bundle_discounts.h"
 #include "sales/booking/check_account.h"
+#include "sales/booking/check_capacity.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_party.h"
@@ -15,6 +17,7 @@
 #include "sales/booking/opening.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/promo_discount.h"
+#include "sales/booking/ticket_pricing.h"
 #include "sales/booking/wanted_tickets.h"
 
 namespace chepiao {
@@ -92,10 +95,51 @@ result<std::optional<order_cancelled>> ended_by(book const& b, hold_seats const&
   return order_cancelled{.order = o.id};
 }
 
+// A late payment names the seats again, which is not the buyer's choice of them.
+bool has_chosen_seat(product_book const& products,
+                     leg_request const& leg,
+                     passenger_ref const& who,
+                     held_ticket const& ticket,
+                     purpose what_for) {
+  if (what_for != purpose::once_more) {
+    return !leg.seats.empty();
+  }
+  return std::ranges::any_of(who.extras, [&](extra_request const& request) {
+    auto const* const extra = products.find(request.code, product_kind::extra);
+    return extra != nullptr && extra->category == extra_category::seat_choice &&
+           (request.legs >> ticket.leg & 1U) != 0;
+  });
+}
+
+result<void> price_order(pricing const& at,
+                         hold_seats const& asked,
+                         std::span<passenger_ref const> party,
+                         purpose what_for,
+                         order_reserved& order) {
+  TRY(set_fares(at, asked.legs, party, order.tickets));
+  add_bundle_discounts(at, party, order.tickets);
+  if (asked.promo) {
+    TRY(apply_promo_code(at.state.promos(), *asked.promo, at.now, order));
+  }
+  auto has_offers = false;
+  for (auto& ticket : order.tickets) {
+    auto const* const who = &*std::ranges::find(party, ticket.document, &passenger_ref::document);
+    if (!who->extras.empty()) {
+      auto const field = "passengers[" + std::to_string(who - party.data()) + "].extras";
+      TRY(add_extras(at, who->extras, {}, field, ticket));
+    }
+    if (has_chosen_seat(*at.rules.products, asked.legs[ticket.leg], *who, ticket, what_for)) {
+      add_seat_fee(at, ticket);
+    }
+    has_offers = has_offers || !ticket.offer.empty();
+  }
+  return has_offers ? check_capacity(at.state, at.rules, order.tickets) : result<void>{};
+}
+
 result<outcome> hold(
     book const& b, sale const& s, hold_seats const& asked, instant now, purpose what_for) {
   if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
-  auto const party = TRY(check_party(asked, s.rules.limits));
+  auto const party = TRY(check_party(b, s.rules, asked));
   auto const places = TRY(check_legs(b, s, asked, now));
   TRY(check_order_connects(s.rules, places, asked.channel));
   if (what_for == purpose::order) {
@@ -121,9 +165,7 @@ result<outcome> hold(
     TRY(add_tickets(s, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i), leg_field{i},
                     now, reserved.tickets, asked.channel));
   }
-  if (asked.promo) {
-    TRY(apply_promo_code(b.promos(), *asked.promo, now, reserved));
-  }
+  TRY(price_order({b, s.rules, places, asked.channel, now}, asked, party, what_for, reserved));
   if (asked.quoted) {
     TRY(check_quoted(asked.quoted, cost_of(reserved, now)));
   }
@@ -140,11 +182,13 @@ result<outcome> hold(
 
 // A hold without legs takes its passengers' seats, prices and deadline over from the unpaid order
 // `instead_of`, which ends in the same record. The other seats of that order become free. An order
-// with a promo code cannot be reduced: its discount was given for all of its tickets.
+// with a promo code or a discount cannot be reduced: it was given for all of its tickets.
 result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, instant now) {
   auto const slot = TRY(own_order(b, asked.instead_of.value(), asked.account));
   auto const old = b.view(slot, order_status{b.order(slot).status}, 0);
-  if (old.status != order_status::reserved || old.replaces || old.promo) {
+  auto const has_discount = [](held_ticket const& t) { return !t.offer->discounts.empty(); };
+  if (old.status != order_status::reserved || old.replaces || old.promo ||
+      std::ranges::any_of(old.tickets, has_discount)) {
     return refuse(refusal_code::not_cancellable, "instead_of");
   }
   if (now >= old.expires_at) return refuse(refusal_code::hold_expired);
@@ -173,7 +217,7 @@ result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, inst
   if (kept.size() != asked.legs.size() * asked.passengers.size()) {
     return refuse(refusal_code::invalid_field, "passengers");
   }
-  auto const party = TRY(check_party(asked, s.rules.limits));
+  auto const party = TRY(check_party(b, s.rules, asked));
   auto const places = TRY(check_legs(b, s, asked, now));
   TRY(check_company(b, s, asked.account, party, places, std::nullopt));
   return outcome{

@@ -11,8 +11,12 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/passenger_rules.h"
+#include "sales/booking/promo_discount.h"
 #include "sales/booking/quota_question.h"
+#include "sales/booking/ticket_pricing.h"
 #include "sales/booking/waiting_seats.h"
+#include "sales/command/product_refusals.h"
 
 namespace chepiao {
 namespace {
@@ -75,6 +79,37 @@ result<void> check_waiting_account(book const& b, sale const& s, account_id acco
   return {};
 }
 
+// Extras are added once there are tickets, and a pass reserves only seats that are free.
+result<std::vector<passenger_ref>> waiting_party(sale const& s, join_waitlist const& asked) {
+  auto party = asked.passengers;
+  TRY(resolve_types(s.rules.prices, party));
+  for (auto i = std::size_t{0}; i < party.size(); ++i) {
+    if (party[i].pass || !party[i].extras.empty()) {
+      return refuse(refusal_code::invalid_field, "passengers[" + std::to_string(i) +
+                                                     (party[i].pass ? "].pass_id" : "].extras"));
+    }
+  }
+  return party;
+}
+
+// The code must apply to one wish at least. Gives the highest discount.
+result<promo_use> discount_wishes(book const& b,
+                                  sale const& s,
+                                  join_waitlist const& asked,
+                                  instant now,
+                                  std::vector<checked_wish>& wishes) {
+  auto const& claim = asked.promo.value();
+  auto const terms = TRY(claim_promo_code(b.promos(), claim, asked.account, now));
+  auto use = promo_use{.code = claim.code};
+  auto last = result<void>{};
+  for (auto& each : wishes) {
+    last = apply_promo(terms, s.rules.schedule.money, each.wish);
+    use.discount = std::max(use.discount, each.wish.discount);
+  }
+  if (use.discount == minor_units{}) return std::unexpected{last.error()};
+  return use;
+}
+
 // Nobody ever held there: only a quota can be in the way.
 bool is_untouched_to_be_had(moment_of_sale const& at, std::size_t people) {
   auto const& place = at.place;
@@ -105,12 +140,16 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
   auto const& limits = s.rules.limits.waitlist;
   TRY(check_travellers(asked, limits));
   TRY(check_wishes(asked.wishes, limits));
-  TRY(check_company(b, s, asked.account, asked.passengers, {}, std::nullopt));
+  auto const party = TRY(waiting_party(s, asked));
+  auto const& fare = *TRY(find_fare(*s.rules.products, asked.product, "product"));
+  // Nobody knows whether a contingent will have room when seats come back.
+  if (fare.capacity) return refuse(refusal_code::product_not_offered, "product");
+  TRY(check_company(b, s, asked.account, party, {}, std::nullopt));
   auto wishes = std::vector<checked_wish>{};
   wishes.reserve(asked.wishes.size());
   for (auto i = std::size_t{0}; i < asked.wishes.size(); ++i) {
     wishes.push_back(
-        TRY(check_wish(b, s, asked.wishes[i], asked.passengers, asked.until, now, field_of(i))));
+        TRY(check_wish(b, s, asked.wishes[i], party, fare, asked.until, now, field_of(i))));
   }
   TRY(check_waiting_account(b, s, asked.account, now));
   if (b.slot_of(asked.order) != book::kNone) return refuse(refusal_code::invalid_field, "order");
@@ -125,6 +164,9 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
                                  .passengers = {},
                                  .wishes = {},
                                  .admitted = asked.admitted};
+  if (asked.promo) {
+    joined.promo = TRY(discount_wishes(b, s, asked, now, wishes));
+  }
   if (asked.added_trains) {
     joined.added =
         added_trains{.known = static_cast<std::uint32_t>(s.rules.schedule.services.size()),
@@ -149,8 +191,13 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
     joined.wishes.push_back(std::move(wish));
   }
   joined.pay_by = std::min(now + limits.pay_within, joined.ends_at);
-  for (auto const& who : asked.passengers) {
-    joined.passengers.push_back({who.passenger, who.document, who.type});
+  for (auto const& who : party) {
+    auto offer = offer_of_type(s.rules, who);
+    if (fare.name.code != kStandardFare || s.rules.products->has_own_default) {
+      offer.edit().product = fare.name;
+      offer.edit().is_outside_contingent = true;
+    }
+    joined.passengers.push_back({who.passenger, who.document, who.type, std::move(offer)});
   }
   out.events.emplace_back(std::move(joined));
   return out;

@@ -7,6 +7,9 @@ result<outcome> decide(book const& b, sale const&, close_departures const&, inst
   for (auto const id : b.closing_by(now, kClosedPerRecordMax)) {
     out.events.emplace_back(departure_closed{id});
   }
+  for (auto const slot : b.cards().closing_by(now, kClosedPerRecordMax)) {
+    out.events.emplace_back(card_closed{b.order(slot).id});
+  }
   return out;
 }
 

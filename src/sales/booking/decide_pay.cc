@@ -30,12 +30,7 @@ result<outcome> decide(book const& b, sale const& s, pay_order const& asked, ins
   auto const slot =
       TRY(at_counter ? any_order(b, asked.order) : own_order(b, asked.order, asked.account));
   auto const& o = b.order(slot);
-  if (o.status == order_status::expired) return refuse(refusal_code::hold_expired);
-  if (o.status != order_status::reserved && o.status != order_status::init) {
-    return refuse(refusal_code::not_payable);
-  }
-  if (now >= o.expires_at()) return refuse(refusal_code::hold_expired);
-  if (holds_cancelled_ride(b, slot)) return refuse(refusal_code::departure_cancelled);
+  TRY(check_payable(b, slot, now));
   auto const is_possible = at_counter ? asked.method == payment_method::counter
                                       : asked.method == payment_method::sandbox ||
                                             asked.method == payment_method::balance;

@@ -95,10 +95,7 @@ result<outcome> decide_settlement(payment_row const& row, settle_payout const& a
 result<outcome> decide(book const& b, sale const&, begin_payment const& asked, instant now) {
   auto const slot = TRY(own_order(b, asked.order, asked.account));
   auto const& o = b.order(slot);
-  if (o.status == order_status::expired) return refuse(refusal_code::hold_expired);
-  if (!is_unpaid(o.status)) return refuse(refusal_code::not_payable);
-  if (now >= o.expires_at()) return refuse(refusal_code::hold_expired);
-  if (holds_cancelled_ride(b, slot)) return refuse(refusal_code::departure_cancelled);
+  TRY(check_payable(b, slot, now));
   if (!is_provider(asked.method) || b.due(slot) <= minor_units{}) {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }

@@ -3,11 +3,14 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/bundle_discounts.h"
+#include "sales/booking/card_refund.h"
 #include "sales/booking/check_children.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/journey_rights.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/sandbox_orders.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
 
@@ -27,7 +30,7 @@ result<minor_units> fee_of(
   }
   auto const terms = terms_of(s.rules.schedule, b, o, index);
   if (auto const* const rules = rules_of(s.rules, b.ticket(o, index))) {
-    return refund_fee(*rules, terms, now);
+    return std::max(TRY(refund_fee(*rules, terms, now)), b.offer(b.ticket(o, index))->forfeit);
   }
   if (terms.departs <= now) return refuse(refusal_code::not_refundable);
   return minor_units{};
@@ -77,9 +80,16 @@ void add_refunded_ticket(refund_plan& to, ticket_id id, minor_units price, minor
   to.cost.to_return += price - fee;
 }
 
-result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& asked, instant now) {
-  auto const slot =
-      TRY(asked.waived ? any_order(b, asked.order) : own_order(b, asked.order, asked.account));
+result<std::uint32_t> order_to_refund(book const& b, refund_tickets const& asked) {
+  return asked.waived ? any_order(b, asked.order) : own_order(b, asked.order, asked.account);
+}
+
+bool is_card_refund(book const& b, std::uint32_t slot, refund_tickets const& asked) {
+  return b.cards().find(slot) != nullptr && asked.tickets.empty() && asked.booking_tickets.empty();
+}
+
+result<refund_plan> plan(
+    book const& b, sale const& s, std::uint32_t slot, refund_tickets const& asked, instant now) {
   auto const tickets = TRY(tickets_to_refund(b, slot, asked, now));
   auto const ids = ticket_ids_in(tickets);
   auto const may_share_a_right = std::ranges::any_of(ids, [&](ticket_id id) {
@@ -92,15 +102,28 @@ result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& ask
   out.cost.order = tickets.front().order;
   out.cost.money = b.money(b.order(slot));
   out.cost.asked_at = now;
+  auto excused = asked.waived ? tickets : without_fee;
+  for (auto const id : ids) {
+    if (b.has_offers() && now < fee_free_until(b, b.order(id.order), id.index)) {
+      add_to(excused, order_tickets{id.order, ticket_bit(id.index)});
+    }
+  }
+  auto to_reclaim = discounts_to_reclaim(b, slot, {.removed = tickets, .excused = excused});
   for (auto const id : ids) {
     auto const fee = TRY(asked.waived || has_ticket(without_fee, id)
                              ? fee_if_waived(b, b.ticket(id))
                              : fee_of(b, s, b.order(id.order), id.index, now));
-    add_refunded_ticket(out, id, b.ticket(id).price(), fee);
+    auto const price = b.ticket(id).price();
+    auto const reclaimed =
+        has_ticket(excused, id) ? minor_units{} : std::min(to_reclaim, price - fee);
+    to_reclaim = to_reclaim - reclaimed;
+    add_refunded_ticket(out, id, price, fee + reclaimed);
+    out.refunds.back().reclaimed += reclaimed;
+    out.cost.reclaimed += reclaimed;
   }
   // Staff decide for themselves: a waiver may be compensation for a journey that was made.
   if (!asked.waived) {
-    TRY(check_children_left(b, s.rules.limits, {tickets}));
+    TRY(check_children_left(b, s.rules, {tickets}));
   }
   TRY(check_quoted(asked.quoted, out.cost));
   return out;
@@ -109,11 +132,22 @@ result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& ask
 }  // namespace
 
 result<quote_view> quote(book const& b, sale const& s, refund_tickets const& asked, instant now) {
-  return TRY(plan(b, s, asked, now)).cost;
+  auto const slot = TRY(order_to_refund(b, asked));
+  if (is_card_refund(b, slot, asked)) {
+    return TRY(plan_card_refund(b, s, slot, asked, now)).cost;
+  }
+  return TRY(plan(b, s, slot, asked, now)).cost;
 }
 
 result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked, instant now) {
-  auto planned = TRY(plan(b, s, asked, now));
+  auto const slot = TRY(order_to_refund(b, asked));
+  if (is_card_refund(b, slot, asked)) {
+    auto const card = TRY(plan_card_refund(b, s, slot, asked, now));
+    return outcome{
+        .events = {card.refund},
+        .answer = recorded_result{.order = asked.order, .status = order_status::refunded}};
+  }
+  auto planned = TRY(plan(b, s, slot, asked, now));
   auto const first = b.slot_of(planned.cost.order);
   auto const after = b.refunded(first) | ticket_mask(planned.refunds.front().tickets);
   auto out = outcome{.events = {},
@@ -125,6 +159,11 @@ result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked
       refund.cause = refund_cause::waived;
       refund.staff = asked.waived->staff;
       refund.reason = asked.waived->reason;
+    }
+    if (asked.as_credit && refund.amount > minor_units{}) {
+      auto const own = b.slot_of(refund.order);
+      refund.voucher =
+          voucher_of(booking_id(b, own), is_test_order(b, own, order_status::ticketed));
     }
     out.events.emplace_back(std::move(refund));
   }

@@ -60,7 +60,8 @@ held_ticket ticket_for(waiting_row const& row, waiting_wish const& wish, std::si
           .label = {},
           .boards_after = wish.boards_after,
           .public_price = wish.public_price,
-          .rules = wish.rules};
+          .rules = wish.rules,
+          .offer = who.offer};
 }
 
 // The deposit was for the dearest berth.
@@ -106,7 +107,7 @@ order_granted grant(book const& b,
                     departure_row const& at,
                     next_in_line const& next) {
   auto const& row = *b.waitlist().find(next.order);
-  auto out = order_granted{.order = b.order(next.order).id, .tickets = {}, .returned = row.deposit};
+  auto out = order_granted{.order = b.order(next.order).id, .tickets = {}, .returned = row.deposit, .discount = next.wish->discount};
   for (auto i = std::size_t{0}; i < row.passengers.size(); ++i) {
     out.tickets.push_back(ticket_for(row, *next.wish, i));
     out.tickets.back().place = next.place;

@@ -114,7 +114,7 @@ class search {
     }
     auto first = who;
     first.people = seated;
-    for (auto i = seated; i < kTogetherMax; ++i) {
+    for (auto i = seated; i < kPartyMax; ++i) {
       first.children.reset(i);
     }
     return one_part(place_.stops, TRY(seats(place_.stops, first)));

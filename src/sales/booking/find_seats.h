@@ -18,7 +18,7 @@ namespace chepiao {
 // Who needs a place on a leg, in order.
 struct place_seekers {
   std::size_t people = 1;
-  std::bitset<kTogetherMax> children{};
+  std::bitset<kPartyMax> children{};
   quota_question quota{};
 };
 

@@ -119,7 +119,8 @@ bool depends_on_currency(book const& b, currency money) {
   b.waitlist().visit_rows([&](std::uint32_t slot, waiting_row const& row) {
     is_waiting = is_waiting || row.queued || b.order(slot).status == order_status::init;
   });
-  return b.live_tickets() > 0 || is_waiting ||
+  return b.live_tickets() > 0 || is_waiting || b.cards().has_open() ||
+         b.money_ledger().balance(money, ledger_account::vouchers) != minor_units{} ||
          b.money_ledger().balance(money, ledger_account::balances) != minor_units{};
 }
 

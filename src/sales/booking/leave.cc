@@ -89,6 +89,7 @@ void book::remove(std::uint32_t slot) {
       give(o.first_ticket + i);
     }
     histories_.erase(o.first_ticket + i);
+    offers_.release(ticket(o, i).offer);
     remove_ticket(ticket(o, i));
   }
   if (o.tickets > 0) {
@@ -100,6 +101,8 @@ void book::remove(std::uint32_t slot) {
   till_.release(o.id);
   exchanges_.forget(slot);
   promos_.forget(slot);
+  cards_.forget(slot);
+  supplements_.erase(slot);
   order_slots_.erase(slot, [this](std::uint32_t s) { return hash_of(orders_[s].id); });
   orders_.remove(slot);
   auto& account = accounts_[o.account];

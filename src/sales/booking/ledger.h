@@ -23,8 +23,10 @@ enum class ledger_account : std::uint8_t {
   balances,   // paid in by accounts, not yet spent: owed to them
   payouts,    // due back to buyers, not yet there
   reversals,  // minus what disputes and external refunds took, less the payouts that they covered
+  vouchers,   // owed to whoever has one
+  goodwill,   // minus the vouchers that staff issued, less those that they voided
 };
-constexpr auto kLedgerAccounts = 11;
+constexpr auto kLedgerAccounts = 13;
 
 // Double entry: every transfer takes from one account what it adds to another, so that the balances
 // of a currency always sum up to nothing. Whole minor units; overflow is CHECKed. Used by the

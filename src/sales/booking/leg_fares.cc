@@ -4,6 +4,7 @@
 
 #include "catalog/fare/refusals.h"
 #include "platform/base/check.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/ticket_row.h"
 
 namespace chepiao {
@@ -19,21 +20,30 @@ std::int32_t load_permille(leg_place const& place, stretch stops) {
   return (seats - stock.count_free(*position, stops)) * 1000 / std::max(seats, 1);
 }
 
+fare_question fare_question_of(moment_of_sale const& at,
+                               stretch stops,
+                               passenger_ref const& who,
+                               std::int32_t load,
+                               std::optional<seat_position> berth) {
+  return {.run = *at.place.train,
+          .day = at.place.id.day,
+          .from = stops.from,
+          .to = stops.to,
+          .place_class = at.place.seats->place_class,
+          .passenger = who.type,
+          .sold_at = at.now,
+          .load_permille = load,
+          .berth = berth,
+          .category = category_of(at.rules.prices, who.category)};
+}
+
 result<fare_answer> leg_fare(moment_of_sale const& at,
                              stretch stops,
-                             passenger_type type,
+                             passenger_ref const& who,
                              std::int32_t load,
                              std::optional<seat_position> berth) {
-  auto const fare = fare_of(at.rules.prices, at.rules.schedule,
-                            {.run = *at.place.train,
-                             .day = at.place.id.day,
-                             .from = stops.from,
-                             .to = stops.to,
-                             .place_class = at.place.seats->place_class,
-                             .passenger = type,
-                             .sold_at = at.now,
-                             .load_permille = load,
-                             .berth = berth});
+  auto const fare =
+      fare_of(at.rules.prices, at.rules.schedule, fare_question_of(at, stops, who, load, berth));
   if (!fare) return refuse(fare.error().code, at.field("class"));
   if (fare->to_pay > ticket_row::kPriceMax || fare->public_price > ticket_row::kPriceMax) {
     return refuse(refusal_code::no_fare, at.field("class"));

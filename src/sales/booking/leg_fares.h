@@ -22,11 +22,17 @@ struct moment_of_sale {
 // The sold share of the class's seats on the stretch, per mille.
 std::int32_t load_permille(leg_place const&, stretch);
 
-// What somebody of this type pays there; without a berth, for the dearest. Refusals: no_fare, also
+fare_question fare_question_of(moment_of_sale const&,
+                               stretch,
+                               passenger_ref const&,
+                               std::int32_t load_permille,
+                               std::optional<seat_position> berth);
+
+// What the passenger pays there; without a berth, for the dearest. Refusals: no_fare, also
 // where it is more than a ticket may cost.
 result<fare_answer> leg_fare(moment_of_sale const&,
                              stretch,
-                             passenger_type,
+                             passenger_ref const&,
                              std::int32_t load_permille,
                              std::optional<seat_position> berth);
 

@@ -8,12 +8,13 @@
 
 #include "sales/booking/find_seats.h"
 #include "sales/booking/leg_fares.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/ticket_terms.h"
 
 namespace chepiao {
 namespace {
 
-using party_fares = boost::container::static_vector<fare_answer, kTogetherMax>;
+using party_fares = boost::container::static_vector<fare_answer, kPartyMax>;
 
 // Who sits on a lap pays nothing.
 result<party_fares> fares_of(moment_of_sale const& at,
@@ -23,7 +24,7 @@ result<party_fares> fares_of(moment_of_sale const& at,
   auto const load = load_permille(at.place, stops);
   for (auto const& who : party) {
     fares.push_back(who.on_lap ? fare_answer{}
-                               : TRY(leg_fare(at, stops, who.type, load, std::nullopt)));
+                               : TRY(leg_fare(at, stops, who, load, std::nullopt)));
   }
   return fares;
 }
@@ -45,7 +46,8 @@ place_seekers seekers_of(moment_of_sale const& at,
 class ticket_maker {
  public:
   ticket_maker(sale const& s, leg_place const& place, std::uint8_t leg, instant now)
-      : place_{place},
+      : rules_{s.rules},
+        place_{place},
         leg_{leg},
         terms_{terms_of(s.rules, place, now)},
         made_up_{s.rules.schedule.formations[place.coaches]} {}
@@ -81,7 +83,8 @@ class ticket_maker {
             .place = place,
             .boards_after = boards_after(stops.from),
             .public_price = fare.public_price,
-            .rules = terms_.rules};
+            .rules = terms_.rules,
+            .offer = offer_of_type(rules_, who)};
   }
 
  private:
@@ -92,6 +95,7 @@ class ticket_maker {
                                            place_.id.day);
   }
 
+  selling_rules const& rules_;
   leg_place const& place_;
   std::uint8_t leg_;
   sale_terms terms_;
@@ -127,7 +131,7 @@ result<void> add_tickets(sale const& s,
         auto const position = place.seats->seats[std::to_underlying(seat)].position;
         if (is_berth(position)) {
           fares[i] = TRY(
-              leg_fare(at, part.stops, party[i].type, load_permille(place, part.stops), position));
+              leg_fare(at, part.stops, party[i], load_permille(place, part.stops), position));
         }
         tickets.push_back(make.seated(party[i], part.stops, seat, fares[i]));
       } else if (!party[i].on_lap) {

@@ -144,7 +144,10 @@ ticket_row book::load_ticket(byte_reader& bytes) const {
   t.place_class = in.get<place_class_id>();
   t.type = get_enum(in, passenger_type::disabled);
   t.leg = in.get<std::uint8_t>();
-  t.place = get_enum(in, ticket_place::none);
+  auto const place = in.get<std::uint8_t>();
+  t.place = static_cast<ticket_place>(place & ~kSavedBorrowsBit);
+  require(t.place <= ticket_place::none, "unknown enumerator");
+  t.borrows_place = (place & kSavedBorrowsBit) != 0;
   auto const boards = in.get<std::uint8_t>();
   t.boards_after = boards & 0x7FU;
   t.checked_in = (boards & 0x80U) != 0;
@@ -205,7 +208,9 @@ void book::load_tickets(byte_reader& bytes, std::uint32_t slot, loaded_tickets& 
     auto& d = departures_[t.departure];
     if ((live >> i & 1U) != 0) {
       loaded.live.push_back(at);
-      loaded.places[t.departure].push_back({t.from, t.to, t.seat, t.place_class, t.place});
+      if (!t.borrows_place) {
+        loaded.places[t.departure].push_back({t.from, t.to, t.seat, t.place_class, t.place});
+      }
       ++d.live_tickets;
       ++live_tickets_;
     }
@@ -282,7 +287,7 @@ void book::load_orders(byte_reader& bytes) {
     o.status = get_enum(in, order_status::changed);
     auto const paid_by = in.get<std::uint8_t>();
     auto const method = static_cast<payment_method>(paid_by & ~order_row::kSavedTestBit);
-    require(method <= payment_method::balance, "an unknown payment method");
+    require(method <= payment_method::voucher, "an unknown payment method");
     o.method = method;
     o.is_provider_test = (paid_by & order_row::kSavedTestBit) != 0;
     o.used = std::ranges::any_of(raw, [](std::byte b) { return b != std::byte{0}; });
@@ -327,6 +332,9 @@ void book::load_orders(byte_reader& bytes) {
 
 void book::seek_over() {
   for (auto slot = std::uint32_t{0}; slot < orders_.slots(); ++slot) {
+    require(!order(slot).used || order(slot).tickets > 0 || waiting_.find(slot) != nullptr ||
+                cards_.find(slot) != nullptr,
+            "an order of nothing");
     note_if_over(slot, over_since_);
   }
 }
@@ -353,7 +361,6 @@ void book::load_side_tables(byte_reader& in) {
     auto const* const waits = waiting_.find(slot);
     require(o.used || (waits == nullptr && exchanges_.find(slot) == nullptr),
             "something of no order");
-    require(!o.used || o.tickets > 0 || waits != nullptr, "an order of nothing");
     auto const queued = waits != nullptr && waits->queued;
     require(queued == (o.status == order_status::paid && o.used), "a place in the queue amiss");
     require(o.status != order_status::init || !o.used || waits != nullptr, "waits for nothing");

@@ -20,6 +20,8 @@ constexpr ledger_account source_of(payment_method method) {
       return ledger_account::counter;
     case payment_method::balance:
       return ledger_account::balances;
+    case payment_method::voucher:
+      return ledger_account::vouchers;
   }
   return ledger_account::sandbox;
 }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "platform/base/result.h"
 #include "sales/booking/book.h"
 #include "sales/event/event.h"
 
@@ -16,5 +17,8 @@ order_status status_once_paid(book const&, std::uint32_t slot);
 
 // Whether it holds seats for a ride that a realtime feed has cancelled.
 bool holds_cancelled_ride(book const&, std::uint32_t slot);
+
+// Refusals: hold_expired, not_payable, departure_cancelled.
+result<void> check_payable(book const&, std::uint32_t slot, instant now);
 
 }  // namespace chepiao

@@ -69,6 +69,16 @@ void promo_codes::mark_paid(std::uint32_t order) {
   }
 }
 
+void promo_codes::grant(std::uint32_t order, account_id account, minor_units discount) {
+  if (discount > minor_units{}) {
+    mark_paid(order);
+    orders_.at(order).discount = discount;
+  } else {
+    give_back(order, account);
+    forget(order);
+  }
+}
+
 void promo_codes::give_back(std::uint32_t order, account_id account) {
   auto const use = orders_.find(order);
   if (use == orders_.end()) {

@@ -28,13 +28,15 @@ class promo_codes {
   std::vector<promo_code_view> list() const;                   // by code
   std::size_t size() const { return codes_.size(); }
 
-  // --- the fold. Orders are slots; the last three ignore an order without a code.
+  // --- the fold. Orders are slots; the last four ignore an order without a code.
   void define(promo_code_defined const&, instant at);
   void take(std::uint32_t order, account_id, promo_use const&);
   // For a change, which takes no use: mark_paid() and give_back() are not for its order.
   void keep(std::uint32_t order, promo_use const&);
   void mark_paid(std::uint32_t order);
   void give_back(std::uint32_t order, account_id);
+  // An order on the waitlist got its seats. Without a discount on them it has not used the code.
+  void grant(std::uint32_t order, account_id, minor_units discount);
   void forget(std::uint32_t order) { orders_.erase(order); }
 
   // load() into a new one; throws corrupt_bytes.

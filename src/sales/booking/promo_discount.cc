@@ -85,14 +85,22 @@ void spread_discount(minor_units discount, std::span<held_ticket> tickets) {
   }
 }
 
+result<promo_terms> claim_promo_code(promo_codes const& codes,
+                                     promo_claim const& claim,
+                                     account_id account,
+                                     instant now) {
+  auto const* const code = codes.find(claim.code);
+  if (code == nullptr) return refuse(refusal_code::unknown_promo_code, kPromoField);
+  TRY(check_promo_available(codes, *code, claim, account, now));
+  return code->definition.terms;
+}
+
 result<void> apply_promo_code(promo_codes const& codes,
                               promo_claim const& claim,
                               instant now,
                               order_reserved& order) {
-  auto const* const code = codes.find(claim.code);
-  if (code == nullptr) return refuse(refusal_code::unknown_promo_code, kPromoField);
-  TRY(check_promo_available(codes, *code, claim, order.account, now));
-  auto const discount = TRY(discount_on(code->definition.terms, order.tickets, order.money));
+  auto const terms = TRY(claim_promo_code(codes, claim, order.account, now));
+  auto const discount = TRY(discount_on(terms, order.tickets, order.money));
   spread_discount(discount, order.tickets);
   order.promo = promo_use{.code = claim.code, .discount = discount};
   return {};

@@ -14,6 +14,12 @@ namespace chepiao {
 // "promo_code": those of sales/command/promo_refusals.h that concern a buyer.
 result<void> apply_promo_code(promo_codes const&, promo_claim const&, instant now, order_reserved&);
 
+// The terms of the code, if the account may use it now.
+result<promo_terms> claim_promo_code(promo_codes const&,
+                                     promo_claim const&,
+                                     account_id,
+                                     instant now);
+
 minor_units total_price(std::span<held_ticket const>);
 
 // More than nothing. Refusals: promo_code_not_applicable, promo_code_below_minimum.

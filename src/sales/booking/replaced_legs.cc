@@ -18,6 +18,7 @@ result<std::vector<ticket_id>> named_in_order(book const& b,
                                               instant now) {
   auto const slot = b.slot_of(request.order);
   TRY(check_ticketed(b.order(slot), refusal_code::not_changeable));
+  if (b.order(slot).tickets == 0) return refuse(refusal_code::not_changeable);  // a card
   auto const mask = TRY(wanted_tickets(b, slot, request.tickets, request.quoted, now));
   if (b.changes().is_changing(request.order)) return refuse(refusal_code::change_pending);
   if ((mask & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);

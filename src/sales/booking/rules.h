@@ -21,6 +21,7 @@ struct selling_rules {
   rulebook const* after_sale = nullptr;
   // Bound to the schedule. Null: whoever comes first has what is free.
   quota_policies const* quotas = nullptr;
+  product_book const* products = &product_book::plain();  // never null
 };
 
 // The snapshot must outlive them.
@@ -29,7 +30,8 @@ inline selling_rules rules_of(catalog_snapshot const& catalog) {
           .prices = catalog.prices(),
           .limits = catalog.limits,
           .after_sale = catalog.content.rules.get(),
-          .quotas = catalog.quotas.get()};
+          .quotas = catalog.quotas.get(),
+          .products = &catalog.products};
 }
 
 }  // namespace chepiao

@@ -26,6 +26,10 @@ bool is_test_order(book const& b, std::uint32_t slot, order_status status) {
       status == order_status::cancelled || status == order_status::expired) {
     return false;
   }
+  auto const& own = b.order(slot);
+  for (auto i = std::size_t{0}; b.has_offers() && i < own.tickets; ++i) {
+    if (auto const& pass = b.offer(b.ticket(own, i))->pass; pass && pass->is_test) return true;
+  }
   auto sources = std::vector<std::uint32_t>{};  // the orders whose money has reached this one
   for (auto next = std::size_t{0};; slot = sources[next++]) {
     // An order for which nothing was due keeps the default method, which is the sandbox.

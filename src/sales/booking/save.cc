@@ -34,7 +34,8 @@ void put(byte_writer& out, ticket_row const& t) {
                     .put(t.place_class)
                     .put(t.type)
                     .put(t.leg)
-                    .put(t.place)
+                    .put(static_cast<std::uint8_t>(std::to_underlying(t.place) |
+                                                   (t.borrows_place ? kSavedBorrowsBit : 0U)))
                     .put(static_cast<std::uint8_t>(t.boards_after | (t.checked_in ? 0x80U : 0U)))
                     .put(count(t.public_price()))
                     .put(t.rules())

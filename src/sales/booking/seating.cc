@@ -1,6 +1,8 @@
+#include "sales/booking/lost_tickets.h"
 #include "sales/booking/seating.h"
 
 #include <algorithm>
+#include <bit>
 #include <map>
 #include <span>
 #include <tuple>
@@ -24,7 +26,7 @@ std::vector<party_on_board> parties_of(book const& b, std::vector<ticket_to_seat
   for (auto const& [ticket, stops] : tickets) {
     auto const& o = b.order(ticket.order);
     auto const& t = b.ticket(o, ticket.index);
-    if (takes_room(t.place)) {
+    if (takes_room(t.place) && !t.borrows_place) {
       auto& party =
           together[{o.created_at(), o.id, t.leg, stops.from, stops.to, t.place_class, t.place}];
       party.order = ticket.order;
@@ -142,7 +144,7 @@ class seating {
         stock_.take_standing(*position, way, static_cast<std::uint16_t>(people));
         return;  // as before
       }
-    } else if (position && people <= kTogetherMax) {
+    } else if (position && people <= kPartyMax) {
       auto who = chepiao::party{.size = people};
       auto const before = old_coaches_ ? sale_.plans.places(*old_coaches_, one.place_class)
                                        : std::span<seat_place const>{};
@@ -202,6 +204,23 @@ class seating {
   new_seating out_;
 };
 
+// The ticket of a pending change of extras goes where the ticket goes whose place it borrows.
+void add_borrowers(book const& b, std::vector<departure_restocked::new_place>& places) {
+  for (auto i = std::size_t{0}, lenders = places.size(); i < lenders; ++i) {
+    auto place = places[i];
+    auto const changing = b.changes().changing_tickets(place.order);
+    if ((changing & ticket_bit(place.ticket)) == 0) {
+      continue;
+    }
+    if (auto const slot = b.changes().changing_to(place.order); b.supplement(slot).keeps_places) {
+      place.order = b.order(slot).id;
+      place.ticket =
+          static_cast<std::uint8_t>(std::popcount(changing & (ticket_bit(place.ticket) - 1)));
+      places.push_back(std::move(place));
+    }
+  }
+}
+
 }  // namespace
 
 new_seating reseat(book const& b,
@@ -209,7 +228,9 @@ new_seating reseat(book const& b,
                    new_coaches const& coaches,
                    std::vector<ticket_to_seat> const& tickets,
                    std::vector<seat_block> const& blocks) {
-  return seating{b, s, coaches}.seat_all(parties_of(b, tickets), blocks);
+  auto out = seating{b, s, coaches}.seat_all(parties_of(b, tickets), blocks);
+  add_borrowers(b, out.places);
+  return out;
 }
 
 }  // namespace chepiao

@@ -15,6 +15,9 @@ constexpr bool takes_room(ticket_place place) {
   return place == ticket_place::seat || place == ticket_place::standing;
 }
 
+// In the snapshot's byte of `place`.
+constexpr auto kSavedBorrowsBit = std::uint8_t{0x80};
+
 // A ticket as decisions read it; ticket_store keeps it packed. Its strings are numbers.
 class ticket_row {
  public:
@@ -30,6 +33,7 @@ class ticket_row {
 
  public:
   std::uint32_t departure = 0;  // slot
+  std::uint32_t offer = 0;      // number in offer_pool
   stop_index from{};
   stop_index to{};
   seat_index seat{};
@@ -39,6 +43,8 @@ class ticket_row {
   ticket_place place{};
   std::uint8_t boards_after : 7 = 0;  // days
   bool checked_in : 1 = false;        // somebody passed a gate with it
+  // Its place is taken in the stock by another ticket: see exchange::keeps_places.
+  bool borrows_place = false;
 
   minor_units price() const {
     return minor_units{static_cast<std::int64_t>(price_and_printed_ >> 24U)};

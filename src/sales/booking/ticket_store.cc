@@ -12,7 +12,8 @@ std::uint64_t ticket_store::fare::hash() const {
                        boards_after;
   auto const terms = static_cast<std::uint64_t>(count(public_price)) << 24U |
                      std::uint64_t{std::to_underlying(rules)} << 8U | marks;
-  return mixed(mixed(journey ^ static_cast<std::uint64_t>(count(price))) ^ terms);
+  return mixed(mixed(journey ^ static_cast<std::uint64_t>(count(price))) ^ terms ^
+               std::uint64_t{offer} << 32U);
 }
 
 std::uint64_t ticket_store::seat::hash() const {
@@ -29,13 +30,15 @@ void ticket_store::set(std::size_t slot, ticket_row const& t) {
   clear(slot);
   auto const fare_number = fares_.acquire({.price = t.price(),
                                            .public_price = t.public_price(),
+                                           .offer = t.offer,
                                            .from = t.from,
                                            .to = t.to,
                                            .rules = t.rules(),
                                            .marks = t.marks(),
                                            .type = t.type,
                                            .leg = t.leg,
-                                           .boards_after = t.boards_after});
+                                           .boards_after = t.boards_after,
+                                           .borrows_place = t.borrows_place});
   auto const seat_number = seats_.acquire(
       {.printed = t.printed(), .index = t.seat, .place_class = t.place_class, .place = t.place});
   auto row = packed_ticket{.passenger = t.passenger,
@@ -82,6 +85,8 @@ ticket_row ticket_store::unpack(std::size_t slot,
   t.set(paid.price, taken.printed);
   t.set_terms(paid.public_price, paid.rules, paid.marks);
   t.departure = row.departure;
+  t.offer = paid.offer;
+  t.borrows_place = paid.borrows_place;
   t.from = paid.from;
   t.to = paid.to;
   t.seat = taken.index;

@@ -17,6 +17,7 @@ class ticket_store {
   struct fare {
     minor_units price{};
     minor_units public_price{};
+    std::uint32_t offer = 0;
     stop_index from{};
     stop_index to{};
     rule_set_id rules{};
@@ -24,6 +25,7 @@ class ticket_store {
     passenger_type type{};
     std::uint8_t leg = 0;
     std::uint8_t boards_after = 0;
+    bool borrows_place = false;
 
     std::uint64_t hash() const;
     friend bool operator==(fare const&, fare const&) = default;

@@ -26,6 +26,16 @@ std::uint64_t hash_of_reference(std::string_view reference) {
   return mixed(std::hash<std::string_view>{}(reference));
 }
 
+// A balance of nothing has no entry.
+void add_to_balance(auto& balances, auto const& key, minor_units by) {
+  auto& balance = balances[key];
+  balance += by;
+  CHECK(balance >= minor_units{});
+  if (balance == minor_units{}) {
+    balances.erase(key);
+  }
+}
+
 }  // namespace
 
 payment_row const* till::find(payment_id id) const {
@@ -109,6 +119,11 @@ std::vector<event> till::leaving(instant now, std::size_t max) const {
 minor_units till::balance(account_id account, currency money) const {
   auto const found = balances_.find({account, money});
   return found == balances_.end() ? minor_units{} : found->second;
+}
+
+minor_units till::balance(voucher_id voucher, currency money) const {
+  auto const found = vouchers_.find({voucher, money});
+  return found == vouchers_.end() ? minor_units{} : found->second;
 }
 
 bool till::is_quiet(entry const& e) {
@@ -261,14 +276,23 @@ void till::apply(payment_restored const& e) {
 }
 
 void till::change_balance(account_id account, currency money, minor_units by) {
-  auto const key = std::pair{account, money};
-  auto const after = balance(account, money) + by;
-  CHECK(after >= minor_units{});
-  if (after == minor_units{}) {
-    balances_.erase(key);
-  } else {
-    balances_[key] = after;
-  }
+  add_to_balance(balances_, std::pair{account, money}, by);
+}
+
+void till::change_voucher(voucher_id voucher, currency money, minor_units by) {
+  add_to_balance(vouchers_, std::pair{voucher, money}, by);
+}
+
+void till::apply(voucher_redeemed const& e, instant at) {
+  change_voucher(e.voucher, e.money, minor_units{} - e.amount);
+  apply(payment_begun{.payment = e.payment,
+                      .order = e.order,
+                      .account = account_id{std::to_underlying(e.voucher)},
+                      .method = payment_method::voucher,
+                      .money = e.money,
+                      .amount = e.amount},
+        at);
+  apply(payment_received{.payment = e.payment, .pays_for = e.order, .reference = {}}, at);
 }
 
 void till::owe(std::uint32_t slot, minor_units amount, instant at) {
@@ -327,6 +351,9 @@ till::returned till::give_back(order_id order, minor_units amount, instant at) {
     if (auto const& row = rows_[slot].row; row.method == payment_method::balance) {
       change_balance(row.account, row.money, taken);
       out.to_balance += taken;
+    } else if (row.method == payment_method::voucher) {
+      change_voucher(voucher_id{std::to_underlying(row.account)}, row.money, taken);
+      out.to_vouchers += taken;
     } else {
       owe(slot, taken, at);
       out.due += taken;

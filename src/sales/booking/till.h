@@ -52,6 +52,7 @@ class till {
   // What payments still contribute to the order; nothing if none ever did.
   std::optional<minor_units> funding_left(order_id) const;
   minor_units balance(account_id, currency) const;
+  minor_units balance(voucher_id, currency) const;
   std::size_t size() const { return rows_.size(); }
 
   // --- the fold. CHECKs that the event fits.
@@ -67,12 +68,15 @@ class till {
   void apply(payments_archived const&);
   void apply(payment_restored const&);
   void change_balance(account_id, currency, minor_units by);
+  void apply(voucher_redeemed const&, instant at);
+  void change_voucher(voucher_id, currency, minor_units by);
 
   // Tickets that were worth this much are the other order's now: what paid for them, too.
   void move(order_id from, order_id to, minor_units worth);
   // So much of what was paid for the order goes back, what came last first.
   struct returned {
     minor_units to_balance{};  // is there already
+    minor_units to_vouchers{};  // likewise
     minor_units due{};         // as payouts
     minor_units rest{};        // paid in the sandbox
   };
@@ -89,6 +93,10 @@ class till {
   void load_reversals(byte_reader&);
   // From version 12 on.
   void load_archive_number(byte_reader& in) { archive_number_ = in.get<std::uint64_t>(); }
+  // From version 13 on.
+  bool has_vouchers() const { return !vouchers_.empty(); }
+  void save_vouchers(byte_writer&) const;
+  void load_vouchers(byte_reader&);
 
  private:
   struct part {
@@ -121,6 +129,7 @@ class till {
   keyed_rows<payment_id, entry> rows_;
   keyed_rows<order_id, std::vector<part>> funding_;  // oldest first
   std::map<std::pair<account_id, currency>, minor_units> balances_;
+  std::map<std::pair<voucher_id, currency>, minor_units> vouchers_;  // without those that are spent
   std::uint64_t archive_number_ = 0;
   // These follow from the rows above.
   slot_index by_order_;    // that they were begun for

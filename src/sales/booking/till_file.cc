@@ -134,7 +134,7 @@ void till::load_row(byte_reader& in, std::function<bool(order_id)> const& is_in_
   row.order = get_id<order_id>(in);
   row.account = account_id{in.get<std::uint64_t>()};
   auto const method = in.get<std::uint8_t>();
-  require_intact(method <= std::to_underlying(payment_method::balance), "till: unknown method");
+  require_intact(method <= std::to_underlying(payment_method::voucher), "till: unknown method");
   row.method = payment_method{method};
   row.money = get_currency(in);
   row.amount = get_amount(in);

@@ -27,6 +27,8 @@ struct waiting_row {
   std::uint64_t rank = 0;  // who paid the deposit earlier has a lower one; 0: not paid
   bool queued = false;     // waits; what it waited for is kept afterwards
   std::optional<added_trains> added{};
+
+  bool has_offers() const;  // or discounts
 };
 
 // Where requests want to travel.
@@ -122,6 +124,10 @@ class waiting_orders {
       visit(order, row);
     }
   }
+  // What snapshots have from version 13 on; loaded after load().
+  bool has_offers() const;
+  void save_offers(byte_writer&) const;
+  void load_offers(byte_reader&);
   // Requests for the departure, and how many of those for seats of the class have a lower rank.
   std::size_t waiting_for(departure_id) const;
   std::size_t waiting_for(departure_id, place_class_id) const;

@@ -7,6 +7,7 @@
 #include "platform/base/check.h"
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_fares.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/quota_question.h"
 #include "sales/booking/recorded_route.h"
 
@@ -76,11 +77,11 @@ bool has_trips_left(book const& b,
                     awaited_departure const& d,
                     waiting_passenger const& who,
                     waiting_wish const& wish) {
-  if (who.type != passenger_type::student) {
+  if (who.type != passenger_type::student && !who.offer->counts_trips) {
     return true;
   }
   auto const leg = leg_on(d, wish.place_class, {wish.from, wish.to});
-  return !are_trips_used_up(b, d.rules, who.document, std::span{&leg, 1}, {});
+  return !are_trips_used_up(b, d.rules, passenger_of(who), std::span{&leg, 1}, {});
 }
 
 bool may_travel(book const& b,

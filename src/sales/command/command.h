@@ -59,6 +59,15 @@ struct leg_request {
   // Where no seats are free all the way, they may be changed on the way: in at most so many parts.
   std::uint8_t relay_parts_max = 1;
   std::optional<station_pair> stations{};
+  // The code of a fare. Empty: the default one; in a change, each ticket's own if it is to be had.
+  std::string product{};
+};
+
+struct extra_request {
+  std::string code;
+  std::uint8_t quantity = 1;
+  std::uint64_t legs = ~std::uint64_t{0};  // bit i: on leg i
+  friend bool operator==(extra_request const&, extra_request const&) = default;
 };
 
 struct passenger_ref {
@@ -67,6 +76,9 @@ struct passenger_ref {
   passenger_type type{};
   // A small child that takes no place of its own; whether it is small enough the caller knows.
   bool on_lap = false;
+  std::string category{};  // the code of one of the operator's types; it replaces `type`
+  std::vector<extra_request> extras{};
+  std::optional<order_id> pass{};  // pays for the legs that it is valid for
 };
 
 // What a quote told: it is done at this cost and until this time, or not at all.
@@ -129,6 +141,42 @@ struct join_waitlist {
   waiting_limit until{};
   bool added_trains = false;  // those that come into the timetable later will do, too (新增列车)
   std::optional<hall_admission> admitted{};  // as in hold_seats
+  std::string product{};                     // a fare without a contingent; empty: the default one
+  std::optional<promo_claim> promo{};
+};
+
+// Buy a pass or a gift card. The caller draws the new order's id. Refusals: unknown_product,
+// product_not_offered, invalid_field (holder, first_day), and those of an account's limits.
+struct order_card {
+  order_id order;
+  account_id account{};
+  std::string product;
+  std::optional<passenger_ref> holder{};   // of a pass
+  std::optional<service_day> first_day{};  // of a pass; none: today
+  sales_channel channel{};
+  std::optional<minor_units> expected_price{};  // refused as quote_outdated if it is another
+};
+
+// Pay as much of an unpaid order as the voucher has. The caller draws the payment's id. Refusals:
+// unknown_voucher, voucher_not_applicable, and those of pay_order.
+struct redeem_voucher {
+  order_id order;
+  account_id account{};
+  voucher_id voucher{};
+  payment_id payment{};
+  account_id staff{};  // at a counter; then the account is not looked at
+};
+
+// Staff give a voucher as goodwill. Repeating it changes nothing while the voucher has a balance.
+struct issue_voucher {
+  voucher_id voucher{};
+  minor_units amount{};  // of the operator's currency
+  account_id staff{};
+};
+// Refusal: unknown_voucher.
+struct void_voucher {
+  voucher_id voucher{};
+  account_id staff{};
 };
 
 // Pay all that is due with money that is there: in the sandbox, from the account's balance, or to
@@ -214,6 +262,7 @@ struct fee_waiver {
   waiver_reason reason = waiver_reason::other;
 };
 
+// Also refunds a card, if the order has one and no ticket is named.
 struct refund_tickets {
   order_id order;
   account_id account{};               // whose order it is
@@ -223,6 +272,7 @@ struct refund_tickets {
   // Instead of `tickets`: of any orders of that order's booking, all or none. The answer and the
   // quote then name the order of the first.
   std::vector<ticket_id> booking_tickets{};
+  bool as_credit = false;  // the money goes to the booking's voucher
 };
 
 // Give tickets back for others on another journey (改签), the same passengers. Where
@@ -241,6 +291,21 @@ struct change_tickets {
   // the order of their first tickets here. Refusals then name a leg as "legs[0]".
   std::vector<ticket_id> booking_tickets{};
   std::vector<leg_request> onward{};  // the new legs after `leg`
+};
+
+// Give tickets other extras. It is a change that keeps the seats, the fares and their terms, and has
+// no fee; a removed extra is refunded as its ticket would be. The caller draws the new order's id.
+struct change_extras {
+  struct of_ticket {
+    std::uint8_t ticket = 0;            // index
+    std::vector<extra_request> extras;  // all that it is to have, except the choice of its seat
+  };
+  order_id order;  // the old one
+  account_id account{};
+  order_id new_order;
+  std::vector<of_ticket> tickets;
+  sales_channel channel{};
+  std::optional<quoted_cost> quoted{};
 };
 
 // Somebody stands at a gate with a ticket.
@@ -419,6 +484,11 @@ using command_body = std::variant<hold_seats,
                                   create_promo_code,
                                   edit_promo_code,
                                   enable_promo_code,
+                                  order_card,
+                                  redeem_voucher,
+                                  issue_voucher,
+                                  void_voucher,
+                                  change_extras,
                                   follow_catalog>;
 
 template <typename Body>

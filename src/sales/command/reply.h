@@ -25,6 +25,7 @@ struct exchange_view {
   // The booking's first order. The engine names a later one if an earlier release has dropped the
   // link between them; the order store always knows.
   order_id booking{};
+  bool keeps_places = false;  // as in exchange
 
   ticket_set parts() const { return ticket_set_of({order, tickets}, others); }
   friend bool operator==(exchange_view const&, exchange_view const&) = default;
@@ -69,6 +70,21 @@ struct ticket_route {
   friend bool operator==(ticket_route const&, ticket_route const&) = default;
 };
 
+// The pass or gift card of an order.
+struct card_view {
+  card_terms terms;
+  std::uint32_t rides_used = 0;  // by tickets that are held, sold or travelled
+  friend bool operator==(card_view const&, card_view const&) = default;
+};
+
+// What vouchers have to do with an order.
+struct voucher_amounts {
+  minor_units redeemed{};  // what they paid for it, which is no longer due
+  minor_units credited{};  // the part of its refunds that was given as credit
+  voucher_id voucher{};    // that has the credit, or is its gift card; 0: none
+  friend bool operator==(voucher_amounts const&, voucher_amounts const&) = default;
+};
+
 // An order as its owner may see it, at one moment.
 struct order_view {
   order_id order;
@@ -94,6 +110,8 @@ struct order_view {
   // release 0.1.0, and its service had left the timetable before the upgrade.
   std::vector<ticket_route> routes{};
   std::optional<promo_use> promo{};
+  std::optional<card_view> card{};  // then it has no tickets
+  voucher_amounts vouchers{};
 
   order_id booking() const { return replaces ? replaces->booking : order; }
 };
@@ -118,6 +136,8 @@ struct quote_view {
   minor_units to_return{};
   instant asked_at{};
   std::optional<promo_use> promo{};  // of a new order, or what a change keeps
+  minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets lose
+  minor_units used{};       // of a pass that is refunded: the part of its price that was used
 };
 
 // A promo code and how often it has been used.
@@ -203,6 +223,7 @@ struct boarding_view {
   std::string label;
   bool checked_in = false;
   bool is_test = false;  // as in order_view
+  shared_offer offer{};
 };
 
 // How a departure is run, and what hangs on it.

@@ -51,13 +51,14 @@ struct sale_limits {
     optional,  // an adult or a child needs only a name
   };
   enum class guest_rule : std::uint8_t { off, on };
+  enum class voucher_rule : std::uint8_t { off, on };
 
   seconds hold_time{600};  // from RESERVED to EXPIRED
   int presale_days = 15;   // today is day 1
   // The time of the day at which its last day goes on sale for who gets on at a station, by number;
   // midnight where nothing is said.
   std::vector<seconds> sale_times{};
-  int passengers_per_order_max = 5;  // at most 16
+  int passengers_per_order_max = 5;  // at most 64
   int legs_per_order_max = 4;        // passengers x legs is at most 64: a refund mask has 64 bits
   int unpaid_orders_per_account_max = 1;
   int open_orders_per_account_max = 100;  // RESERVED or TICKETED
@@ -86,6 +87,8 @@ struct sale_limits {
 
   identity_rule identity_documents = identity_rule::required;
   guest_rule guest_checkout = guest_rule::off;  // whether people may buy without an account
+  // Whether the shop offers vouchers and refunds as credit, also without gift cards on sale.
+  voucher_rule vouchers = voucher_rule::off;
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

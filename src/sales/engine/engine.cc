@@ -18,7 +18,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{12};
+constexpr auto kSnapshotVersion = std::uint32_t{13};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
@@ -26,6 +26,7 @@ constexpr auto kFirstWithRoutes = std::uint32_t{9};
 constexpr auto kFirstWithPromoCodes = std::uint32_t{10};
 constexpr auto kFirstWithJourneyChanges = std::uint32_t{11};
 constexpr auto kFirstWithArchivedPayments = std::uint32_t{12};
+constexpr auto kFirstWithProducts = std::uint32_t{13};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -125,6 +126,21 @@ minor_units engine::balance(account_id account) const {
   return state_->book.payments().balance(account, state_->rules().schedule.money);
 }
 
+minor_units engine::balance(voucher_id voucher) const {
+  return state_->book.payments().balance(voucher, state_->rules().schedule.money);
+}
+
+std::vector<order_view> engine::find_passes(account_id account) const {
+  auto out = std::vector<order_view>{};
+  for (auto const slot : state_->book.cards().open_of(account)) {
+    if (state_->book.cards().find(slot)->terms.kind == product_kind::pass) {
+      out.push_back(state_->view(slot));
+    }
+  }
+  std::ranges::sort(out, {}, &order_view::created_at);
+  return out;
+}
+
 std::vector<promo_code_view> engine::find_promo_codes(
     std::optional<std::string> const& code) const {
   auto const& promos = state_->book.promos();
@@ -147,6 +163,10 @@ result<quote_view> engine::quote(refund_tickets const& asked, instant now) const
 result<quote_view> engine::quote(change_tickets const& asked, instant now) const {
   auto const current = with_current_stops(state_->rules().schedule, asked);
   return chepiao::quote(state_->book, state_->sale(), current ? *current : asked, now);
+}
+
+result<quote_view> engine::quote(change_extras const& asked, instant now) const {
+  return chepiao::quote(state_->book, state_->sale(), asked, now);
 }
 
 result<seat_map_view> engine::seat_map(departure_id departure,
@@ -227,7 +247,8 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = payments.archive_number() > 0    ? kFirstWithArchivedPayments
+  auto const version = state_->book.has_product_state() ? kFirstWithProducts
+                       : payments.archive_number() > 0    ? kFirstWithArchivedPayments
                        : changes.has_journey_changes()  ? kFirstWithJourneyChanges
                        : promos.size() > 0              ? kFirstWithPromoCodes
                        : state_->book.has_route_state() ? kFirstWithRoutes
@@ -251,6 +272,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithArchivedPayments) {
     out.put(payments.archive_number());
+  }
+  if (version >= kFirstWithProducts) {
+    state_->book.save_products(saved);
   }
   return saved;
 }
@@ -293,6 +317,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithArchivedPayments) {
     fresh.load_archive_number(in);
+  }
+  if (version >= kFirstWithProducts) {
+    fresh.load_products(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

@@ -61,7 +61,7 @@ class engine {
   void use_catalog(shared_catalog);
 
   // What activating the catalog now would do. Refusal: invalid_field "currency", when it has
-  // another one while tickets, waitlist deposits or account balances exist.
+  // another one while tickets, waitlist deposits, cards, vouchers or account balances exist.
   result<catalog_impact> preview(catalog_snapshot const&, instant now) const;
 
   struct activation {
@@ -91,12 +91,16 @@ class engine {
   // In order of id, from there on, at most so many payments.
   money_under_way under_way(payment_id from, std::size_t max) const;
   minor_units balance(account_id) const;  // of the operator's currency
+  minor_units balance(voucher_id) const;  // likewise
+  // The account's passes that are paid for, and neither refunded nor closed; oldest first.
+  std::vector<order_view> find_passes(account_id) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.
   result<quote_view> quote(hold_seats const&, instant now) const;
   result<quote_view> quote(refund_tickets const&, instant now) const;
   result<quote_view> quote(change_tickets const&, instant now) const;
+  result<quote_view> quote(change_extras const&, instant now) const;
   result<seat_map_view> seat_map(departure_id,
                                  place_class_id,
                                  stop_index from,

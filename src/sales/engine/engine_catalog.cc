@@ -21,7 +21,8 @@ result<void> check_currency(book const& b, timetable const& in_force, timetable 
 bool may_serve_others(selling_rules const& a, selling_rules const& b) {
   return a.quotas != nullptr || b.quotas != nullptr || a.limits.waitlist != b.limits.waitlist ||
          a.limits.student_trips_per_year != b.limits.student_trips_per_year ||
-         a.limits.student_trip_days != b.limits.student_trip_days;
+         a.limits.student_trip_days != b.limits.student_trip_days ||
+         a.prices.categories != b.prices.categories;
 }
 
 }  // namespace

@@ -22,6 +22,10 @@ auto departure(is<departure_id> auto& id) {
   return required<Number>(id, "event: no departure id");
 }
 
+void list_fields(auto const& codec, is<std::string> auto& v) {
+  codec(text<wire::Text::kTextFieldNumber>(v));
+}
+
 void list_fields(auto const& codec, is<order_id> auto& v) {
   using w = wire::OrderId;
   codec(fixed64<w::kHighFieldNumber>(v.high), fixed64<w::kLowFieldNumber>(v.low));

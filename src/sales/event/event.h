@@ -10,6 +10,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/passenger_type.h"
+#include "sales/event/card.h"
 #include "sales/event/catalog_version.h"
 #include "sales/event/departure_status.h"
 #include "sales/event/itinerary.h"
@@ -17,6 +18,7 @@
 #include "sales/event/payment_row.h"
 #include "sales/event/promo_code.h"
 #include "sales/event/reversal.h"
+#include "sales/event/ticket_offer.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
 // The meaning of a released event is frozen; new meaning is a new event. Wire form:
@@ -106,6 +108,7 @@ struct held_ticket {
   minor_units public_price{};     // the ceiling that some discounts refer to; 0: not told
   rule_set_id rules{};            // after-sale rules it was sold under
   std::uint8_t marks = 0;         // what changes left on it, see fare/after_sale.h
+  shared_offer offer{};
   friend bool operator==(held_ticket const&, held_ticket const&) = default;
 };
 
@@ -119,6 +122,9 @@ struct exchange {
   // Tickets of the booking that a disruption has refunded, and that the new ones make up for. They
   // give no credit. With these, `tickets` may be empty, and then `others` is.
   ticket_set rebooks{};
+  // Only the extras change. The n-th new ticket has the place of the n-th of `tickets`, and takes
+  // none of its own until the change is complete.
+  bool keeps_places = false;
 
   // All that is given back.
   ticket_set parts() const { return ticket_set_of({order, ticket_mask(tickets)}, others); }
@@ -183,6 +189,8 @@ struct tickets_refunded {
   refund_cause cause{};
   account_id staff{};      // who waived the fee; 0: nobody
   waiver_reason reason{};  // why
+  voucher_id voucher{};    // gets `amount` in place of the buyer's payments; 0: none
+  minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets have lost
   friend bool operator==(tickets_refunded const&, tickets_refunded const&) = default;
 };
 
@@ -203,6 +211,7 @@ struct waiting_passenger {
   passenger_id passenger{};
   document_hash document{};
   passenger_type type{};
+  shared_offer offer{};  // of the ticket to come
   friend bool operator==(waiting_passenger const&, waiting_passenger const&) = default;
 };
 
@@ -230,6 +239,7 @@ struct waiting_wish {
   minor_units public_price{};        // as in held_ticket
   std::vector<berth_fare> berths{};  // where they differ
   std::optional<leg_facts> leg{};    // none in release 0.1.0
+  minor_units discount{};            // of the order's promo code; the prices are net of it
   friend bool operator==(waiting_wish const&, waiting_wish const&) = default;
 };
 
@@ -253,6 +263,7 @@ struct order_waitlisted {
   std::vector<waiting_wish> wishes;  // best liked first
   std::optional<added_trains> added{};
   std::optional<hall_admission> admitted{};
+  std::optional<promo_use> promo{};  // the use is given back unless the order gets seats
   friend bool operator==(order_waitlisted const&, order_waitlisted const&) = default;
 };
 
@@ -270,6 +281,7 @@ struct order_granted {
   order_id order;
   std::vector<held_ticket> tickets;  // one for each passenger
   minor_units returned{};
+  minor_units discount{};  // of its promo code, on these tickets
   friend bool operator==(order_granted const&, order_granted const&) = default;
 };
 
@@ -566,6 +578,64 @@ struct order_affected {
   friend bool operator==(order_affected const&, order_affected const&) = default;
 };
 
+// An order for a pass or a gift card. It has no tickets, and is RESERVED until it is paid.
+struct card_ordered {
+  order_id order;
+  account_id account{};
+  currency money;
+  instant expires_at{};
+  sales_channel channel{};
+  card_terms card;
+  friend bool operator==(card_ordered const&, card_ordered const&) = default;
+};
+
+// The order of a card is TICKETED. It follows payment_captured in the same record. The price of a
+// pass is revenue; that of a gift card is owed to whoever has its voucher.
+struct card_issued {
+  order_id order;
+  voucher_id voucher{};  // of a gift card
+  friend bool operator==(card_issued const&, card_issued const&) = default;
+};
+
+// The order of a card is REFUNDED. What is neither `amount` nor `fee` of a pass's price was used,
+// and stays revenue. A gift card's voucher loses the whole price.
+struct card_refunded {
+  order_id order;
+  minor_units amount{};
+  minor_units fee{};
+  refund_cause cause{};  // these four as in tickets_refunded
+  account_id staff{};
+  waiver_reason reason{};
+  voucher_id voucher{};
+  friend bool operator==(card_refunded const&, card_refunded const&) = default;
+};
+
+// Nothing can be asked of the card's order any more. A gift card's voucher stays.
+struct card_closed {
+  order_id order;
+  friend bool operator==(card_closed const&, card_closed const&) = default;
+};
+
+// A voucher pays a part of an unpaid order, or all of it, and less is due. It is a payment that is
+// received at once: what goes back of it, also when the order ends unpaid, goes to the voucher.
+struct voucher_redeemed {
+  order_id order;
+  voucher_id voucher{};
+  payment_id payment;
+  currency money;
+  minor_units amount{};
+  friend bool operator==(voucher_redeemed const&, voucher_redeemed const&) = default;
+};
+
+// Staff issued a voucher as goodwill, or voided what was left on any voucher.
+struct voucher_adjusted {
+  voucher_id voucher{};
+  currency money;
+  minor_units amount{};  // less than nothing: voided
+  account_id staff{};
+  friend bool operator==(voucher_adjusted const&, voucher_adjusted const&) = default;
+};
+
 using event = std::variant<departure_opened,
                            order_reserved,
                            order_cancelled,
@@ -606,6 +676,12 @@ using event = std::variant<departure_opened,
                            promo_code_defined,
                            payments_archived,
                            payment_restored,
-                           student_trips_forgotten>;
+                           student_trips_forgotten,
+                           card_ordered,
+                           card_issued,
+                           card_refunded,
+                           card_closed,
+                           voucher_redeemed,
+                           voucher_adjusted>;
 
 }  // namespace chepiao

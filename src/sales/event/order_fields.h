@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sales/event/common_fields.h"
+#include "sales/event/product_fields.h"
 
 // Fields of the events of orders and tickets.
 
@@ -29,21 +30,22 @@ void list_fields(auto const& codec, is<exchange> auto& v) {
   using w = wire::Exchange;
   codec(order<w::kOrderFieldNumber>(v.order), text<w::kTicketsFieldNumber>(v.tickets),
         varint<w::kFeeFieldNumber>(v.fee), varint<w::kDifferenceFeeFieldNumber>(v.difference_fee),
-        repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks));
+        repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks),
+        varint<w::kKeepsPlacesFieldNumber>(v.keeps_places));
 }
 
 void list_fields(auto const& codec, is<held_ticket> auto& v) {
   using w = wire::HeldTicket;
-  codec(fixed64<w::kPassengerFieldNumber>(v.passenger),
-        fixed64<w::kDocumentFieldNumber>(v.document),
-        required_enum<w::kTypeFieldNumber, passenger_type::disabled>(v.type),
-        varint<w::kLegFieldNumber>(v.leg), departure<w::kDepartureFieldNumber>(v.departure),
-        varint<w::kPlaceClassFieldNumber>(v.place_class), varint<w::kFromFieldNumber>(v.from),
-        varint<w::kToFieldNumber>(v.to), varint<w::kSeatFieldNumber>(v.seat),
-        varint<w::kPriceFieldNumber>(v.price), text<w::kCoachFieldNumber>(v.coach),
-        text<w::kLabelFieldNumber>(v.label),
-        nested<w::kTermsFieldNumber>([&v](auto const& inner) { list_terms(inner, v); },
-                                     has_terms(v)));
+  codec(
+      fixed64<w::kPassengerFieldNumber>(v.passenger), fixed64<w::kDocumentFieldNumber>(v.document),
+      required_enum<w::kTypeFieldNumber, passenger_type::disabled>(v.type),
+      varint<w::kLegFieldNumber>(v.leg), departure<w::kDepartureFieldNumber>(v.departure),
+      varint<w::kPlaceClassFieldNumber>(v.place_class), varint<w::kFromFieldNumber>(v.from),
+      varint<w::kToFieldNumber>(v.to), varint<w::kSeatFieldNumber>(v.seat),
+      varint<w::kPriceFieldNumber>(v.price), text<w::kCoachFieldNumber>(v.coach),
+      text<w::kLabelFieldNumber>(v.label),
+      nested<w::kTermsFieldNumber>([&v](auto const& inner) { list_terms(inner, v); }, has_terms(v)),
+      offer<w::kOfferFieldNumber>(v.offer));
 }
 
 void list_fields(auto const& codec, is<order_reserved> auto& v) {
@@ -72,7 +74,7 @@ void list_fields(auto const& codec, is<order_expired> auto& v) {
 void list_fields(auto const& codec, is<payment_captured> auto& v) {
   using w = wire::PaymentCaptured;
   codec(order<w::kOrderFieldNumber>(v.order),
-        required_enum<w::kMethodFieldNumber, payment_method::balance>(v.method),
+        required_enum<w::kMethodFieldNumber, payment_method::voucher>(v.method),
         varint<w::kAmountFieldNumber>(v.amount), varint<w::kTestFieldNumber>(v.is_test));
 }
 
@@ -86,7 +88,8 @@ void list_fields(auto const& codec, is<tickets_refunded> auto& v) {
         varint<w::kAmountFieldNumber>(v.amount), varint<w::kFeeFieldNumber>(v.fee),
         enum_or_first<w::kCauseFieldNumber, refund_cause::disruption>(v.cause),
         fixed64<w::kStaffFieldNumber>(v.staff),
-        enum_or_first<w::kReasonFieldNumber, waiver_reason::other>(v.reason));
+        enum_or_first<w::kReasonFieldNumber, waiver_reason::other>(v.reason),
+        fixed64<w::kVoucherFieldNumber>(v.voucher), varint<w::kReclaimedFieldNumber>(v.reclaimed));
 }
 
 void list_fields(auto const& codec, is<tickets_changed> auto& v) {

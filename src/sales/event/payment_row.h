@@ -20,6 +20,7 @@ enum class payment_method : std::uint8_t {
   stripe,
   counter,  // cash that staff takes and pays out
   balance,  // what the account has paid in before
+  voucher,  // a payment's `account` is then the voucher's id
 };
 
 constexpr bool is_provider(payment_method method) {
@@ -31,6 +32,7 @@ constexpr bool is_provider(payment_method method) {
     case payment_method::sandbox:
     case payment_method::counter:
     case payment_method::balance:
+    case payment_method::voucher:
       return false;
   }
   return false;

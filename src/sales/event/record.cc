@@ -90,7 +90,14 @@ using event_kinds =
                        kind<wire::CatalogChanged::kFollowedFieldNumber, catalog_followed>>,
            kind<wire::Event::kOrderAffectedFieldNumber, order_affected>,
            kind<wire::Event::kPromoCodeDefinedFieldNumber, promo_code_defined>,
-           kind<wire::Event::kStudentTripsForgottenFieldNumber, student_trips_forgotten>>;
+           kind<wire::Event::kStudentTripsForgottenFieldNumber, student_trips_forgotten>,
+           group<wire::Event::kCardChangedFieldNumber,
+                 kind<wire::CardChanged::kOrderedFieldNumber, card_ordered>,
+                 kind<wire::CardChanged::kIssuedFieldNumber, card_issued>,
+                 kind<wire::CardChanged::kRefundedFieldNumber, card_refunded>,
+                 kind<wire::CardChanged::kClosedFieldNumber, card_closed>,
+                 kind<wire::CardChanged::kVoucherRedeemedFieldNumber, voucher_redeemed>,
+                 kind<wire::CardChanged::kVoucherAdjustedFieldNumber, voucher_adjusted>>>;
 
 void list_fields(auto const& codec, is<student_trips_forgotten> auto& v) {
   codec(varint<wire::StudentTripsForgotten::kBeforeFieldNumber>(v.before));
@@ -156,6 +163,20 @@ std::vector<record> decode(std::span<std::byte const> bytes) {
   auto out = std::vector<record>{};
   out.reserve(bytes.size() / field::kShortRecordBytes);
   field::decoder{text.substr(1)}(field::repeated<wire::Batch::kRecordsFieldNumber>(out));
+  return out;
+}
+
+std::vector<std::byte> encode_offer(shared_offer const& offer) {
+  auto out = wire_writer{field::kShortRecordBytes};
+  list_fields(field::encoder{out}, offer);
+  return out.take();
+}
+
+shared_offer decode_offer(std::span<std::byte const> bytes) {
+  auto out = shared_offer{};
+  if (!bytes.empty()) {
+    list_fields(field::decoder{{reinterpret_cast<char const*>(bytes.data()), bytes.size()}}, out);
+  }
   return out;
 }
 

@@ -9,10 +9,6 @@
 
 namespace chepiao::field {
 
-void list_fields(auto const& codec, is<std::string> auto& v) {
-  codec(text<wire::Text::kTextFieldNumber>(v));
-}
-
 void list_fields(auto const& codec, is<station_facts> auto& v) {
   using w = wire::Station;
   codec(varint<w::kIdFieldNumber>(v.id), text<w::kCodeFieldNumber>(v.code),

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sales/event/common_fields.h"
+#include "sales/event/product_fields.h"
 
 // Fields of the waitlist and waiting-room events.
 
@@ -14,7 +15,8 @@ void list_fields(auto const& codec, is<waiting_passenger> auto& v) {
   using w = wire::WaitingPassenger;
   codec(fixed64<w::kPassengerFieldNumber>(v.passenger),
         fixed64<w::kDocumentFieldNumber>(v.document),
-        required_enum<w::kTypeFieldNumber, passenger_type::disabled>(v.type));
+        required_enum<w::kTypeFieldNumber, passenger_type::disabled>(v.type),
+        offer<w::kOfferFieldNumber>(v.offer));
 }
 
 void list_fields(auto const& codec, is<berth_fare> auto& v) {
@@ -58,7 +60,8 @@ void list_fields(auto const& codec, is<waiting_wish> auto& v) {
         varint<w::kClosesAtMsFieldNumber>(v.closes_at), repeated<w::kPricesFieldNumber>(v.prices),
         varint<w::kBoardsAfterFieldNumber>(v.boards_after), varint<w::kRulesFieldNumber>(v.rules),
         varint<w::kPublicPriceFieldNumber>(v.public_price),
-        repeated<w::kBerthsFieldNumber>(v.berths), if_present<w::kLegFieldNumber>(v.leg));
+        repeated<w::kBerthsFieldNumber>(v.berths), if_present<w::kLegFieldNumber>(v.leg),
+        varint<w::kDiscountFieldNumber>(v.discount));
 }
 
 void list_fields(auto const& codec, is<order_waitlisted> auto& v) {
@@ -68,13 +71,13 @@ void list_fields(auto const& codec, is<order_waitlisted> auto& v) {
         varint<w::kEndsAtMsFieldNumber>(v.ends_at), varint<w::kDepositFieldNumber>(v.deposit),
         repeated<w::kPassengersFieldNumber>(v.passengers),
         repeated<w::kWishesFieldNumber>(v.wishes), if_present<w::kAddedFieldNumber>(v.added),
-        if_present<w::kAdmittedFieldNumber>(v.admitted));
+        if_present<w::kAdmittedFieldNumber>(v.admitted), if_present<w::kPromoFieldNumber>(v.promo));
 }
 
 void list_fields(auto const& codec, is<order_granted> auto& v) {
   using w = wire::OrderGranted;
   codec(order<w::kOrderFieldNumber>(v.order), repeated<w::kTicketsFieldNumber>(v.tickets),
-        varint<w::kReturnedFieldNumber>(v.returned));
+        varint<w::kReturnedFieldNumber>(v.returned), varint<w::kDiscountFieldNumber>(v.discount));
 }
 
 void list_fields(auto const& codec, is<hall_admission> auto& v) {

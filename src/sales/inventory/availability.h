@@ -8,6 +8,8 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -72,6 +74,14 @@ class free_counts {
   // Any thread. May change with the version. Closed sales do not change the counts.
   std::shared_ptr<departure_status const> status() const;
 
+  // Writer only: `step` more units of the product are in use on each segment of the stretch.
+  void count_use(std::string const& product, stretch, int step);
+  // Any thread. The most units of the product that are in use on one segment of the stretch. May
+  // change with the version.
+  int uses(std::string_view product, stretch) const;
+  // A fare's contingent is for the whole departure, so all its tickets are counted here.
+  static constexpr auto kContingent = stretch{stop_index{0}, stop_index{1}};
+
   service_day day() const { return day_; }
   std::uint16_t segments() const { return segments_; }
   // Of the class, whether free or not; nothing when the departure has no such class.
@@ -95,8 +105,9 @@ class free_counts {
   std::vector<class_shape> classes_;
   std::string formation_;
   std::atomic<bool> has_status_ = false;  // spares most readers the mutex
-  mutable std::mutex status_mutex_;
+  mutable std::mutex status_mutex_;         // also guards uses_
   std::shared_ptr<departure_status const> status_;
+  std::vector<std::pair<std::string, std::vector<std::int32_t>>> uses_;  // by product and segment
   std::unique_ptr<std::atomic<std::uint16_t>[]>
       cells_;  // a triangle from < to for each class, then one for each with standing
 };

@@ -75,6 +75,29 @@ bool is_met(party const& people, chosen_seats seats, std::span<seat_place const>
   return score_of(seats, people, places).is_wish_met();
 }
 
+// The free seats that lie closest together in the class's order.
+std::optional<chosen_seats> closest_run(seat_bits const& bits, stretch s, std::size_t wanted) {
+  auto free = std::vector<std::uint16_t>{};
+  for (auto seat = std::uint16_t{0}; seat < bits.seats(); ++seat) {
+    if (bits.is_free(seat_index{seat}, s)) {
+      free.push_back(seat);
+    }
+  }
+  if (free.size() < wanted) {
+    return std::nullopt;
+  }
+  auto const span_from = [&](std::size_t first) { return free[first + wanted - 1] - free[first]; };
+  auto best = std::size_t{0};
+  for (auto first = std::size_t{1}; first + wanted <= free.size(); ++first) {
+    best = span_from(first) < span_from(best) ? first : best;
+  }
+  auto out = chosen_seats{};
+  for (auto const seat : std::span{free}.subspan(best, wanted)) {
+    out.push_back(seat_index{seat});
+  }
+  return out;
+}
+
 }  // namespace
 
 departure_stock::departure_stock(service_day day,
@@ -156,9 +179,12 @@ std::optional<chosen_seats> departure_stock::choose_any(std::size_t class_positi
                                                         std::span<seat_place const> places,
                                                         seat_policy policy) const {
   auto const& bits = bits_of(class_position);
-  CHECK(people.size > 0 && people.size <= kTogetherMax);
+  CHECK(people.size > 0 && people.size <= kPartyMax);
   CHECK(s.from < s.to && std::to_underlying(s.to) <= segments_);
   CHECK(places.empty() || places.size() == bits.seats());
+  if (people.size > kTogetherMax) {
+    return closest_run(bits, s, people.size);
+  }
   if (people.size > 1) {
     return group(bits, s, people, places);
   }
@@ -175,7 +201,8 @@ result<chosen_seats> departure_stock::choose(std::size_t class_position,
                           ? wished_seat(bits_of(class_position), s, people, places, policy)
                           : choose_any(class_position, s, people, places, policy);
   if (!chosen) return refuse(refusal_code::sold_out);
-  if (people.wish.how == seat_wish::force::strictly && !is_met(people, *chosen, places)) {
+  if (people.wish.how == seat_wish::force::strictly &&
+      (people.size > kTogetherMax || !is_met(people, *chosen, places))) {
     return refuse(refusal_code::wish_not_met);
   }
   return *chosen;

@@ -51,7 +51,7 @@ class departure_stock {
 
   // `wanted` seats for people who travel together: neighbours in one row, else one coach, else any.
   // `places` describes the class's seats in order; it may be empty (then any seats are chosen).
-  // Nothing when fewer than `wanted` are free. CHECKs 1 <= wanted <= kTogetherMax.
+  // Nothing when fewer than `wanted` are free. CHECKs 1 <= wanted <= kPartyMax.
   std::optional<chosen_seats> choose(std::size_t class_position,
                                      stretch,
                                      std::size_t wanted,
@@ -85,6 +85,10 @@ class departure_stock {
 
   void set_status(std::shared_ptr<departure_status const> status) {
     counts_->set_status(std::move(status));
+  }
+
+  void count_use(std::string const& product, stretch s, int step) {
+    counts_->count_use(product, s, step);
   }
 
   std::string const& formation() const { return counts_->formation(); }

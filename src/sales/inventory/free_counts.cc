@@ -102,6 +102,34 @@ std::shared_ptr<departure_status const> free_counts::status() const {
   return status_;
 }
 
+void free_counts::count_use(std::string const& product, stretch s, int step) {
+  CHECK(s.from < s.to && std::to_underlying(s.to) <= segments_);
+  {
+    auto const lock = std::scoped_lock{status_mutex_};
+    auto row = std::ranges::find(uses_, product, [](auto const& each) -> auto& { return each.first; });
+    if (row == uses_.end()) {
+      row = uses_.emplace(row, product, std::vector<std::int32_t>(segments_));
+    }
+    for (auto at = std::to_underlying(s.from); at < std::to_underlying(s.to); ++at) {
+      row->second[at] += step;
+      CHECK(row->second[at] >= 0);
+    }
+  }
+  count_change();
+}
+
+int free_counts::uses(std::string_view product, stretch s) const {
+  auto const lock = std::scoped_lock{status_mutex_};
+  auto most = 0;
+  for (auto const& [code, by_segment] : uses_) {
+    auto const end = code == product ? std::min(std::to_underlying(s.to), segments_) : 0;
+    for (auto at = std::to_underlying(s.from); at < end; ++at) {
+      most = std::max(most, by_segment[at]);
+    }
+  }
+  return most;
+}
+
 stretch free_counts::runs() const {
   auto const both = runs_.load(std::memory_order_relaxed);
   return {stop_index{static_cast<std::uint16_t>(both & 0xFFFFU)},

@@ -117,7 +117,8 @@ party_journey current_journey(std::vector<issued_leg> const& all, leg_chain orig
     stack.pop_back();
     if (each.is_current) {
       auto const& t = each.ticket();
-      out.passengers.assign(1, {t.passenger, t.document, t.type, t.place == ticket_place::lap});
+      out.passengers.assign(1, {t.passenger, t.document, t.type, t.place == ticket_place::lap,
+                                t.offer->passenger.code});
       out.legs.push_back(each.leg);
     }
     for (auto i = each.replaced_by.size(); i > 0; --i) {

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "catalog/bundle/catalog_bundle.h"
+#include "catalog/fare/products.h"
 #include "catalog/routing/change_rules.h"
 #include "platform/base/ids.h"
 #include "sales/command/sale_limits.h"
@@ -21,6 +22,7 @@ struct catalog_snapshot {
   sale_limits limits{};
   change_rules changes{};
   std::shared_ptr<quota_policies const> quotas{};  // null: first come, first served
+  product_book products{};                         // bound
 
   timetable const& schedule() const { return *content.schedule; }
   tariff const& prices() const { return *content.prices; }

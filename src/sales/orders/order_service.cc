@@ -64,6 +64,11 @@ void order_service::quote(order_request request, pipeline::on_quote done) const 
   engine_.quote(make_hold(source_, std::move(request)), std::move(done));
 }
 
+void order_service::quote(change_extras request, pipeline::on_quote done) const {
+  request.channel = channel_of(source_);
+  engine_.quote(std::move(request), std::move(done));
+}
+
 void order_service::submit(order_command request,
                            request_key const& key,
                            pipeline::on_reply done) const {
@@ -71,6 +76,9 @@ void order_service::submit(order_command request,
       [&](auto& body) {
         if constexpr (std::is_same_v<decltype(body), join_waitlist&>) {
           add_stand_in_documents(body.order, body.passengers);
+        }
+        if constexpr (requires { body.channel; }) {
+          body.channel = channel_of(source_);
         }
         auto const identity = identify(source_, body.account, key);
         engine_.submit({.identity = identity, .body = std::move(body)}, std::move(done));

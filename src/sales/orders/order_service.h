@@ -26,8 +26,15 @@ struct order_request {
 };
 
 // What else an account may ask about its orders. A hold is deliberately not among them.
-using order_command = std::
-    variant<join_waitlist, pay_order, begin_payment, cancel_order, refund_tickets, change_tickets>;
+using order_command = std::variant<join_waitlist,
+                                   pay_order,
+                                   begin_payment,
+                                   cancel_order,
+                                   refund_tickets,
+                                   change_tickets,
+                                   change_extras,
+                                   order_card,
+                                   redeem_voucher>;
 
 // The order service: the one path from an interface to a buyer's command. It sets the sales
 // channel, which selects the selling rules, and scopes each idempotency key to the source and to
@@ -43,6 +50,8 @@ class order_service {
   void place(order_request, request_key const&, pipeline::on_reply) const;
   // What place() would cost now, or its refusal. Holds nothing.
   void quote(order_request, pipeline::on_quote) const;
+  void quote(change_extras, pipeline::on_quote) const;
+
   // Decides the command, once per key.
   void submit(order_command, request_key const&, pipeline::on_reply) const;
 

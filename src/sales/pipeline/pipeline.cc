@@ -287,6 +287,14 @@ void pipeline::find_balance(account_id account, on_balance done) {
   impl_->read({urgency::order_read}, std::move(done),
               [=](engine const& e, instant) { return e.balance(account); });
 }
+void pipeline::find_balance(voucher_id voucher, on_balance done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [=](engine const& e, instant) { return e.balance(voucher); });
+}
+void pipeline::find_passes(account_id account, on_passes done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [=](engine const& e, instant) { return e.find_passes(account); });
+}
 void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes done) {
   // A leaked code must be found and switched off during a rush.
   impl_->read(
@@ -300,6 +308,9 @@ void pipeline::quote(refund_tickets body, on_quote done) {
   impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
 }
 void pipeline::quote(change_tickets body, on_quote done) {
+  impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
+}
+void pipeline::quote(change_extras body, on_quote done) {
   impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
 }
 void pipeline::seat_map(departure_id departure,

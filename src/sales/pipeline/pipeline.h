@@ -187,6 +187,10 @@ class pipeline {
   // What the account has paid in and not spent.
   using on_balance = std::move_only_function<void(result<minor_units>)>;
   void find_balance(account_id, on_balance);
+  void find_balance(voucher_id, on_balance);
+  // As engine::find_passes.
+  using on_passes = std::move_only_function<void(result<std::vector<order_view>>)>;
+  void find_passes(account_id, on_passes);
   // That promo code, if it exists; without one, all of them in alphabetical order.
   using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
   void find_promo_codes(std::optional<std::string> code, on_promo_codes);
@@ -194,6 +198,7 @@ class pipeline {
   void quote(hold_seats, on_quote);
   void quote(refund_tickets, on_quote);
   void quote(change_tickets, on_quote);
+  void quote(change_extras, on_quote);
   // Seats of a departure that may never have been held from. Refusals as for a hold.
   void seat_map(departure_id,
                 place_class_id,

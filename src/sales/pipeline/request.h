@@ -79,8 +79,9 @@ using request = std::variant<command_request, operation_request, activation_requ
 inline urgency urgency_of(request const& r) {
   if (auto const* const one = std::get_if<command_request>(&r)) {
     auto const& body = one->asked.body;
-    auto const fresh =
-        std::holds_alternative<hold_seats>(body) || std::holds_alternative<join_waitlist>(body);
+    auto const fresh = std::holds_alternative<hold_seats>(body) ||
+                       std::holds_alternative<join_waitlist>(body) ||
+                       std::holds_alternative<order_card>(body);
     return fresh ? urgency::hold : urgency::money;
   }
   auto const* const read = std::get_if<read_request>(&r);

@@ -24,6 +24,17 @@ void add_money_line(order_record& order, money_record const& line) {
   }
 }
 
+// `e` is a tickets_refunded or a card_refunded.
+void add_refund(order_record& order, instant at, auto const& e) {
+  add_money_line(order, {.at = at, .what = money_move::returned, .amount = e.amount});
+  add_money_line(order, {.at = at, .what = money_move::fee, .amount = e.fee});
+  order.returned += e.amount;
+  if (e.voucher != voucher_id{}) {
+    order.vouchers.credited += e.amount;
+    order.vouchers.voucher = e.voucher;
+  }
+}
+
 order_waitlisted waiting_of(order_record const& order) {
   if (order.waits_for.empty()) {
     throw store_mismatch{"the store does not know what order " + to_text(order.id) + " waits for"};
@@ -136,6 +147,7 @@ void order_fold::on(instant at, order_waitlisted const& e) {
   order.created_at = at;
   order.expires_at = e.pay_by;
   order.waits_for = stored_form(e);
+  order.promo = e.promo;
 }
 
 void order_fold::on(instant, order_widened const& e) {
@@ -211,9 +223,7 @@ void order_fold::on(instant, order_ticketed const& e) {
 
 void order_fold::on(instant at, tickets_refunded const& e) {
   auto& order = known(e.order);
-  add_money_line(order, {.at = at, .what = money_move::returned, .amount = e.amount});
-  add_money_line(order, {.at = at, .what = money_move::fee, .amount = e.fee});
-  order.returned += e.amount;
+  add_refund(order, at, e);
   remove_tickets(order, ticket_mask(e.tickets));
   if (e.cause != refund_cause::asked) {
     notify(order,
@@ -264,8 +274,53 @@ void order_fold::on(instant at, order_granted const& e) {
   add_money_line(order, {.at = at, .what = money_move::returned, .amount = e.returned});
   order.status = order_status::ticketed;
   order.returned = e.returned;
+  if (order.promo) {
+    order.promo = e.discount > minor_units{}
+                      ? std::optional{promo_use{order.promo->code, e.discount}}
+                      : std::nullopt;
+  }
   set_tickets(order, e.tickets);
   notify(order, {.at = at, .kind = notice_kind::waitlist_granted, .amount = e.returned});
+}
+
+void order_fold::on(instant at, card_ordered const& e) {
+  auto& order = orders_.add(e.order, e.account);
+  order.status = order_status::reserved;
+  order.money = e.money;
+  order.total = e.card.price;
+  order.created_at = at;
+  order.expires_at = e.expires_at;
+  order.card = stored_form(e);
+}
+
+void order_fold::on(instant, card_issued const& e) {
+  auto& order = known(e.order);
+  order.status = order_status::ticketed;
+  order.vouchers.voucher = e.voucher;
+}
+
+void order_fold::on(instant at, card_refunded const& e) {
+  auto& order = known(e.order);
+  order.status = order_status::refunded;
+  add_refund(order, at, e);
+  if (e.cause == refund_cause::waived) {
+    notify(order, {.at = at, .kind = notice_kind::waived, .amount = e.amount});
+  }
+}
+
+void order_fold::on(instant at, voucher_redeemed const& e) {
+  auto& order = known(e.order);
+  order.vouchers.redeemed += e.amount;
+  auto const method =
+      is_test_voucher(e.voucher) ? payment_method::sandbox : payment_method::voucher;
+  add_money_line(order, {.at = at, .what = money_move::paid, .method = method, .amount = e.amount});
+}
+
+void order_fold::count_ride(held_ticket const& ticket, int step) {
+  auto const& use = ticket.offer->pass;
+  if (auto* const pass = use && use->takes_ride ? orders_.find(use->pass) : nullptr) {
+    pass->rides_used = step > 0 ? pass->rides_used + 1 : pass->rides_used - 1;
+  }
 }
 
 order_record& order_fold::known(order_id id) {
@@ -283,6 +338,7 @@ void order_fold::set_tickets(order_record& order, std::vector<held_ticket> const
   for (auto const& each : tickets) {
     order.tickets.push_back(routes_.new_ticket(each));
     order.total += each.price;
+    count_ride(each, 1);
   }
 }
 
@@ -290,6 +346,7 @@ void order_fold::end_tickets(order_record& order, std::uint64_t tickets) {
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     if ((tickets >> i & 1U) != 0) {
       routes_.end(order.tickets[i]);
+      count_ride(order.tickets[i].held, -1);
     }
   }
 }
@@ -311,7 +368,10 @@ minor_units order_fold::give_up(order_record& order, instant at, order_status ne
   if (std::exchange(order.status, next) == order_status::paid) {
     order.returned = order.total;
   }
-  add_money_line(order, {.at = at, .what = money_move::returned, .amount = order.returned});
+  // Vouchers get their part back of an order that was never paid in full, too.
+  add_money_line(order, {.at = at,
+                         .what = money_move::returned,
+                         .amount = std::max(order.returned, order.vouchers.redeemed)});
   return order.returned;
 }
 

@@ -81,6 +81,13 @@ class order_fold {
   void on(instant, seats_blocked const&) {}
   void on(instant, order_affected const&);
   void on(instant, promo_code_defined const&) {}
+  void on(instant, card_ordered const&);
+  void on(instant, card_issued const&);
+  void on(instant, card_refunded const&);
+  void on(instant, card_closed const&) {}
+  void on(instant, voucher_redeemed const&);
+  void on(instant, voucher_adjusted const&) {}
+  void count_ride(held_ticket const&, int step);
 
   // The fields of a notice that its order does not give.
   struct notice_details {

@@ -197,7 +197,11 @@ stored_order order_reader::order_in(order_record const& row) {
                             .is_test = is_test(row),
                             .routes = routes_.routes_of(row.tickets, is_over ? 0 : ~row.refunded),
                             .promo = row.promo,
-                            .booking = row.id};
+                            .booking = row.id,
+                            .vouchers = row.vouchers};
+  if (!row.card.empty()) {
+    order.card = card_view{.terms = stored_card(row.card), .rides_used = row.rides_used};
+  }
   for (auto const& ticket : row.tickets) {
     order.tickets.push_back(ticket.held);
   }
@@ -236,6 +240,14 @@ bool order_reader::is_test(order_record const& latest) {
   auto const is_sandbox_payment = [](money_record const& line) {
     return line.what == money_move::paid && line.method == payment_method::sandbox;
   };
+  auto const has_test_pass = [](ticket_record const& t) {
+    return t.held.offer->pass && t.held.offer->pass->is_test;
+  };
+  if (std::ranges::any_of(latest.tickets, has_test_pass) &&
+      latest.status != order_status::reserved && latest.status != order_status::cancelled &&
+      latest.status != order_status::expired) {
+    return true;
+  }
   auto earlier = order_record{};
   auto sources = ticket_set{};
   auto visited = std::size_t{0};

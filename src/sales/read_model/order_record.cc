@@ -8,6 +8,7 @@
 
 // A stored order is its fields in the order of visit_order. Numbers are base-128 varints of their
 // 64 bits; text, bytes and lists begin with their length. A change needs a new schema version.
+// What products add comes last, and is left out if there is none.
 
 namespace chepiao {
 namespace {
@@ -37,6 +38,13 @@ void visit_order(Row& o, Codec& codec) {
   for (auto& m : o.money_lines) {
     codec.fields(m.at, m.what, m.method, m.amount);
   }
+  if (codec.has_products(o)) {
+    codec.fields(o.card, o.rides_used, o.vouchers.redeemed, o.vouchers.credited,
+                 o.vouchers.voucher);
+    for (auto& t : o.tickets) {
+      codec.offer(t.held.offer);
+    }
+  }
 }
 
 class order_packer {
@@ -58,6 +66,11 @@ class order_packer {
     return value.has_value();
   }
   void length(auto const& list) { fields(list.size()); }
+  static bool has_products(order_record const& o) {
+    return !o.card.empty() || o.vouchers != voucher_amounts{} ||
+           std::ranges::any_of(o.tickets, [](auto const& t) { return !t.held.offer.empty(); });
+  }
+  void offer(shared_offer const& value) { fields(encode_offer(value)); }
   std::span<std::byte const> bytes() const { return std::span{buffer_}.first(used_); }
 
  private:
@@ -105,6 +118,20 @@ class order_unpacker {
     auto const size = number();
     require(size <= in_.size());
     list.resize(size);
+  }
+  bool has_products(order_record& o) const {
+    o.card.clear();
+    o.rides_used = 0;
+    o.vouchers = {};
+    for (auto& t : o.tickets) {
+      t.held.offer = {};
+    }
+    return !in_.empty();
+  }
+  void offer(shared_offer& value) {
+    auto bytes = std::vector<std::byte>{};
+    get(bytes);
+    value = decode_offer(bytes);
   }
   void finish() const { require(in_.empty()); }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
+#include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/read_model/money_line.h"
 
@@ -56,6 +57,9 @@ struct order_record {
   std::optional<promo_use> promo{};
   std::vector<ticket_record> tickets{};
   std::vector<money_record> money_lines{};
+  std::vector<std::byte> card{};  // for stored_card; empty: none
+  std::uint32_t rides_used = 0;   // of a pass
+  voucher_amounts vouchers{};
 
   friend bool operator==(order_record const&, order_record const&) = default;
 };

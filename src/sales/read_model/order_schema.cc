@@ -244,6 +244,10 @@ exchange stored_exchange(std::span<std::byte const> form) {
   return std::get<order_reserved>(decode(form).at(0).events.at(0)).replaces.value();
 }
 
+card_terms stored_card(std::span<std::byte const> form) {
+  return std::get<card_ordered>(decode(form).at(0).events.at(0)).card;
+}
+
 order_waitlisted stored_waiting(std::span<std::byte const> form) {
   return std::get<order_waitlisted>(decode(form).at(0).events.at(0));
 }

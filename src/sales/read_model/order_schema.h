@@ -21,6 +21,7 @@ itinerary stored_itinerary(std::span<std::byte const>);
 departure_status stored_status(std::span<std::byte const>);
 leg_facts stored_leg(std::span<std::byte const>);
 exchange stored_exchange(std::span<std::byte const>);
+card_terms stored_card(std::span<std::byte const>);
 order_waitlisted stored_waiting(std::span<std::byte const>);
 day_closed stored_day(std::span<std::byte const>);
 archived_payment stored_archived_payment(std::span<std::byte const>);  // of a payment_restored

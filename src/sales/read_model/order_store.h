@@ -45,6 +45,8 @@ struct stored_order {
   std::vector<ticket_route> routes{};  // as in order_view
   std::optional<promo_use> promo{};
   order_id booking{};  // the booking's first order
+  std::optional<card_view> card{};
+  voucher_amounts vouchers{};
 };
 
 // An order with all its changes and moves.

@@ -21,6 +21,8 @@ order_view view_of(stored_order stored) {
   out.is_test = stored.is_test;
   out.routes = std::move(stored.routes);
   out.promo = std::move(stored.promo);
+  out.card = std::move(stored.card);
+  out.vouchers = stored.vouchers;
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
                                  .tickets = ticket_mask(stored.replaces->tickets),
@@ -28,7 +30,8 @@ order_view view_of(stored_order stored) {
                                  .fee = stored.replaces->fee + stored.replaces->difference_fee,
                                  .others = std::move(stored.replaces->others),
                                  .rebooks = std::move(stored.replaces->rebooks),
-                                 .booking = stored.booking};
+                                 .booking = stored.booking,
+                                 .keeps_places = stored.replaces->keeps_places};
     out.due = std::max(stored.total + out.replaces->fee - stored.credit, minor_units{});
   }
   if (stored.waits_for) {
@@ -40,6 +43,7 @@ order_view view_of(stored_order stored) {
                                  .deposit = waiting.deposit,
                                  .added_trains = waiting.added.has_value()};
   }
+  out.due = out.due - stored.vouchers.redeemed;
   return out;
 }
 

@@ -105,6 +105,12 @@ class auditor {
   void fold(payments_archived const& e, instant) { money_.archived(e, found_); }
   void fold(payment_restored const& e, instant at) { money_.restored(e, at, found_); }
   void fold(student_trips_forgotten const&, instant) {}
+  void fold(card_ordered const&, instant) {}
+  void fold(card_issued const&, instant) {}
+  void fold(card_refunded const&, instant) {}
+  void fold(card_closed const&, instant) {}
+  void fold(voucher_redeemed const&, instant) {}
+  void fold(voucher_adjusted const&, instant) {}
   void fold(balance_changed const&, instant) {}
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }

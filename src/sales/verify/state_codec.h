@@ -12,6 +12,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/instant.h"
+#include "sales/event/ticket_offer.h"
 
 // Serialization of the audit's state, derived from its types so that no member can be left out.
 // Boost.PFR finds the members of an aggregate. A class returns them from a static `members(self)`,
@@ -58,6 +59,8 @@ void write(byte_writer& out, T const& value) {
     out.put(value.time_since_epoch().count());
   } else if constexpr (std::is_same_v<T, seconds>) {
     out.put(value.count());
+  } else if constexpr (std::is_same_v<T, shared_offer>) {
+    out.put_blob(encode_offer(value));
   } else if constexpr (optional<T>) {
     out.put(value.has_value());
     if (value) {
@@ -93,6 +96,8 @@ void read(byte_reader& in, T& value) {
     value = instant{milliseconds{in.get<milliseconds::rep>()}};
   } else if constexpr (std::is_same_v<T, seconds>) {
     value = seconds{in.get<seconds::rep>()};
+  } else if constexpr (std::is_same_v<T, shared_offer>) {
+    value = decode_offer(in.get_blob());
   } else if constexpr (optional<T>) {
     value.reset();
     if (in.get<bool>()) {
@@ -124,6 +129,8 @@ template <typename T>
 void write_layout(byte_writer& out, T const& value) {
   if constexpr (scalar<T> || std::is_same_v<T, instant> || std::is_same_v<T, seconds>) {
     out.put(std::uint8_t{sizeof value});
+  } else if constexpr (std::is_same_v<T, shared_offer>) {
+    out.put('o');
   } else if constexpr (optional<T>) {
     out.put('?');
     write_layout(out, typename T::value_type{});

@@ -17,6 +17,7 @@
 #include "planning/catalog_versions/refusals.h"
 #include "retail/payment/refusals.h"
 #include "retail/watch/refusals.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
@@ -34,7 +35,7 @@ std::span<refusal_id const> all_refusals() {
              kCommon,  kAccount,    kCustomer,  kGuestCheckout, kMember,          kTerminals,
              kAbuse,   kFare,       kInventory, kSales,         kCatalogVersions, kCatalogDrafts,
              kCounter, kOrderNotes, kPayment,   kReports,       kWatch,           kTaskActions,
-             kPromo,   kApi,        kFollower}) {
+             kPromo,   kProducts,   kApi,       kFollower}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

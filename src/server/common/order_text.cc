@@ -14,7 +14,9 @@
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/place_class_text.h"
+#include "server/common/product_json.h"
 #include "server/common/waiting_text.h"
+#include "server/contract/writer.h"
 
 namespace chepiao::api {
 namespace {
@@ -37,7 +39,8 @@ void append_ticket(std::string& out,
   out += "{\"ticket_id\":\"";
   append_text(out, ticket_id{.order = order.order, .index = static_cast<std::uint8_t>(index)});
   out += "\",\"passenger\":{";
-  with.append_passenger_fields(out, ticket.passenger, ticket.type);
+  with.append_passenger_fields(out, ticket.passenger,
+                               passenger_type_code(ticket.type, ticket.offer->passenger));
   out += "},\"leg\":";
   append_number(out, ticket.leg + 1);
   out += ",\"departure_id\":\"";
@@ -53,6 +56,9 @@ void append_ticket(std::string& out,
   out += api::text_of(ticket.place);
   out += "\",\"price\":";
   append_money(out, ticket.price, order.money);
+  if (!ticket.offer.empty()) {
+    append_offer_fields(out, *ticket.offer, order.money);
+  }
   out += order.is_test ? ",\"test\":true" : "";
   out += ",\"status\":\"";
   out += status_name(changed ? order_status::changed
@@ -83,7 +89,43 @@ void append_replaced(std::string& out, order_view const& order) {
   }
   out += "],\"fee\":";
   append_money(out, old.fee, order.money);
+  out += old.keeps_places ? ",\"extras_only\":true}" : "}";
+}
+
+void append_card(std::string& out, order_text const& with, order_view const& order, seconds offset) {
+  auto const& [terms, rides_used] = order.card.value();
+  out += ",\"card\":{";
+  auto fields = contract::writer{out};
+  fields.required("kind", contract::text{kind_name(terms.kind)});
+  fields.required("code", contract::text{terms.name.code});
+  fields.required("name", contract::text{terms.name.name_zh});
+  fields.required("name_en", contract::text{terms.name.name_en});
+  fields.required("refundable_until", contract::timestamp{terms.refundable_until, offset});
+  fields.optional("test", contract::only_if(order.is_test, true));
+  if (terms.kind == product_kind::pass) {
+    out += ",\"holder\":{";
+    with.append_passenger_fields(out, terms.holder,
+                                 passenger_type_code(terms.holder_type, terms.holder_category));
+    out += '}';
+    fields.required("first_day", terms.first_day);
+    fields.required("last_day", terms.last_day);
+    fields.required("rides", contract::only_if(terms.rides > 0, contract::integer{terms.rides}));
+    fields.required("rides_used", contract::integer{rides_used});
+    fields.required("scope", scope_json(with.schedule, terms.scope));
+    fields.required("refund_fee_percent", contract::integer{terms.refund_fee_percent});
+  }
   out += '}';
+}
+
+void append_voucher_amounts(std::string& out, order_view const& order) {
+  if (order.vouchers.redeemed > minor_units{}) {
+    out += ",\"paid_by_voucher\":";
+    append_money(out, order.vouchers.redeemed, order.money);
+  }
+  if (order.vouchers.credited > minor_units{}) {
+    out += ",\"refunded_as_credit\":";
+    append_money(out, order.vouchers.credited, order.money);
+  }
 }
 
 // Offset to show an order's own times with: that of its first boarding, or of the one that is liked
@@ -188,6 +230,10 @@ void order_text::append(std::string& out, order_view const& order) const {
   }
   out += ",\"refunded\":";
   append_money(out, order.returned, order.money);
+  append_voucher_amounts(out, order);
+  if (order.card) {
+    append_card(out, *this, order, offset);
+  }
   append_replaced(out, order);
   out += ",\"legs\":";
   append_order_legs(out, names, order);
@@ -208,7 +254,7 @@ void order_text::append(std::string& out, order_view const& order) const {
 // What is left of a person who was erased is the type that priced the ticket.
 void order_text::append_passenger_fields(std::string& out,
                                          passenger_id id,
-                                         passenger_type type) const {
+                                         std::string_view type) const {
   auto const known = readable(people, id);
   auto const name = known ? known->name : "";
   out += "\"name\":";
@@ -217,13 +263,12 @@ void order_text::append_passenger_fields(std::string& out,
   append_document_type(out, known ? known->document : document_type::none);
   out += ",\"document_number\":";
   append_quoted(out, known ? known->masked_number : "");
-  out += ",\"type\":\"";
-  out += api::text_of(type);
-  out += '"';
+  out += ",\"type\":";
+  append_quoted(out, type);
 }
 
 bool order_text::is_at_hand(order_view const& order) const {
-  return !order.replaces && std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
+  return !order.replaces && !order.card && std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
     return people.is_at_hand(ticket.passenger);
   });
 }

@@ -23,7 +23,7 @@ struct order_text {
   std::string operator()(order_view const&) const;
   void append(std::string&, order_view const&) const;
   // The members of schema Passenger, without braces.
-  void append_passenger_fields(std::string&, passenger_id, passenger_type) const;
+  void append_passenger_fields(std::string&, passenger_id, std::string_view type) const;
   // Whether the text can be made without reading a database.
   bool is_at_hand(order_view const&) const;
 };

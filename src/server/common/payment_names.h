@@ -18,6 +18,7 @@ inline constexpr auto kPaymentMethods = std::to_array<std::pair<std::string_view
     {"stripe", payment_method::stripe},
     {"counter", payment_method::counter},
     {"balance", payment_method::balance},
+    {"voucher", payment_method::voucher},
 });
 
 constexpr std::string_view name_of(payment_method method) {

@@ -46,6 +46,7 @@ void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
 void add_payout_endpoints(endpoint_table&);
 void add_price_test_endpoints(endpoint_table&);
 void add_promo_code_endpoints(endpoint_table&);
+void add_voucher_endpoints(endpoint_table&);
 void add_report_endpoints(endpoint_table&);
 void add_report_schedule_endpoints(endpoint_table&);
 void add_sale_endpoints(endpoint_table&);

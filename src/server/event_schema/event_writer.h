@@ -63,6 +63,12 @@ struct event_writer {
   void operator()(payments_archived const&) const {}
   void operator()(payment_restored const&) const {}
   void operator()(student_trips_forgotten const&) const {}
+  void operator()(card_ordered const&) const {}
+  void operator()(card_issued const&) const {}
+  void operator()(card_refunded const&) const {}
+  void operator()(card_closed const&) const {}
+  void operator()(voucher_redeemed const&) const {}
+  void operator()(voucher_adjusted const&) const {}
   void operator()(waitlist_served const&) const {}
   void operator()(disruption_served const&) const {}
   void operator()(catalog_followed const&) const {}

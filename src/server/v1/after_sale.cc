@@ -8,8 +8,10 @@
 #include "catalog/fare/refusals.h"
 #include "contract/bookings.h"
 #include "contract/orders.h"
+#include "contract/products.h"
 #include "platform/base/rng.h"
 #include "server/common/caller.h"
+#include "server/common/product_json.h"
 #include "server/common/quote_token.h"
 #include "server/common/refusals.h"
 #include "server/contract/money.h"
@@ -88,6 +90,7 @@ result<leg_request> new_leg_of(timetable const& schedule,
       return named_seat{.coach = each.coach, .label = each.seat};
     });
   }
+  leg.product = body.product.value_or("");
   return leg;
 }
 
@@ -159,6 +162,13 @@ async_result<order_response> change_own_tickets(request_context const& c) {
   return submit_after_sale(c, change, key, request.meaning);
 }
 
+async_result<order_response> change_own_extras(request_context const& c) {
+  auto request = TRY(read_extras_change(c));
+  auto const key = TRY(idempotency_key(c.request));
+  request.command.new_order = c.random.next_order_id(c.time.now());
+  return submit_after_sale(c, request.command, key, request.meaning);
+}
+
 }  // namespace
 
 result<std::vector<std::uint8_t>> ticket_positions(
@@ -184,6 +194,7 @@ result<after_sale_request<refund_tickets>> read_refund(request_context const& c)
   refund.order = TRY(order_id_in_path(c));
   auto const body = TRY(read_input<contract::NewRefund>(c));
   refund.tickets = TRY(ticket_positions(body.ticket_ids, refund.order));
+  refund.as_credit = body.as_credit.value_or(false);
   auto const text = TRY(posted_body(c));
   return after_sale_request_of(c, "refund", std::move(refund), body.quote, text);
 }
@@ -199,10 +210,37 @@ result<after_sale_request<change_tickets>> read_change(request_context const& c)
   return after_sale_request_of(c, "change", std::move(change), body.quote, text);
 }
 
+result<after_sale_request<change_extras>> read_extras_change(request_context const& c) {
+  auto change = change_extras{};
+  change.account = c.caller;
+  change.order = TRY(order_id_in_path(c));
+  auto const body = TRY(read_input<contract::ExtrasChange>(c));
+  for (auto const& each : body.tickets) {
+    auto const path = path_in("tickets", change.tickets.size());
+    auto const ticket = parse_ticket_id(each.ticket_id);
+    if (!ticket || ticket->order != change.order) {
+      return refuse(refusal_code::unknown_ticket, path + ".ticket_id");
+    }
+    auto& extras = change.tickets.emplace_back(change_extras::of_ticket{ticket->index, {}}).extras;
+    for (auto const& extra : each.extras) {
+      if (extra.legs) {
+        return refuse(refusal_code::invalid_field,
+                      path_in(path + ".extras", extras.size()) + ".legs");
+      }
+      extras.push_back(
+          {.code = extra.code, .quantity = static_cast<std::uint8_t>(extra.quantity.value_or(1))});
+    }
+  }
+  auto const text = TRY(posted_body(c));
+  return after_sale_request_of(c, "extras", std::move(change), body.quote, text);
+}
+
 result<after_sale_request<refund_tickets>> read_booking_refund(request_context const& c,
                                                                found_booking const& booking) {
   auto body = TRY(read_input<contract::BookingRefund>(c));
-  return booking_request_of(c, "refund", booking, refund_tickets{}, std::move(body));
+  auto refund = refund_tickets{};
+  refund.as_credit = body.as_credit.value_or(false);
+  return booking_request_of(c, "refund", booking, std::move(refund), std::move(body));
 }
 
 result<after_sale_request<change_tickets>> read_booking_change(request_context const& c,
@@ -243,6 +281,10 @@ refusal_id too_late(change_tickets const&, order_status is) {
                                       : refusal_code::not_changeable;
 }
 
+refusal_id too_late(change_extras const&, order_status is) {
+  return too_late(change_tickets{}, is);
+}
+
 contract::Quote quote_json(request_context const& c,
                            quote_view const& cost,
                            std::string_view subject) {
@@ -267,6 +309,12 @@ contract::Quote quote_json(request_context const& c,
                              .to_pay = money(cost.to_pay),
                              .to_return = money(cost.to_return),
                              .tickets = contract::list_of(cost.lines, line_json)};
+  // The first new ticket of each line has the line's position.
+  for (auto i = std::size_t{0}; i < std::min(out.tickets.size(), cost.tickets.size()); ++i) {
+    out.tickets[i].new_product = product_name_json(cost.tickets[i].offer->product);
+  }
+  out.lost_discount = contract::only_if(cost.reclaimed > minor_units{}, money(cost.reclaimed));
+  out.used = contract::only_if(cost.used > minor_units{}, money(cost.used));
   if (cost.promo) {
     out.promo_code = cost.promo->code;
     out.discount = money(cost.promo->discount);
@@ -280,6 +328,8 @@ void add_after_sale_endpoints(endpoint_table& table) {
   table.add<op::quoteChange>(quote_after_sale<read_change>);
   table.add<op::refundTickets>(refund_own_tickets<read_refund>);
   table.add<op::changeTickets>(change_own_tickets<read_change>);
+  table.add<op::quoteExtras>(quote_after_sale<read_extras_change>);
+  table.add<op::changeExtras>(change_own_extras);
   table.add<op::quoteBookingRefund>(quote_after_sale<of_own_booking<read_booking_refund>>);
   table.add<op::quoteBookingChange>(quote_after_sale<of_own_booking<read_booking_change>>);
   table.add<op::refundBooking>(refund_own_tickets<of_own_booking<read_booking_refund>>);

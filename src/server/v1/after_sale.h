@@ -32,6 +32,8 @@ struct after_sale_request {
 // and of a leg, unknown_ticket, quote_invalid.
 result<after_sale_request<refund_tickets>> read_refund(request_context const&);
 result<after_sale_request<change_tickets>> read_change(request_context const&);
+result<after_sale_request<change_extras>> read_extras_change(
+    request_context const&);  // ExtrasChange
 
 // The same for a BookingRefund or BookingChange, and for the booking's owner.
 result<after_sale_request<refund_tickets>> read_booking_refund(request_context const&,
@@ -48,6 +50,7 @@ result<std::optional<hall_admission>> admission_for(request_context const&, chan
 // The refusal for an order that has left the engine: the one it got while it was there.
 refusal_id too_late(refund_tickets const&, order_status);
 refusal_id too_late(change_tickets const&, order_status);
+refusal_id too_late(change_extras const&, order_status);
 
 // The cost, with a token that holds the same request to it.
 contract::Quote quote_json(request_context const&, quote_view const&, std::string_view subject);

@@ -9,6 +9,7 @@
 #include "server/common/order_legs_text.h"
 #include "server/common/payment_names.h"
 #include "server/common/place_class_text.h"
+#include "server/common/product_json.h"
 #include "server/contract/money.h"
 #include "server/endpoint/station_json.h"
 
@@ -66,7 +67,8 @@ contract::rendered_json journey_passenger_json(order_text const& renderer,
     }
   }
   auto out = contract::rendered_json{"{"};
-  renderer.append_passenger_fields(out.json, who.passenger, who.type);
+  renderer.append_passenger_fields(out.json, who.passenger,
+                                   passenger_type_code(who.type, {who.category}));
   auto fields = contract::writer{out.json};
   fields.required("on_lap", who.on_lap);
   fields.required("ticket_ids", ticket_ids_json(tickets));

@@ -10,6 +10,7 @@
 #include "server/common/caller.h"
 #include "server/common/guest_caller.h"
 #include "server/common/json_body.h"
+#include "server/common/product_json.h"
 #include "server/common/quote_token.h"
 #include "server/common/refusals.h"
 #include "server/contract/money.h"
@@ -112,12 +113,14 @@ contract::OrderQuote order_quote_json(request_context const& c,
     auto const station_at = [&](stop_index stop) {
       return station_ref_json(*c.schedule.find(calls[std::to_underlying(stop)].at));
     };
-    return contract::OrderQuoteTicketsItem{.passenger = who - known.begin(),
-                                           .leg = ticket.leg,
-                                           .from = station_at(ticket.from),
-                                           .to = station_at(ticket.to),
-                                           .place = api::text_of(ticket.place),
-                                           .price = contract::money(ticket.price, cost.money)};
+    auto item = contract::OrderQuoteTicketsItem{.passenger = who - known.begin(),
+                                                .leg = ticket.leg,
+                                                .from = station_at(ticket.from),
+                                                .to = station_at(ticket.to),
+                                                .place = api::text_of(ticket.place),
+                                                .price = contract::money(ticket.price, cost.money)};
+    set_offer_fields(item, *ticket.offer, cost.money);
+    return item;
   };
   auto const promise = quoted_cost{.to_pay = cost.to_pay,
                                    .to_return = {},

@@ -32,6 +32,7 @@ void add_availability_endpoints(endpoint_table&);
 void add_departure_endpoints(endpoint_table&);
 void add_lowest_fare_endpoints(endpoint_table&);
 void add_metadata_endpoints(endpoint_table&);
+void add_product_endpoints(endpoint_table&);
 void add_terms_endpoints(endpoint_table&);
 
 void add_channel_endpoints(endpoint_table&, own_channels&);
@@ -47,6 +48,7 @@ void add_sign_up_endpoints(endpoint_table&, account_keys&);
 
 void add_after_sale_endpoints(endpoint_table&);
 void add_booking_endpoints(endpoint_table&, promo_guesses&);
+void add_card_endpoints(endpoint_table&);
 void add_guest_endpoints(endpoint_table&);
 void add_invoice_endpoints(endpoint_table&);
 void add_order_endpoints(endpoint_table&, trips::trip_list&, trips::trip_feed&);
@@ -54,7 +56,8 @@ void add_payment_endpoints(endpoint_table&);
 void add_statement_endpoints(endpoint_table&);
 void add_ticket_file_endpoints(endpoint_table&);
 void add_waiting_room_endpoints(endpoint_table&, hall_records const&);
-void add_waitlist_endpoints(endpoint_table&);
+void add_voucher_endpoints(endpoint_table&, promo_guesses&);
+void add_waitlist_endpoints(endpoint_table&, promo_guesses&);
 void add_watch_job_endpoints(endpoint_table&);
 
 // Wraps the endpoints that guests may call, once all are added. A link then opens only its own

@@ -5,12 +5,16 @@
 
 #include "contract/booking.h"
 #include "platform/base/rng.h"
+#include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
+#include "server/common/guest_caller.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/new_order.h"
+#include "server/v1/promo_claim.h"
+#include "server/v1/promo_guesses.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -37,6 +41,7 @@ result<waiting_limit> waitlist_deadline(contract::NewWaiting const& body) {
 }
 
 async_result<order_response> create_waitlist_order(request_context const& c,
+                                                   promo_guesses& guesses,
                                                    result<contract::NewWaiting> const& input) {
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
@@ -64,6 +69,13 @@ async_result<order_response> create_waitlist_order(request_context const& c,
   order.account = c.caller;
   order.until = TRY(waitlist_deadline(body));
   order.added_trains = body.added_trains.value_or(false);
+  order.product = body.product.value_or("");
+  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
+  if (auto code = normalized_promo_code(body.promo_code.value_or("")); !code.empty()) {
+    TRY(guesses.check(guesser));
+    order.promo =
+        promo_claim{.code = std::move(code), .by_guest = is_guest_caller(c.request.caller)};
+  }
   auto const travellers = TRY(read_travellers(c, legs, body.passengers));
   order.admitted = TRY(waiting_room_check(c).check(c.caller, c.request, departures_of(legs)));
   auto const meaning = TRY(body_meaning(c, "passengers"));  // the digest has only their ids
@@ -73,13 +85,22 @@ async_result<order_response> create_waitlist_order(request_context const& c,
         order.passengers = party;
         return submit_order_command(c, std::move(order), key, meaning + meaning_of(party));
       })
+      .if_refused(refusal_code::unknown_promo_code,
+                  [&guesses, guesser]() -> result<reply> {
+                    auto const why = refusal{refusal_code::unknown_promo_code, "promo_code"};
+                    guesses.note(guesser, why);
+                    return std::unexpected{why};
+                  })
       .then([&c](reply decided) { return decided_order(c, std::move(decided)); });
 }
 
 }  // namespace
 
-void add_waitlist_endpoints(endpoint_table& table) {
-  table.add<op::joinWaitlist>(create_waitlist_order);
+void add_waitlist_endpoints(endpoint_table& table, promo_guesses& guesses) {
+  table.add<op::joinWaitlist>(
+      [&guesses](request_context const& c, result<contract::NewWaiting> const& input) {
+        return create_waitlist_order(c, guesses, input);
+      });
 }
 
 }  // namespace chepiao::api::v1

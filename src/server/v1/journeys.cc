@@ -159,6 +159,7 @@ void add_search_endpoints(endpoint_table& table) {
   add_departure_endpoints(table);
   add_availability_endpoints(table);
   add_terms_endpoints(table);
+  add_product_endpoints(table);
 }
 
 }  // namespace chepiao::api::v1

@@ -6,9 +6,12 @@
 #include <span>
 #include <utility>
 
+#include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "identity/accounts/document.h"
 #include "platform/base/rng.h"
 #include "platform/text/json_text.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/relay.h"
 #include "sales/live_catalog/ride.h"
@@ -90,9 +93,45 @@ result<void> read_places(json_fields const& fields, leg_request& leg) {
   return {};
 }
 
-result<bool> read_on_lap(json::value const& value, std::string const& path) {
+result<extra_request> read_extra(json::value const& value,
+                                 std::string const& path,
+                                 std::size_t legs) {
   auto const fields = TRY(json_fields::of(value, path));
-  return fields.has("on_lap") ? fields.flag("on_lap") : false;
+  TRY(fields.only({"code", "quantity", "legs"}));
+  auto out = extra_request{.code = std::string{TRY(fields.text("code", kShortBytesMax))}};
+  if (fields.has("quantity")) {
+    out.quantity = static_cast<std::uint8_t>(TRY(fields.number("quantity", 1, 9)));
+  }
+  if (fields.has("legs")) {
+    out.legs = 0;
+    for (auto const& leg : *TRY(fields.list("legs", 1, kPassengersReadMax))) {
+      auto const* const index = leg.if_int64();
+      if (index == nullptr || *index < 0 || std::cmp_greater_equal(*index, legs)) {
+        return refuse(refusal_code::invalid_field, fields.path_of("legs"));
+      }
+      out.legs |= std::uint64_t{1} << *index;
+    }
+  }
+  return out;
+}
+
+result<passenger_choices> read_choices(json::value const& value,
+                                       std::string const& path,
+                                       std::size_t legs) {
+  constexpr auto kExtrasReadMax = std::size_t{20};
+  auto const fields = TRY(json_fields::of(value, path));
+  auto out = passenger_choices{.on_lap = fields.has("on_lap") && TRY(fields.flag("on_lap"))};
+  if (fields.has("extras")) {
+    for (auto const& each : *TRY(fields.list("extras", 0, kExtrasReadMax))) {
+      auto extra = TRY(read_extra(each, path_in(fields.path_of("extras"), out.extras.size()), legs));
+      out.extras.push_back(std::move(extra));
+    }
+  }
+  if (fields.has("pass_id")) {
+    out.pass = parse_order_id(TRY(fields.text("pass_id", kShortBytesMax)));
+    if (!out.pass) return refuse(refusal_code::unknown_pass, fields.path_of("pass_id"));
+  }
+  return out;
 }
 
 // The day on which the last of the journeys begins.
@@ -109,17 +148,26 @@ std::chrono::sys_days last_day(timetable const& schedule, std::vector<leg_reques
 }
 
 // Whoever has another document than a resident's card shows the age on the way.
-result<void> check_age(traveller const& who,
+result<void> check_age(tariff const& prices,
+                       traveller const& who,
                        bool on_lap,
                        std::chrono::sys_days day,
                        std::string const& path) {
-  auto const born = birth_date_in(who.document, who.document_number);
-  if (!born || who.type != passenger_type::child) {
+  auto const* const own =
+      find_category(prices, who.category.empty() ? passenger_name(who.type) : who.category);
+  auto const is_child = who.type == passenger_type::child;
+  auto const born = is_child || own != nullptr ? birth_date_in(who.document, who.document_number)
+                                               : std::nullopt;
+  if (!born) {
     return {};
   }
   auto const age = age_on(*born, day);
-  if (age >= kChildAgeLimit) return refuse(refusal_code::age_does_not_fit, path + ".type");
-  if (on_lap && age >= kLapAgeLimit) {
+  auto const usual_max = is_child ? kChildAgeLimit - 1 : age;
+  if (age > (own != nullptr ? own->age_max.value_or(usual_max) : usual_max) ||
+      (own != nullptr && age < own->age_min.value_or(age))) {
+    return refuse(refusal_code::age_does_not_fit, path + ".type");
+  }
+  if (is_child && on_lap && age >= kLapAgeLimit) {
     return refuse(refusal_code::age_does_not_fit, path + ".on_lap");
   }
   return {};
@@ -132,9 +180,9 @@ result<void> read_passengers(request_context const& c,
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
     order.travellers.push_back(
-        TRY(read_traveller(c.accounts, c.catalog.limits.identity_documents, list[i], path)));
-    order.on_lap.push_back(TRY(read_on_lap(list[i], path)));
-    TRY(check_age(order.travellers.back(), order.on_lap.back(), day, path));
+        TRY(read_traveller(c.accounts, c.catalog, list[i], path)));
+    order.choices.push_back(TRY(read_choices(list[i], path, order.legs.size())));
+    TRY(check_age(c.catalog.prices(), order.travellers.back(), order.choices.back().on_lap, day, path));
   }
   return {};
 }
@@ -144,7 +192,7 @@ result<leg_request> read_leg(timetable const& schedule,
                              std::string const& path,
                              std::size_t passengers) {
   auto const fields = TRY(json_fields::of(value, path));
-  TRY(fields.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay"}));
+  TRY(fields.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay", "product"}));
   auto const id = TRY(fields.text("departure_id", kShortBytesMax));
   auto const from = TRY(fields.text("from", kPlaceBytesMax));
   auto const to = TRY(fields.text("to", kPlaceBytesMax));
@@ -153,14 +201,20 @@ result<leg_request> read_leg(timetable const& schedule,
   auto leg = TRY(resolve_leg(schedule, {id, from, to, code}, path + '.'));
   leg.seats = std::move(seats);
   TRY(read_places(fields, leg));
+  if (fields.has("product")) {
+    leg.product = TRY(fields.text("product", kShortBytesMax));
+  }
   return leg;
 }
 
-passenger_ref passenger_of(known_traveller const& known, traveller const& who, bool on_lap) {
+passenger_ref passenger_of(known_traveller const& known, traveller const& who, passenger_choices const& choices) {
   return {.passenger = known.passenger,
           .document = known.document_key,
           .type = who.type,
-          .on_lap = on_lap};
+          .on_lap = choices.on_lap,
+          .category = who.category,
+          .extras = choices.extras,
+          .pass = choices.pass};
 }
 
 void append_digest_line(std::string& text, passenger_ref const& who) {
@@ -171,6 +225,20 @@ void append_digest_line(std::string& text, passenger_ref const& who) {
   text += ' ';
   append_number(text, std::to_underlying(who.type));
   text += who.on_lap ? " lap" : "";
+  if (!who.category.empty()) {
+    text += " type ";
+    append_quoted(text, who.category);
+  }
+  for (auto const& extra : who.extras) {
+    text += " extra ";
+    append_quoted(text, extra.code);
+    append_hex(text, extra.legs);
+    append_number(text, extra.quantity);
+  }
+  if (who.pass) {
+    text += " pass ";
+    append_text(text, *who.pass);
+  }
 }
 
 }  // namespace
@@ -205,7 +273,7 @@ std::string meaning_of(new_order const& order, std::vector<known_traveller> cons
   text.reserve(order.legs_meaning.size() + known.size() * kPassengerTextSize);
   text += order.legs_meaning;
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
-    append_digest_line(text, passenger_of(known[i], order.travellers[i], order.on_lap[i]));
+    append_digest_line(text, passenger_of(known[i], order.travellers[i], order.choices[i]));
   }
   if (order.accompanies) {
     text += "\nalong ";
@@ -239,7 +307,7 @@ sales::order_request order_request_of(request_context const& c,
                                       .promo = std::move(order.promo)};
   request.passengers.reserve(known.size());
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
-    request.passengers.push_back(passenger_of(known[i], order.travellers[i], order.on_lap[i]));
+    request.passengers.push_back(passenger_of(known[i], order.travellers[i], order.choices[i]));
   }
   return request;
 }
@@ -268,17 +336,18 @@ result<std::vector<traveller>> read_travellers(request_context const& c,
   auto all = new_order{};
   all.legs = std::move(legs);
   TRY(read_passengers(c, all, list));
-  for (auto i = std::size_t{0}; i < all.on_lap.size(); ++i) {
-    if (all.on_lap[i]) {
-      return refuse(refusal_code::invalid_field, path_in("passengers", i) + ".on_lap");
+  for (auto i = std::size_t{0}; i < all.choices.size(); ++i) {
+    if (auto const& [on_lap, extras, pass] = all.choices[i]; on_lap || pass || !extras.empty()) {
+      auto const* const field = on_lap ? ".on_lap" : pass ? ".pass_id" : ".extras";
+      return refuse(refusal_code::invalid_field, path_in("passengers", i) + field);
     }
   }
   return std::move(all.travellers);
 }
 
-result<void> check_ages(std::vector<traveller> const& travellers, service_day day) {
+result<void> check_ages(tariff const& prices, std::vector<traveller> const& travellers, service_day day) {
   for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
-    TRY(check_age(travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},
+    TRY(check_age(prices, travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},
                   path_in("passengers", i)));
   }
   return {};
@@ -293,7 +362,7 @@ async_result<std::vector<passenger_ref>> store_travellers(
         auto party = std::vector<passenger_ref>{};
         party.reserve(known.size());
         for (auto i = std::size_t{0}; i < known.size(); ++i) {
-          party.push_back(passenger_of(known[i], travellers[i], false));
+          party.push_back(passenger_of(known[i], travellers[i], {}));
         }
         return party;
       });

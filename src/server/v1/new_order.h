@@ -16,11 +16,18 @@
 
 namespace chepiao::api::v1 {
 
+// What a passenger asks for in one order.
+struct passenger_choices {
+  bool on_lap = false;
+  std::vector<extra_request> extras{};
+  std::optional<order_id> pass{};
+};
+
 // The body of an order or its quote, resolved against the timetable.
 struct new_order {
   std::vector<leg_request> legs;
   std::vector<traveller> travellers;
-  std::vector<bool> on_lap;  // one for each traveller
+  std::vector<passenger_choices> choices;  // one for each traveller
   std::optional<order_id> accompanies{};
   std::optional<std::string> quote{};
   std::optional<promo_claim> promo{};  // set by the caller
@@ -60,8 +67,8 @@ result<std::vector<traveller>> read_travellers(request_context const&,
                                                std::vector<leg_request>,
                                                std::vector<boost::json::value> const&);
 
-// Whether the children among them may have a child's ticket on that day. Refusal: age_does_not_fit.
-result<void> check_ages(std::vector<traveller> const&, service_day);
+// Whether their ages fit their types on that day. Refusal: age_does_not_fit.
+result<void> check_ages(tariff const&, std::vector<traveller> const&, service_day);
 
 // Stores the travellers for the caller's account, which gives them their ids.
 async_result<std::vector<passenger_ref>> store_travellers(request_context const&,

@@ -52,7 +52,7 @@ result<contract::Travellers> list_travellers(request_context const& c) {
 async_result<contract::KnownTraveller> add_traveller(request_context const& c) {
   // Read as an order reads its passengers.
   auto const body = TRY(request_input(c, contract::reader::source::body));
-  auto const who = TRY(read_traveller(c.accounts, c.catalog.limits.identity_documents, body, ""));
+  auto const who = TRY(read_traveller(c.accounts, c.catalog, body, ""));
   auto const start = [&](auto done) {
     c.accounts.personal().name_traveller(c.caller, who, std::move(done));
   };

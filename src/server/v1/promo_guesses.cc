@@ -7,6 +7,7 @@
 
 #include "identity/abuse/refusals.h"
 #include "platform/ip/ip_address.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
 
 namespace chepiao::api::v1 {
@@ -47,7 +48,7 @@ api_result<void> promo_guesses::check(asker const& who) {
 }
 
 void promo_guesses::note(asker const& who, refusal const& why) {
-  if (why.code == refusal_code::unknown_promo_code) {
+  if (why.code == refusal_code::unknown_promo_code || why.code == refusal_code::unknown_voucher) {
     std::ignore = limits_.count(who, kGuessRow, time_.now());
   }
 }

@@ -9,8 +9,9 @@
 
 namespace chepiao::api::v1 {
 
-// Rate limit on guessing promo codes, by account and by address. Only unknown codes count, but past
-// the limit every code is refused, so that a right guess looks like a wrong one. Any thread.
+// Rate limit on guessing promo and voucher codes, by account and by address. Only unknown codes
+// count, but past the limit every code is refused, so that a right guess looks like a wrong one.
+// Any thread.
 class promo_guesses {
  public:
   promo_guesses(clock const&, rng&);

@@ -5,6 +5,8 @@
 #include <optional>
 #include <string_view>
 
+#include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "identity/accounts/document.h"
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/personal_text.h"
@@ -38,14 +40,30 @@ bool has_document_number(boost::json::object const& passenger) {
          !(number->is_string() && normal_number(number->get_string()).empty());
 }
 
+constexpr auto kTypeBytesMax = std::size_t{64};
+
 }  // namespace
 
+// Trips are counted by document. Where the operator has not described them, the discounts of
+// students and the disabled belong to a person.
+bool needs_document(catalog_snapshot const& catalog, std::string_view type) {
+  auto const* const own = find_category(catalog.prices(), type);
+  auto const built_in = passenger_by_name(type);
+  if (own == nullptr) {
+    return built_in == passenger_type::student || built_in == passenger_type::disabled;
+  }
+  return own->trips_per_year.value_or(
+             built_in == passenger_type::student ? catalog.limits.student_trips_per_year : 0) > 0;
+}
+
 result<traveller> read_traveller(identity const& accounts,
-                                 sale_limits::identity_rule documents,
+                                 catalog_snapshot const& catalog,
                                  boost::json::value const& value,
                                  std::string const& path) {
   auto const fields = TRY(json_fields::of(value, path));
-  TRY(fields.only({"name", "document_type", "document_number", "type", "on_lap"}));
+  TRY(fields.only(
+      {"name", "document_type", "document_number", "type", "on_lap", "extras", "pass_id"}));
+  auto const documents = catalog.limits.identity_documents;
   auto who = traveller{.name = std::string{TRY(personal_text(fields, "name"))},
                        .document = document_type::none,
                        .document_number = {},
@@ -56,12 +74,17 @@ result<traveller> read_traveller(identity const& accounts,
     who.document_number = TRY(personal_text(fields, "document_number"));
   }
   if (fields.has("type")) {
-    who.type = TRY(enumerator_in(fields, "type", passenger_type::disabled,
-                                 field_reason::passenger_type_unknown));
+    auto const code = fields.text("type", kTypeBytesMax).value_or("");
+    if (auto const built_in = passenger_by_name(code)) {
+      who.type = *built_in;
+    } else if (find_category(catalog.prices(), code) != nullptr) {
+      who.category = code;
+    } else {
+      return refuse_field(field_reason::passenger_type_unknown, fields.path_of("type"));
+    }
   }
-  // These discounts belong to a person, and a student's trips are counted by document.
   if (who.document == document_type::none &&
-      (who.type == passenger_type::student || who.type == passenger_type::disabled)) {
+      needs_document(catalog, who.category.empty() ? passenger_name(who.type) : who.category)) {
     return refuse(refusal_code::document_required, fields.path_of("document_number"));
   }
   who = normal_form(std::move(who));

@@ -1,12 +1,13 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include <boost/json.hpp>
 
 #include "identity/accounts/identity.h"
 #include "platform/base/result.h"
-#include "sales/command/sale_limits.h"
+#include "sales/live_catalog/catalog_snapshot.h"
 
 namespace chepiao::api::v1 {
 
@@ -14,8 +15,11 @@ namespace chepiao::api::v1 {
 // optional, a passenger without `document_number` has none. Refusals: invalid_field,
 // document_required.
 result<traveller> read_traveller(identity const&,
-                                 sale_limits::identity_rule,
+                                 catalog_snapshot const&,
                                  boost::json::value const&,
                                  std::string const& path);
+
+// Whether a passenger of this type must give a document number, also where others need not.
+bool needs_document(catalog_snapshot const&, std::string_view type);
 
 }  // namespace chepiao::api::v1

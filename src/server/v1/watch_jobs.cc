@@ -133,7 +133,7 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
   auto const travellers = TRY(read_travellers(c, {}, body.passengers));
   if (!criteria.only_tell) {
     // The job orders without the dates of birth, so the ticket type must be right on every day.
-    TRY(check_ages(travellers, std::ranges::max(criteria.boarding_days())));
+    TRY(check_ages(c.catalog.prices(), travellers, std::ranges::max(criteria.boarding_days())));
   }
   auto const fewest = body.fewest.value_or(0);
   if (fewest > std::ssize(travellers)) return refuse(refusal_code::invalid_field, "fewest");

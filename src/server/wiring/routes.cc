@@ -109,7 +109,9 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_statement_endpoints(table);
   v1::add_ticket_file_endpoints(table);
   v1::add_waiting_room_endpoints(table, s.waiting_rooms.records);
-  v1::add_waitlist_endpoints(table);
+  v1::add_waitlist_endpoints(table, shared.promo_guesses);
+  v1::add_card_endpoints(table);
+  v1::add_voucher_endpoints(table, shared.promo_guesses);
   v1::add_watch_job_endpoints(table);
 }
 
@@ -144,6 +146,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_payout_endpoints(table);
   console::add_price_test_endpoints(table);
   console::add_promo_code_endpoints(table);
+  console::add_voucher_endpoints(table);
   console::add_report_endpoints(table);
   console::add_report_schedule_endpoints(table);
   console::add_sale_endpoints(table);

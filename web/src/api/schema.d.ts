@@ -3795,6 +3795,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/voucher-voids": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Void what is left on a voucher
+         * @description For a voucher that was lost or stolen, or whose payment was disputed. Nothing is paid out.
+         */
+        post: operations["voidVoucher"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/vouchers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Issue a voucher as goodwill
+         * @description Only the response has the code. The same key gives the same voucher.
+         */
+        post: operations["issueVoucher"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/watched": {
         parameters: {
             query?: never;
@@ -4733,6 +4773,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/card-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Order a pass or a gift card
+         * @description It is paid, cancelled and refunded like any order. A guest may buy a gift card, but a pass needs an account.
+         */
+        post: operations["orderCard"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/challenges": {
         parameters: {
             query?: never;
@@ -4802,6 +4862,23 @@ export interface paths {
          * @description The stream ends when another catalog version is activated. Reconnect to continue.
          */
         get: operations["watchAvailability"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/departures/{id}/extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the extras of a ride, with their prices and free places */
+        get: operations["listExtras"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5570,6 +5647,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{id}/extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add or remove extras of tickets
+         * @description The tickets are reissued in a new order of the same booking, with the same seats, fares and terms, and without a change fee. A removed extra is refunded by its ticket's rules. If something is to be paid, the new order is RESERVED and the old tickets stay until it is paid.
+         */
+        post: operations["changeExtras"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/extras-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get a quote for other extras */
+        post: operations["quoteExtras"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{id}/invoice": {
         parameters: {
             query?: never;
@@ -5753,6 +5867,63 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{id}/voucher": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the voucher of a gift card, or of an order's refunds as credit */
+        get: operations["getOrderVoucher"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/vouchers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Pay an order with a voucher
+         * @description Takes what is due, or all that the voucher has. Then less is `due`, to be paid with another voucher or in any other way. What is refunded of a voucher's part goes back to the voucher. Wrong codes count against the limit on guessing promo codes.
+         */
+        post: operations["redeemVoucher"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/passes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List my passes
+         * @description The orders of those that are paid for, and neither refunded nor long expired. Oldest first.
+         */
+        get: operations["listPasses"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/password-recoveries": {
         parameters: {
             query?: never;
@@ -5833,6 +6004,26 @@ export interface paths {
         };
         /** Get my permissions */
         get: operations["getPermissions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/products": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the products on sale
+         * @description Fares, extras, passes and gift cards that can be bought today, and the discounts. Which fares and extras a train has, and at what price, is in the search and in `/departures/{id}/extras`.
+         */
+        get: operations["listProducts"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6399,6 +6590,26 @@ export interface paths {
         get: operations["watchTrips"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/voucher-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the balance of a voucher
+         * @description The code is in the body, because it is secret.
+         */
+        post: operations["checkVoucher"];
         delete?: never;
         options?: never;
         head?: never;
@@ -8165,21 +8376,26 @@ export interface components {
             departs_at?: string;
             /** @description Which run. */
             departure_id: string;
+            /** @description One for each unit, if there are any. */
+            extras?: components["schemas"]["ProductName"][];
             from?: components["schemas"]["StationRef"];
             /** @description Class in Chinese. */
             name: string;
             /** @description Class in English. */
             name_en: string;
-            /**
-             * @description Reduced tickets are looked at with a document.
-             * @enum {string}
-             */
-            passenger_type: "adult" | "child" | "student" | "disabled";
+            /** @description The pass that reserved it. Its barcode opens the gate as the ticket's does. */
+            pass_id?: string;
+            /** @description Reduced tickets are looked at with a document. */
+            passenger_type: string;
+            /** @description If the operator has defined the type. */
+            passenger_type_name?: components["schemas"]["ProductName"];
             /**
              * @description What it gives a right to. Coach and seat are empty unless it is a seat (or berth). `none`: other coaches are run, without a place for it; it is about to be moved or refunded.
              * @enum {string}
              */
             place: "seat" | "standing" | "lap" | "none";
+            /** @description Absent for the standard fare. */
+            product?: components["schemas"]["ProductName"];
             /** @description Seat label. */
             seat: string;
             /** @description Train number as shown. */
@@ -8241,6 +8457,8 @@ export interface components {
             departure_id: string;
             /** @description Station code or name. */
             from: string;
+            /** @description The new fare. Left out: each ticket's own if it is to be had, or else the default one. */
+            product?: string;
             /** @description One for each passenger who needs a seat, in the order of `ticket_ids`. Default: any seats, together if possible. */
             seats?: components["schemas"]["SeatChoice"][];
             /** @description Station code or name. */
@@ -8333,6 +8551,8 @@ export interface components {
             refunded: components["schemas"]["Money"];
         };
         BookingRefund: {
+            /** @description The money goes to a voucher, not back to where it came from. */
+            as_credit?: boolean;
             /** @description The quote for the same body: it is done at that cost, or refused. */
             quote?: string;
             /** @description Of any orders of the booking. */
@@ -8772,8 +8992,8 @@ export interface components {
             /** @description The departure no longer carries it. It is about to be moved or refunded. */
             lost: boolean;
             order_id: string;
-            /** @enum {string} */
-            passenger_type: "adult" | "child" | "student" | "disabled";
+            /** @description The code of a passenger type. */
+            passenger_type: string;
             /** @enum {string} */
             place: "seat" | "standing" | "lap" | "none";
             /** @description The order's short reference. */
@@ -8818,6 +9038,8 @@ export interface components {
             name_en: string;
             /** @description Of one adult; null where there is no fare, so that it cannot be bought. */
             price: components["schemas"]["Money"] | null;
+            /** @description The fares that can be bought today, sold out or not. `price` above is that of the default one. */
+            products?: components["schemas"]["FareOffer"][];
             /** @description Only when no single seat is free for the whole journey: the number of parts, at most three, in which one passenger can get seats by changing seat on the way. Order it with `relay`. */
             relay?: number;
             /** @description Standing places available for the whole journey; only for classes that allow standing. */
@@ -9617,8 +9839,8 @@ export interface components {
                 };
                 percent?: number;
                 rounding?: components["schemas"]["Rounding"];
-                /** @enum {string} */
-                type: "adult" | "child" | "student" | "disabled";
+                /** @description The code of a passenger type. */
+                type: string;
                 /** Format: date */
                 valid_from?: string;
                 /** Format: date */
@@ -9887,6 +10109,11 @@ export interface components {
             /** @description An estimate; null if unknown. */
             wait_seconds: number | null;
         };
+        /**
+         * @description A `seat_choice` is not requested. It is added to each ticket whose seat is named.
+         * @enum {string}
+         */
+        ExtraCategory: "other" | "luggage" | "bicycle" | "pet" | "wheelchair" | "seat_choice";
         ExtractPnrRequest: {
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
@@ -9965,6 +10192,37 @@ export interface components {
             /** @description In any case. */
             username?: string;
         } | unknown | unknown;
+        ExtraOffer: {
+            /** @description Only with a capacity: the units that are free all the way. */
+            available?: number;
+            category: components["schemas"]["ExtraCategory"];
+            code: string;
+            /** @description In Chinese; may be empty. */
+            description: string;
+            description_en: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            /** @description Empty: all. */
+            passenger_types: string[];
+            per_ticket_max: number;
+            /** @description Of one unit. */
+            price: components["schemas"]["Money"];
+        };
+        ExtraOffers: {
+            extras: components["schemas"]["ExtraOffer"][];
+        };
+        ExtrasChange: {
+            /** @description The quote for the same body: it is done at that cost, or refused. */
+            quote?: string;
+            tickets: {
+                /** @description All that it is to have. A fee for its seat stays by itself. */
+                extras: components["schemas"]["NewExtra"][];
+                /** @description Of this order. */
+                ticket_id: string;
+            }[];
+        };
         FactorEnrolment: {
             /** @description What the authenticator shows now. */
             code: string;
@@ -10048,6 +10306,30 @@ export interface components {
                 name: string;
                 name_en: string | null;
             }[];
+        };
+        FareOffer: {
+            /** @description Only with a contingent: how many are left of it. The class's seats limit it too. */
+            available?: number;
+            /** @description Only with `child_prices`. */
+            child_price?: components["schemas"]["Money"];
+            /** @description For `product` in an order. `/products` has its names. */
+            code: string;
+            /** @description Of one adult. */
+            price: components["schemas"]["Money"];
+            terms: components["schemas"]["FareTerms"];
+        };
+        /** @description A summary of the after-sale rules, for a ticket bought now. `/departures/{id}/terms` has the periods and amounts. */
+        FareTerms: {
+            /**
+             * @description Likewise, beside the difference in price.
+             * @enum {string}
+             */
+            change: "free" | "fee" | "none";
+            /**
+             * @description What the best case costs.
+             * @enum {string}
+             */
+            refund: "free" | "fee" | "none";
         };
         Farewell: {
             password: string;
@@ -10657,6 +10939,19 @@ export interface components {
             /** @description What it is, or whose. */
             title: string;
         };
+        NewCardOrder: {
+            /**
+             * Format: date
+             * @description Of a pass. Left out: today.
+             */
+            first_day?: string;
+            /** @description Of a pass. */
+            holder?: components["schemas"]["NewPassenger"];
+            /** @description The amount that the buyer was shown. If it is another by now, the order is refused as `quote_outdated`. */
+            price?: number;
+            /** @description The code of a pass or a gift card. */
+            product: string;
+        };
         NewChallenge: {
             /** @description work or picture */
             kind: string;
@@ -10668,6 +10963,8 @@ export interface components {
             departure_id: string;
             /** @description Station code (a name is understood, too). */
             from: string;
+            /** @description The new fare. Left out: each ticket's own if it is to be had, or else the default one. */
+            product?: string;
             /** @description What the quote for the same body answered: it is done at that cost, or refused. */
             quote?: string;
             /** @description Named seats, one for each passenger in the order of their tickets; left out: any seats, together when possible. */
@@ -10689,6 +10986,13 @@ export interface components {
             legs: components["schemas"]["NewLeg"][];
             passengers: components["schemas"]["NewPassenger"][];
             phone?: string;
+        };
+        NewExtra: {
+            code: string;
+            /** @description Only in a new order: the positions in its `legs`. Left out: all of them. It is paid for on each. */
+            legs?: number[];
+            /** @default 1 */
+            quantity?: number;
         };
         NewGrant: {
             role: string;
@@ -10716,6 +11020,8 @@ export interface components {
             departure_id: string;
             /** @description Station code (a name is understood, too). */
             from: string;
+            /** @description The code of one of the class's `products`. Left out: the default fare. */
+            product?: string;
             /**
              * @description If no seats are free for the whole journey, it may be split into up to this many parts, with a different seat in each. All passengers change seats at the same stops; the parts share a `leg` and are refunded together. Cannot be combined with `seats`.
              * @default 1
@@ -10765,6 +11071,8 @@ export interface components {
             /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the settings' `documents_required` is false: then adults and children may leave it out or empty. */
             document_number?: string;
             document_type?: components["schemas"]["DocumentType"];
+            /** @description Not on the waitlist. */
+            extras?: components["schemas"]["NewExtra"][];
             /** @description As on the document. Zero-width spaces are removed; a name with nothing visible is refused. */
             name: string;
             /**
@@ -10772,6 +11080,8 @@ export interface components {
              * @default false
              */
             on_lap?: boolean;
+            /** @description The order of a pass that this passenger holds. It pays for every leg that it is valid for, and must be valid for one. Not on the waitlist. */
+            pass_id?: string;
             /** @default adult */
             type?: components["schemas"]["PassengerType"];
         };
@@ -10829,6 +11139,8 @@ export interface components {
             valid_until?: string;
         };
         NewRefund: {
+            /** @description The money goes to a voucher, not back to where it came from. */
+            as_credit?: boolean;
             /** @description What the quote for the same body answered: it is done at that cost, or refused. */
             quote?: string;
             /** @description Tickets of this order; left out or empty: all that are left. */
@@ -10912,6 +11224,12 @@ export interface components {
                 zh?: string;
             };
         };
+        NewVoucher: {
+            /** @description In minor units of the operator's currency. */
+            amount: number;
+            /** @description For the audit log. */
+            reason: string;
+        };
         NewWaiting: {
             /**
              * @description Also accept trains that are added to the timetable later: between the same stations, on the same day, in the same class, and no dearer than the deposit.
@@ -10931,6 +11249,10 @@ export interface components {
             ends_at?: string;
             /** @description Lap children are not allowed here: declare them when ordering. */
             passengers: components["schemas"]["NewPassenger"][];
+            /** @description A fare without a contingent. Left out: the default fare. */
+            product?: string;
+            /** @description As in an order. It reduces the wishes that it applies to, and is used only if the order gets seats. */
+            promo_code?: string;
             /** @description The acceptable choices, in order of preference. */
             wishes: components["schemas"]["NewWish"][];
         };
@@ -11119,6 +11441,8 @@ export interface components {
             booking_id: string;
             /** @description The reference of that order. Show this one to passengers. */
             booking_reference: components["schemas"]["OrderReference"];
+            /** @description The pass or gift card that the order buys. Then it has no tickets, and is TICKETED once paid. */
+            card?: components["schemas"]["OrderCard"];
             /** @description Only in the staff's order list and search. */
             channel?: components["schemas"]["OrderChannel"];
             /**
@@ -11141,12 +11465,21 @@ export interface components {
             legs: components["schemas"]["OrderLeg"][];
             /** @description 32 hex digits. */
             order_id: string;
+            /** @description What vouchers have paid, if any. It is no longer `due`, and goes back to them if the order ends unpaid. */
+            paid_by_voucher?: components["schemas"]["Money"];
             /** @description The promo code that was used; absent without one. */
             promo_code?: string;
             reference: components["schemas"]["OrderReference"];
             refunded: components["schemas"]["Money"];
+            /** @description The part of `refunded` that went to a voucher, if any. `/orders/{id}/voucher` has its code. */
+            refunded_as_credit?: components["schemas"]["Money"];
             /** @description Of a change: the tickets that this order was given for. Until it is paid they are as good as before. */
             replaces: {
+                /**
+                 * @description Present if only the extras change: the trains and seats stay.
+                 * @constant
+                 */
+                extras_only?: true;
                 fee: components["schemas"]["Money"];
                 order_id: string;
                 reference: components["schemas"]["OrderReference"];
@@ -11154,10 +11487,41 @@ export interface components {
                 ticket_ids: string[];
             } | null;
             status: components["schemas"]["OrderStatus"];
-            /** @description None while it waits for seats, or waited in vain. */
+            /** @description None for a card, and while it waits for seats or waited in vain. */
             tickets: components["schemas"]["Ticket"][];
             total: components["schemas"]["Money"];
             waits_for: components["schemas"]["Waiting"] | null;
+        };
+        OrderCard: {
+            code: string;
+            /** Format: date */
+            first_day?: string;
+            /** @description Of a pass, like all that follows. */
+            holder?: components["schemas"]["Passenger"];
+            /** @enum {string} */
+            kind: "pass" | "gift_card";
+            /**
+             * Format: date
+             * @description Included.
+             */
+            last_day?: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            refund_fee_percent?: number;
+            /** Format: date-time */
+            refundable_until: string;
+            /** @description Null: any number. Each train or coach is one ride. */
+            rides?: number | null;
+            /** @description Reservations count until they are cancelled. */
+            rides_used?: number;
+            scope?: components["schemas"]["RideScope"];
+            /**
+             * @description Present if it was paid for without real money.
+             * @constant
+             */
+            test?: true;
         };
         OrderCash: {
             /** @description Due back in cash, for the whole booking. */
@@ -11241,14 +11605,24 @@ export interface components {
             /** @description To be sent with the same body to orders. */
             quote: string;
             tickets: {
+                /** @description If there are any. `price` is after them. */
+                discounts?: components["schemas"]["TicketDiscount"][];
+                /** @description One for each unit, if there are any. `price` includes them. */
+                extras?: components["schemas"]["TicketExtra"][];
                 from: components["schemas"]["StationRef"];
                 /** @description Position in the body. */
                 leg: number;
+                /** @description The pass that pays the fare. */
+                pass?: components["schemas"]["TicketPass"];
                 /** @description Position in the body. */
                 passenger: number;
+                /** @description The names of the passenger's type, if the operator has defined it. */
+                passenger_type_name?: components["schemas"]["ProductName"];
                 /** @enum {string} */
                 place: "seat" | "standing" | "lap" | "none";
                 price: components["schemas"]["Money"];
+                /** @description The fare. Absent for the standard fare and with a pass. */
+                product?: components["schemas"]["ProductName"];
                 to: components["schemas"]["StationRef"];
             }[];
             total: components["schemas"]["Money"];
@@ -11307,7 +11681,7 @@ export interface components {
              */
             kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again";
             /** @enum {string} */
-            method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance";
+            method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
             other_order?: {
                 order_id: string;
@@ -11341,8 +11715,31 @@ export interface components {
                 ticket_id: string;
             }[];
         };
-        /** @enum {string} */
-        PassengerType: "adult" | "child" | "student" | "disabled";
+        /** @description `adult`, `child`, `student`, `disabled`, or the code of one of the operator's own types. The settings list those on sale. */
+        PassengerType: string;
+        PassengerTypeOffer: {
+            /** @description Included. */
+            age_max?: number;
+            /** @description In whole years on the day of travel. */
+            age_min?: number;
+            code: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            /** @description Does not travel without an adult. */
+            needs_companion: boolean;
+            /** @description A document number is required. */
+            needs_document: boolean;
+            /** @description Of the adult fare, where no rule with conditions applies. */
+            percent: number;
+            /** @description What to carry, in Chinese. */
+            proof?: string;
+            /** @description In English. */
+            proof_en?: string;
+            /** @description From 1 October on. 0: any number. */
+            trips_per_year: number;
+        };
         PasswordChange: {
             /** @description The present one. */
             old_password: string;
@@ -11388,7 +11785,7 @@ export interface components {
          * @description `sandbox` moves no money; `counter` is for staff.
          * @enum {string}
          */
-        PaymentMethod: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance";
+        PaymentMethod: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
         Payout: {
             method: components["schemas"]["PaymentMethod"];
             order_id: string;
@@ -11588,6 +11985,54 @@ export interface components {
             users?: components["schemas"]["DraftEntityName"][];
             users_total?: number;
         };
+        Product: {
+            amount: components["schemas"]["Money"];
+            category?: components["schemas"]["ExtraCategory"];
+            code: string;
+            /** @description It is sold until so many days before the day of travel. */
+            days_ahead_min: number;
+            /** @description Of a fare: an order that names none gets this one. */
+            default?: boolean;
+            /** @description In Chinese; may be empty. */
+            description: string;
+            description_en: string;
+            kind: components["schemas"]["ProductKind"];
+            /** @description Of a fare or an extra: it has a capacity. */
+            limited?: boolean;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            /** @description Empty: all. */
+            passenger_types: string[];
+            /** @description The price is this share of the standard fare, plus `amount`. */
+            percent: number;
+            /** @description Of what is left of its price. */
+            refund_fee_percent?: number;
+            /** @description Of a pass, like the next two. Null: any number. */
+            rides?: number | null;
+            scope: components["schemas"]["RideScope"];
+            valid_days?: number;
+        };
+        /** @enum {string} */
+        ProductKind: "fare" | "extra" | "pass" | "gift_card";
+        ProductName: {
+            code: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+        };
+        Products: {
+            /** @description An order gets the higher of its return and its group discount. */
+            group_discounts: {
+                passengers_min: number;
+                percent: number;
+            }[];
+            products: components["schemas"]["Product"][];
+            /** @description Off both ways of a return trip in one order. 0: none. */
+            return_percent: number;
+        };
         PromoCode: {
             amount_off?: components["schemas"]["Money"];
             code: string;
@@ -11758,14 +12203,19 @@ export interface components {
             /** @description That discount. The new prices are after it. */
             discount?: components["schemas"]["Money"];
             fee: components["schemas"]["Money"];
+            /** @description The part of `fee`, if any, that pays back a return, group or transfer discount on the tickets that stay. */
+            lost_discount?: components["schemas"]["Money"];
             order_id: string;
             /** @description The promo code whose discount a change keeps. */
             promo_code?: string;
             /** @description To be sent with the same body to refunds or changes. */
             quote: string;
+            /** @description Empty for the refund of a card. */
             tickets: components["schemas"]["QuoteLine"][];
             to_pay: components["schemas"]["Money"];
             to_return: components["schemas"]["Money"];
+            /** @description Of a pass: the part of its price that was used, and is not given back. */
+            used?: components["schemas"]["Money"];
             /** Format: date-time */
             valid_until: string;
         };
@@ -11774,6 +12224,8 @@ export interface components {
             fee: components["schemas"]["Money"];
             /** @description Of the ticket instead; null for a refund. */
             new_price: components["schemas"]["Money"] | null;
+            /** @description The fare of the first new ticket, unless it is the standard fare. */
+            new_product?: components["schemas"]["ProductName"];
             price: components["schemas"]["Money"];
             /** @description Empty if the passenger only rebooks tickets that a disruption refunded. */
             ticket_ids: string[];
@@ -12027,6 +12479,17 @@ export interface components {
             /** Format: date-time */
             updated_at: string;
         };
+        /** @description Every list that is not empty must fit. */
+        RideScope: {
+            /** @description Class codes. */
+            classes: string[];
+            /** @description Patterns of service kinds. */
+            kinds: string[];
+            /** @description Patterns of service numbers: `*` is any text, `?` a character, `#` a digit. */
+            numbers: string[];
+            /** @description A ride begins and ends among them. */
+            stations: components["schemas"]["StationRef"][];
+        };
         Role: {
             name: string;
             /** @description Operations, by their `operationId`. */
@@ -12226,6 +12689,8 @@ export interface components {
             legs_max: number;
             /** @description Whose tickets these are. */
             operator_name: string;
+            /** @description Those on sale, adult first. */
+            passenger_types?: components["schemas"]["PassengerTypeOffer"][];
             /** @description Passengers in one order. */
             passengers_max: number;
             /** @description How buyers can pay, the first one first. */
@@ -12233,6 +12698,8 @@ export interface components {
             place_classes: components["schemas"]["PlaceClass"][];
             /** @description Days on sale, today included. */
             presale_days: number;
+            /** @description The kinds of product in `/products` beyond the default fare. Empty for an operator with one fare. */
+            product_kinds?: components["schemas"]["ProductKind"][];
             /** @description The timetable is sample data, not an operator's. */
             sample_data: boolean;
             /** @description The single sign-on provider; null if there is none. */
@@ -12249,6 +12716,8 @@ export interface components {
             today: string;
             /** @description Version of the program. */
             version: string;
+            /** @description Whether the shop should offer to pay with a voucher: gift cards are on sale, or vouchers have a balance. */
+            vouchers?: boolean;
             waitlist: {
                 /** @description How long before getting on a request may end. */
                 cut_off_minutes: number[];
@@ -12504,7 +12973,7 @@ export interface components {
         StatementLine: {
             /** Format: date-time */
             at: string;
-            /** @description Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance. */
+            /** @description Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher. */
             method: string | null;
             order_id: string;
             total: components["schemas"]["Money"];
@@ -12642,6 +13111,8 @@ export interface components {
             departs_at: string | null;
             /** @description The departure's present id; of a ticket that is gone, its last. */
             departure_id: string;
+            /** @description If there are any. `price` is after them. */
+            discounts?: components["schemas"]["TicketDiscount"][];
             /**
              * Format: date-time
              * @description When it arrives, likewise.
@@ -12652,16 +13123,26 @@ export interface components {
              * @description When the train leaves: the present schedule plus any delay. Null like `departs_at`.
              */
             expected_departs_at: string | null;
+            /** @description One for each unit, if there are any. `price` includes them. */
+            extras?: components["schemas"]["TicketExtra"][];
             from: components["schemas"]["StationRef"];
             /** @description Which leg of the order, from 1. */
             leg: number;
+            /** @description What a refund keeps at least, because an earlier fare of this ticket would not have given it back. */
+            non_refundable?: components["schemas"]["Money"];
+            /** @description The pass that pays the fare. */
+            pass?: components["schemas"]["TicketPass"];
             passenger: components["schemas"]["Passenger"];
+            /** @description The names of the passenger's type, if the operator has defined it. */
+            passenger_type_name?: components["schemas"]["ProductName"];
             /**
              * @description What it gives a right to. Coach and seat are empty unless it is a seat (or berth). `none`: other coaches are run, without a place for it; it is about to be moved or refunded.
              * @enum {string}
              */
             place: "seat" | "standing" | "lap" | "none";
             price: components["schemas"]["Money"];
+            /** @description The fare. Absent for the standard fare and with a pass. */
+            product?: components["schemas"]["ProductName"];
             /** @description The train and scheduled times now. Present if they are not those that were sold. */
             schedule_change?: components["schemas"]["ScheduledLeg"];
             /** @description Seat label. */
@@ -12677,6 +13158,20 @@ export interface components {
             /** @description `<order>-<n>`, n from 1. */
             ticket_id: string;
             to: components["schemas"]["StationRef"];
+        };
+        TicketDiscount: {
+            amount: components["schemas"]["Money"];
+            /** @enum {string} */
+            kind: "transfer" | "return" | "group";
+        };
+        TicketExtra: {
+            category: components["schemas"]["ExtraCategory"];
+            code: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            price: components["schemas"]["Money"];
         };
         TicketKeys: {
             /** @description One or more. */
@@ -12694,6 +13189,15 @@ export interface components {
                 /** @description In base64url: the 32 bytes of Ed25519, SubjectPublicKeyInfo in DER of ES256. */
                 public_key: string;
             }[];
+        };
+        TicketPass: {
+            code: string;
+            /** @description Name in Chinese. */
+            name: string;
+            /** @description Name in English. */
+            name_en: string;
+            /** @description The order that bought it. */
+            pass_id: string;
         };
         /** @enum {string} */
         TicketStatus: "RESERVED" | "PAID" | "TICKETED" | "CANCELLED" | "EXPIRED" | "REFUNDED" | "CHANGED";
@@ -12754,6 +13258,20 @@ export interface components {
                 /** @description Its train numbers. */
                 service: string;
             }[];
+        };
+        Voucher: {
+            balance: components["schemas"]["Money"];
+            /** @description Whoever knows it can spend the balance. */
+            code: string;
+            /**
+             * @description Present if it was bought without real money. What it pays for is a test order.
+             * @constant
+             */
+            test?: true;
+        };
+        VoucherCode: {
+            /** @description As typed: case, spaces, dashes and full-width characters do not matter. */
+            code: string;
         };
         /** @description What an order waits for, or waited for. */
         Waiting: {
@@ -17162,7 +17680,7 @@ export interface operations {
                 /** @description A station code. */
                 to: string;
                 /** @description The passenger type. Default: adult. */
-                type?: "adult" | "child" | "student" | "disabled";
+                type?: string;
             };
             header?: never;
             path: {
@@ -21345,6 +21863,75 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    voidVoucher: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VoucherCode"];
+            };
+        };
+        responses: {
+            /** @description The voucher, with the balance that it had. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    issueVoucher: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewVoucher"];
+            };
+        };
+        responses: {
+            /** @description The voucher. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listWatched: {
         parameters: {
             query?: never;
@@ -23261,6 +23848,43 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    orderCard: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCardOrder"];
+            };
+        };
+        responses: {
+            /** @description It is to be paid by `hold_expires_at`. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ChallengeRequired"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     askForChallenge: {
         parameters: {
             query?: never;
@@ -23377,6 +24001,43 @@ export interface operations {
                 };
                 content: {
                     "text/event-stream": components["schemas"]["AvailabilityEvent"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listExtras: {
+        parameters: {
+            query: {
+                /** @description Who sells. */
+                channel?: "web" | "counter" | "agency";
+                /** @description Class code. */
+                class: string;
+                /** @description Station code. */
+                from: string;
+                /** @description Station code. */
+                to: string;
+            };
+            header?: never;
+            path: {
+                /** @description The departure. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Those that are offered. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExtraOffers"];
                 };
             };
             404: components["responses"]["NotFound"];
@@ -24828,6 +25489,81 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    changeExtras: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The order. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExtrasChange"];
+            };
+        };
+        responses: {
+            /** @description The new order. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteExtras: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The order. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExtrasChange"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getInvoices: {
         parameters: {
             query?: never;
@@ -25199,6 +25935,93 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getOrderVoucher: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The order. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The voucher. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    redeemVoucher: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The order. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VoucherCode"];
+            };
+        };
+        responses: {
+            /** @description The order: paid, or with less `due`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listPasses: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Orders"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     askRecovery: {
         parameters: {
             query?: never;
@@ -25334,6 +26157,32 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthenticated"];
+        };
+    };
+    listProducts: {
+        parameters: {
+            query?: {
+                /** @description Who sells. */
+                channel?: "web" | "counter" | "agency";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description In the operator's order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Products"];
+                };
+            };
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
         };
     };
     beginProviderSignIn: {
@@ -26290,6 +27139,39 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthenticated"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    checkVoucher: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VoucherCode"];
+            };
+        };
+        responses: {
+            /** @description The voucher, also if it is spent. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
             503: components["responses"]["Unavailable"];
         };
     };

@@ -1,0 +1,300 @@
+#include "sales/booking/bundle_discounts.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/passenger_fare.h"
+#include "sales/booking/booking_orders.h"
+#include "sales/booking/check_connections.h"
+#include "sales/booking/leg_fares.h"
+#include "sales/booking/lost_tickets.h"
+#include "sales/booking/promo_discount.h"
+#include "sales/journeys/connection.h"
+
+namespace chepiao {
+namespace {
+
+using bundle_key = std::pair<discount_kind, std::uint16_t>;
+
+void take_off(held_ticket& ticket, bundle_discount discount) {
+  ticket.price = ticket.price - discount.amount;
+  ticket.offer.edit().discounts.push_back(discount);
+}
+
+// The first leg of the way back, or 0 if the legs are not a return trip.
+std::size_t first_leg_back(timetable const& schedule, std::span<journey_leg const> legs) {
+  if (legs.size() < 2 || !starts_where_ends(schedule, legs.back(), legs.front())) {
+    return 0;
+  }
+  auto turn = std::size_t{1};
+  for (auto i = std::size_t{1}; i < legs.size(); ++i) {
+    if (!starts_where_ends(schedule, legs[i - 1], legs[i])) {
+      return 0;
+    }
+    turn = sold_gap(legs[i - 1], legs[i]) > sold_gap(legs[turn - 1], legs[turn]) ? i : turn;
+  }
+  return turn;
+}
+
+// For the passenger's tickets on the legs from `first` to before `end`.
+void add_transfer_discount(pricing const& at,
+                           passenger_ref const& who,
+                           std::pair<std::size_t, std::size_t> legs,
+                           std::uint16_t bundle,
+                           std::span<held_ticket> tickets) {
+  auto const first = legs.first;
+  auto const end = legs.second;
+  auto const is_own = [&](held_ticket const& t) {
+    return t.document == who.document && first <= t.leg && t.leg < end;
+  };
+  auto own = std::vector<held_ticket>{};
+  std::ranges::copy_if(tickets, std::back_inserter(own), is_own);
+  if (std::ranges::any_of(own, [](held_ticket const& t) { return t.offer->pass.has_value(); })) {
+    return;
+  }
+  auto questions = std::vector<fare_question>{};
+  for (auto const& place : at.places.subspan(first, end - first)) {
+    questions.push_back(fare_question_of({at.rules, place, at.now, {}}, place.stops, who,
+                                         load_permille(place, place.stops), std::nullopt));
+  }
+  auto const discount =
+      transfer_discount(at.rules.prices, at.rules.schedule, questions, total_price(own));
+  if (discount == minor_units{}) {
+    return;
+  }
+  spread_discount(discount, own);
+  auto reduced = own.begin();
+  for (auto& t : tickets) {
+    if (is_own(t)) {
+      take_off(t, {.kind = discount_kind::transfer,
+                   .amount = t.price - reduced++->price,
+                   .bundle = bundle,
+                   .part = t.leg,
+                   .parts_min = static_cast<std::uint8_t>(end - first)});
+    }
+  }
+}
+
+// The return and group discounts of a new order.
+class party_discounts {
+ public:
+  party_discounts(pricing const& at,
+                  std::span<passenger_ref const> party,
+                  std::span<held_ticket> tickets)
+      : at_{at}, products_{*at.rules.products}, party_{party}, tickets_{tickets} {}
+
+  std::int32_t best_group_percent() const {
+    auto best = std::int32_t{0};
+    for (auto leg = std::size_t{0}; leg < at_.places.size(); ++leg) {
+      best = std::max(best, group_percent(leg));
+    }
+    return best;
+  }
+
+  void add_group() {
+    for (auto leg = std::size_t{0}; leg < at_.places.size(); ++leg) {
+      auto const percent = group_percent(leg);
+      for (auto& t : tickets_) {
+        if (percent > 0 && t.leg == leg && is_eligible(t)) {
+          reduce(t, percent,
+                 {.kind = discount_kind::group,
+                  .bundle = t.leg,
+                  .part = member_of(t),
+                  .parts_min = static_cast<std::uint8_t>(products_.groups.front().passengers_min)});
+        }
+      }
+    }
+  }
+
+  void add_return(std::size_t turn) {
+    for (auto& t : tickets_) {
+      auto const is_other_way = [&](held_ticket const& other) {
+        return other.document == t.document && (other.leg < turn) != (t.leg < turn) &&
+               is_eligible(other);
+      };
+      if (is_eligible(t) && std::ranges::any_of(tickets_, is_other_way)) {
+        reduce(t, products_.return_percent,
+               {.kind = discount_kind::return_trip,
+                .bundle = member_of(t),
+                .part = static_cast<std::uint8_t>(t.leg < turn ? 0 : 1),
+                .parts_min = 2});
+      }
+    }
+  }
+
+ private:
+  bool is_eligible(held_ticket const& t) const {
+    auto const* const fare = products_.find(t.offer->product.code, product_kind::fare);
+    return t.place != ticket_place::lap && !t.offer->pass &&
+           (fare == nullptr || fare->takes_discounts);
+  }
+
+  std::uint8_t member_of(held_ticket const& t) const {
+    return static_cast<std::uint8_t>(
+        std::ranges::find(party_, t.document, &passenger_ref::document) - party_.begin());
+  }
+
+  std::int32_t group_percent(std::size_t leg) const {
+    return products_.group_percent(
+        static_cast<std::size_t>(std::ranges::count_if(tickets_, [&](held_ticket const& t) {
+          return t.leg == leg && at_.begins_leg(t) && is_eligible(t);
+        })));
+  }
+
+  void reduce(held_ticket& t, std::int32_t percent, bundle_discount discount) const {
+    discount.amount = t.price - share_of_fare(at_.rules.prices, t.price, 100 - percent);
+    take_off(t, discount);
+  }
+
+  pricing const& at_;
+  product_book const& products_;
+  std::span<passenger_ref const> party_;
+  std::span<held_ticket> tickets_;
+};
+
+// The tickets of one bundle.
+struct bundle_state {
+  std::set<std::uint8_t> parts;
+  std::uint8_t parts_min = 0;
+  minor_units amount{};
+
+  void add(bundle_discount const& discount) {
+    parts.insert(discount.part);
+    parts_min = discount.parts_min;
+    amount += discount.amount;
+  }
+  bool is_whole() const { return parts.size() >= parts_min && !parts.empty(); }
+};
+using bundle_states = std::map<bundle_key, bundle_state>;
+
+void add_bundles(bundle_states& to, ticket_offer const& offer) {
+  for (auto const& discount : offer.discounts) {
+    to[{discount.kind, discount.bundle}].add(discount);
+  }
+}
+
+// The first ticket stands for all the parts that the old ones were.
+void inherit(bundle_key key,
+             bundle_state const& old,
+             minor_units old_fares,
+             std::span<held_ticket> tickets) {
+  for (auto& t : tickets) {
+    auto amount = old_fares == minor_units{}
+                      ? minor_units{}
+                      : rounded_share(t.price, count(old.amount), count(old_fares), {});
+    for (auto const part : old.parts) {
+      take_off(t, {.kind = key.first,
+                   .amount = std::min(std::exchange(amount, {}), t.price),
+                   .bundle = key.second,
+                   .part = part,
+                   .parts_min = old.parts_min});
+    }
+  }
+}
+
+}  // namespace
+
+void add_bundle_discounts(pricing const& at,
+                          std::span<passenger_ref const> party,
+                          std::span<held_ticket> tickets) {
+  auto const& products = *at.rules.products;
+  auto const has_transfers = !at.rules.prices.areas.transfers.empty();
+  auto const legs = at.places.size() > 1 && (has_transfers || products.return_percent > 0)
+                        ? expected_legs(at.rules.schedule, at.places)
+                        : std::vector<journey_leg>{};
+  auto const turn = first_leg_back(at.rules.schedule, legs);
+  for (auto first = std::size_t{0}, end = first; has_transfers && first < legs.size();
+       first = end) {
+    for (++end; end < legs.size() && end != turn &&
+                continues_journey(at.rules.schedule, legs[end - 1], legs[end]);) {
+      ++end;
+    }
+    for (auto i = std::size_t{0}; i < party.size(); ++i) {
+      add_transfer_discount(at, party[i], {first, end}, static_cast<std::uint16_t>(i * 64 + first),
+                            tickets);
+    }
+  }
+  auto discounts = party_discounts{at, party, tickets};
+  auto const for_group = products.groups.empty() ? 0 : discounts.best_group_percent();
+  if (turn > 0 && products.return_percent > for_group) {
+    discounts.add_return(turn);
+  } else if (for_group > 0) {
+    discounts.add_group();
+  }
+}
+
+void carry_bundle_discounts(pricing const& at,
+                            passenger_ref const& who,
+                            ticket_set const& old,
+                            bool inherits,
+                            std::uint16_t new_bundle,
+                            std::span<held_ticket> tickets) {
+  auto bundles = bundle_states{};
+  auto old_fares = minor_units{};  // before the discounts that have not been carried yet
+  for (auto const id : ticket_ids_in(old)) {
+    auto const t = at.state.ticket(id);
+    add_bundles(bundles, *at.state.offer(t));
+    old_fares += t.price() - at.state.offer(t)->extras_price();
+  }
+  auto keeps_journey = false;
+  for (auto const& [key, bundle] : bundles) {
+    old_fares += bundle.amount;
+    keeps_journey = keeps_journey || (key.first == discount_kind::transfer && !bundle.is_whole());
+  }
+  if (!keeps_journey || !inherits) {
+    add_transfer_discount(at, who, {0, at.places.size()}, new_bundle, tickets);
+  }
+  auto const takes_discounts = std::ranges::all_of(tickets, [&](held_ticket const& t) {
+    auto const* const fare = at.rules.products->find(t.offer->product.code, product_kind::fare);
+    return fare == nullptr || fare->takes_discounts;
+  });
+  for (auto [key, bundle] : bundles) {
+    auto const is_transfer = key.first == discount_kind::transfer;
+    auto const base = std::exchange(old_fares, old_fares - bundle.amount);
+    bundle.amount = is_transfer || takes_discounts ? bundle.amount : minor_units{};
+    if (inherits && (!is_transfer || !bundle.is_whole())) {
+      inherit(key, bundle, base, tickets);
+    }
+  }
+}
+
+minor_units discounts_to_reclaim(book const& b, std::uint32_t slot, bundle_removal const& removal) {
+  auto const has_discount = [&](ticket_id id) {
+    return !has_ticket(removal.excused, id) && !b.offer(b.ticket(id))->discounts.empty();
+  };
+  if (!b.has_offers() || std::ranges::none_of(ticket_ids_in(removal.removed), has_discount)) {
+    return {};
+  }
+  auto before = bundle_states{};
+  auto after = bundle_states{};
+  auto reclaimed = minor_units{};
+  for (auto const each : booking_slots(b, slot)) {
+    auto const& o = b.order(each);
+    reclaimed += b.supplement(each).reclaimed;
+    for (auto i = std::uint8_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
+      if ((b.refunded(each) & ticket_bit(i)) != 0 || has_ticket(removal.excused, {o.id, i})) {
+        continue;
+      }
+      add_bundles(before, *b.offer(b.ticket(o, i)));
+      if (!has_ticket(removal.removed, {o.id, i})) {
+        add_bundles(after, *b.offer(b.ticket(o, i)));
+      }
+    }
+  }
+  for (auto const& t : removal.added) {
+    add_bundles(after, *t.offer);
+  }
+  // A bundle that was broken earlier, and never charged for, was broken by a disruption.
+  auto lost = minor_units{};
+  for (auto const& [key, bundle] : after) {
+    if (!bundle.is_whole() && (before[key].is_whole() || reclaimed > minor_units{})) {
+      lost += bundle.amount;
+    }
+  }
+  return std::max(lost - reclaimed, minor_units{});
+}
+
+}  // namespace chepiao

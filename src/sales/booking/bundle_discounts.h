@@ -1,0 +1,36 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "sales/booking/ticket_pricing.h"
+
+// Discounts for tickets that are bought together: transfers, returns and groups. Whoever gives up a
+// part of such a bundle pays back the discount on the rest.
+
+namespace chepiao {
+
+// For a new order: transfer fares, and then the higher of the return and the group discount.
+void add_bundle_discounts(pricing const&, std::span<passenger_ref const>, std::span<held_ticket>);
+
+// For one passenger's new legs in a change, which are one journey. They take over the discounts of
+// the tickets `old` as a share of their fare if `inherits`. Transfer fares are worked out anew,
+// unless a part of the old journey stays. `new_bundle` is a number that the booking has not used.
+void carry_bundle_discounts(pricing const&,
+                            passenger_ref const&,
+                            ticket_set const& old,
+                            bool inherits,
+                            std::uint16_t new_bundle,
+                            std::span<held_ticket>);
+// Numbers from this one on are not used by add_bundle_discounts.
+constexpr auto kFirstBundleOfChanges = std::uint16_t{64 * 64};
+
+struct bundle_removal {
+  ticket_set const& removed;
+  ticket_set const& excused;  // those of them that a disruption has made free
+  std::span<held_ticket const> added = {};
+};
+// What the other tickets of the booking lose of their discounts, and has not been paid back yet.
+minor_units discounts_to_reclaim(book const&, std::uint32_t slot, bundle_removal const&);
+
+}  // namespace chepiao

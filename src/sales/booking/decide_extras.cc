@@ -1,0 +1,231 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/refusals.h"
+#include "sales/booking/booking_orders.h"
+#include "sales/booking/check_capacity.h"
+#include "sales/booking/decide.h"
+#include "sales/booking/kept_promo.h"
+#include "sales/booking/lost_tickets.h"
+#include "sales/booking/own_order.h"
+#include "sales/booking/promo_discount.h"
+#include "sales/booking/ticket_pricing.h"
+#include "sales/booking/ticket_terms.h"
+#include "sales/booking/wanted_tickets.h"
+#include "sales/command/product_refusals.h"
+
+// Changing the extras of tickets. The tickets are reissued in a new order, so payments, documents
+// and reports treat it as any other change.
+
+namespace chepiao {
+namespace {
+
+struct extras_plan {
+  exchange replaces;
+  minor_units credit{};
+  instant pay_by{};
+  std::vector<std::uint8_t> fee_free{};  // of the new tickets
+  quote_view cost{};
+};
+
+// The price of the units that `old` has and `fresh` has not.
+minor_units price_of_removed(ticket_offer const& old, ticket_offer const& fresh) {
+  auto kept = fresh.extras;
+  auto sum = minor_units{};
+  for (auto const& unit : old.extras) {
+    if (auto const same = std::ranges::find(kept, unit); same != kept.end()) {
+      kept.erase(same);
+    } else {
+      sum += unit.price;
+    }
+  }
+  return sum;
+}
+
+class extras_planner {
+ public:
+  extras_planner(book const& b, sale const& s, change_extras const& request, instant now)
+      : book_{b},
+        sale_{s},
+        request_{request},
+        now_{now},
+        slot_{b.slot_of(request.order)},
+        old_{b.view(slot_, order_status::ticketed, b.refunded(slot_))} {}
+
+  result<extras_plan> plan(std::uint64_t mask) {
+    plan_.replaces = {.order = old_.order, .tickets = ticket_indices(mask), .keeps_places = true};
+    plan_.credit = book_.worth(plan_.replaces.parts());
+    plan_.pay_by = now_ + sale_.rules.limits.hold_time;
+    auto& cost = plan_.cost;
+    cost.order = old_.order;
+    cost.money = old_.money;
+    cost.asked_at = now_;
+    cost.promo = promo_share(book_, plan_.replaces.parts());
+    auto is_unchanged = true;
+    for (auto const index : plan_.replaces.tickets) {
+      TRY(reissue(index));
+      is_unchanged = is_unchanged && std::ranges::is_permutation(cost.tickets.back().offer->extras,
+                                                                 old_.tickets[index].offer->extras);
+    }
+    if (is_unchanged) return refuse(refusal_code::extras_unchanged, "tickets");
+    TRY(check_capacity(book_, sale_.rules, cost.tickets, plan_.replaces.parts()));
+    cost.fee = plan_.replaces.difference_fee;
+    auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = cost.fee};
+    cost.to_pay = row.due(total_price(cost.tickets));
+    cost.to_return = row.left_over(total_price(cost.tickets));
+    return std::move(plan_);
+  }
+
+ private:
+  bool is_same_leg(std::size_t a, std::size_t b) const {
+    return old_.tickets[a].leg == old_.tickets[b].leg &&
+           old_.tickets[a].document == old_.tickets[b].document;
+  }
+
+  // The whole leg, of which the ticket may be a part.
+  result<leg_place> place_of(std::uint8_t index) const {
+    auto const& t = old_.tickets[index];
+    if (t.place == ticket_place::none) return refuse(refusal_code::departure_cancelled);
+    auto stops = stretch{t.from, t.to};
+    for (auto const other : plan_.replaces.tickets) {
+      if (is_same_leg(index, other)) {
+        stops = {std::min(stops.from, old_.tickets[other].from),
+                 std::max(stops.to, old_.tickets[other].to)};
+      }
+    }
+    auto const& row = book_.departure(book_.ticket({old_.order, index}));
+    return check_leg(book_, sale_, row.id, stops, t.place_class, now_, {});
+  }
+
+  result<void> reissue(std::uint8_t index) {
+    auto const& old = old_.tickets[index];
+    auto const request = std::ranges::find_if(
+        request_.tickets, [&](auto const& each) { return is_same_leg(each.ticket, index); });
+    auto const places = std::vector<leg_place>(old.leg + 1U, TRY(place_of(index)));
+    auto fresh = old;
+    fresh.departure = places.front().id;
+    fresh.price = old.price - old.offer->extras_price();
+    fresh.offer.edit().extras.clear();
+    for (auto const& unit : old.offer->extras) {
+      if (unit.category == extra_category::seat_choice) {
+        add_extra(fresh, unit);
+      }
+    }
+    auto const field = "tickets[" + std::to_string(request - request_.tickets.begin()) + "].extras";
+    TRY(add_extras({book_, sale_.rules, places, request_.channel, now_}, request->extras,
+                   old.offer->extras, field, fresh));
+    auto const fee = fee_on_removed(index, fresh);
+    fresh.offer.edit().forfeit = std::clamp(old.offer->forfeit - fee, minor_units{}, fresh.price);
+    if (book_.is_fee_free(book_.order(slot_), index)) {
+      plan_.fee_free.push_back(static_cast<std::uint8_t>(plan_.cost.tickets.size()));
+    }
+    plan_.replaces.difference_fee += fee;
+    plan_.cost.lines.push_back({.tickets = ticket_bit(index),
+                                .price = old.price,
+                                .new_price = fresh.price,
+                                .difference_fee = fee});
+    plan_.cost.tickets.push_back(std::move(fresh));
+    return {};
+  }
+
+  minor_units fee_on_removed(std::uint8_t index, held_ticket const& fresh) {
+    auto const& o = book_.order(slot_);
+    auto const& old = old_.tickets[index];
+    auto terms = terms_of(sale_.rules.schedule, book_, o, index);
+    plan_.pay_by = std::min(plan_.pay_by, std::max(terms.departs, now_));
+    terms.price = price_of_removed(*old.offer, *fresh.offer);
+    auto const* const rules = rules_of(sale_.rules, book_.ticket(o, index));
+    if (terms.price == minor_units{} || rules == nullptr ||
+        now_ < fee_free_until(book_, o, index)) {
+      return {};
+    }
+    return std::max(refund_fee(*rules, terms, now_).value_or(terms.price),
+                    old.offer->forfeit - fresh.price);
+  }
+
+  book const& book_;
+  sale const& sale_;
+  change_extras const& request_;
+  instant now_;
+  std::uint32_t slot_;
+  order_view old_;
+  extras_plan plan_{};
+};
+
+result<std::uint64_t> tickets_to_reissue(book const& b, change_extras const& request, instant now) {
+  auto const slot = TRY(own_order(b, request.order, request.account));
+  TRY(check_ticketed(b.order(slot), refusal_code::not_changeable));
+  if (request.tickets.empty()) return refuse(refusal_code::invalid_field, "tickets");
+  auto indices = std::vector<std::uint8_t>{};
+  for (auto const& each : request.tickets) {
+    indices.push_back(each.ticket);
+  }
+  auto const mask = TRY(wanted_tickets(b, slot, indices, request.quoted, now));
+  if (b.changes().is_changing(request.order)) return refuse(refusal_code::change_pending);
+  if ((mask & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
+  if (booking_slots(b, slot).size() >= kOrdersPerBookingMax) {
+    return refuse(refusal_code::too_many_changes);
+  }
+  if (b.slot_of(request.new_order) != book::kNone) {
+    return refuse(refusal_code::invalid_field, "order");
+  }
+  return mask;
+}
+
+result<extras_plan> plan_extras(book const& b,
+                                sale const& s,
+                                change_extras const& request,
+                                instant now) {
+  auto const mask = TRY(tickets_to_reissue(b, request, now));
+  auto planner = extras_planner{b, s, request, now};
+  auto out = TRY(planner.plan(mask));
+  if (out.cost.to_pay > minor_units{} &&
+      std::cmp_greater_equal(b.account(request.account).unpaid,
+                             s.rules.limits.unpaid_orders_per_account_max)) {
+    return refuse(refusal_code::unpaid_order_exists);
+  }
+  TRY(check_quoted(request.quoted, out.cost));
+  return out;
+}
+
+}  // namespace
+
+result<quote_view> quote(book const& b, sale const& s, change_extras const& request, instant now) {
+  return TRY(plan_extras(b, s, request, now)).cost;
+}
+
+result<outcome> decide(book const& b, sale const& s, change_extras const& request, instant now) {
+  auto plan = TRY(plan_extras(b, s, request, now));
+  auto const is_paid = plan.cost.to_pay == minor_units{};
+  auto const id = request.new_order;
+  auto out = outcome{
+      .events = {},
+      .answer = recorded_result{
+          .order = id, .status = is_paid ? order_status::ticketed : order_status::reserved}};
+  out.events.emplace_back(order_reserved{.order = id,
+                                         .account = request.account,
+                                         .money = plan.cost.money,
+                                         .expires_at = plan.pay_by,
+                                         .tickets = std::move(plan.cost.tickets),
+                                         .replaces = plan.replaces,
+                                         .promo = plan.cost.promo});
+  if (is_paid) {
+    out.events.emplace_back(tickets_changed{.order = id,
+                                            .credit = plan.credit,
+                                            .returned = plan.cost.to_return,
+                                            .old_order = request.order});
+    out.events.emplace_back(order_ticketed{id});
+  }
+  if (!plan.fee_free.empty()) {  // the right belongs to the journey, which is the same
+    out.events.emplace_back(order_affected{.order = id,
+                                           .change = order_change::schedule_changed,
+                                           .tickets = plan.fee_free,
+                                           .fee_free = plan.fee_free,
+                                           .notifies = false});
+  }
+  return out;
+}
+
+}  // namespace chepiao

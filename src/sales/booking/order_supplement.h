@@ -1,0 +1,20 @@
+#pragma once
+
+#include <cstdint>
+
+#include "platform/base/money.h"
+#include "sales/command/reply.h"
+
+namespace chepiao {
+
+// The state of an order that few orders have, and that order_row has no room for.
+struct order_supplement {
+  voucher_amounts vouchers{};
+  std::uint8_t redemptions = 0;
+  bool has_test_voucher = false;  // among those that paid for it
+  minor_units reclaimed{};        // by its refunds; see tickets_refunded
+  minor_units card_returned{};    // what the refund of its card gave back
+  bool keeps_places = false;      // as in exchange
+};
+
+}  // namespace chepiao

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <cstdint>
+
+#include "sales/booking/book.h"
+#include "sales/booking/ticket_pricing.h"
+
+// Reserving seats with a pass.
+
+namespace chepiao {
+
+// Null unless the order is a pass that is paid for, and neither refunded nor closed.
+card_row const* find_open_pass(book const&, order_id);
+
+// The document that the pass's tickets are on. A holder without one gets a key of the pass's own.
+document_hash document_of_pass(order_id, card_terms const&);
+
+// Whether `who.pass` is this passenger's; if so, `who` gets its document. A clerk vouches for a
+// holder without a document.
+bool identify_holder(book const&, passenger_ref& who, sales_channel);
+
+bool is_pass_valid(card_terms const&, timetable const&, leg_place const&);
+
+// The pass pays the ticket's fare. Requires an open pass.
+void pay_with_pass(pricing const&, order_id pass, held_ticket&);
+
+}  // namespace chepiao

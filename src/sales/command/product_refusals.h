@@ -1,0 +1,48 @@
+#pragma once
+
+#include "platform/base/refusal.h"
+
+// The error codes of products, passes and vouchers.
+namespace chepiao::refusal_code {
+
+inline constexpr auto kProducts = std::to_array<refusal_row>({
+    {"unknown_product", 404, "没有此产品，请刷新后重新选择",
+     "This product does not exist. Reload and choose again"},
+    {"product_not_offered", 409, "此产品不适用于该行程或乘客，或已停售，请选择其他产品",
+     "This product is not offered for this journey or passenger. Choose another"},
+    {"product_sold_out", 409, "此票价已售完，请选择其他票价",
+     "This fare is sold out. Choose another fare"},
+    {"extra_sold_out", 409, "此附加服务在该区间已订满",
+     "There is no room left for this extra on this journey"},
+    {"too_many_extras", 409, "此附加服务的数量超过了每张车票的上限",
+     "That is more of this extra than one ticket can have"},
+    {"extras_unchanged", 409, "附加服务没有变化", "The tickets already have exactly these extras"},
+    {"unknown_pass", 404, "未找到此乘客的通票", "This passenger has no such pass"},
+    {"pass_not_valid", 409, "通票不适用于此行程或日期",
+     "The pass is not valid for this journey or day"},
+    {"pass_used_up", 409, "通票的剩余次数不足", "The pass has too few rides left"},
+    {"pass_has_reservations", 409, "通票还有未乘坐的预订，请先退订",
+     "The pass has reservations that are still ahead. Cancel them first"},
+    {"unknown_voucher", 404, "代金券不存在或已用完，请检查后重新输入",
+     "This voucher does not exist or has been spent. Check the code and try again"},
+    {"voucher_not_applicable", 409, "此订单不能使用代金券",
+     "A voucher cannot be used for this order"},
+    {"gift_card_used", 409, "礼品卡已使用，不能退款",
+     "The gift card has been used, so it cannot be refunded"},
+});
+
+inline constexpr auto unknown_product = refusal_id{kProducts, "unknown_product"};
+inline constexpr auto product_not_offered = refusal_id{kProducts, "product_not_offered"};
+inline constexpr auto product_sold_out = refusal_id{kProducts, "product_sold_out"};
+inline constexpr auto extra_sold_out = refusal_id{kProducts, "extra_sold_out"};
+inline constexpr auto too_many_extras = refusal_id{kProducts, "too_many_extras"};
+inline constexpr auto extras_unchanged = refusal_id{kProducts, "extras_unchanged"};
+inline constexpr auto unknown_pass = refusal_id{kProducts, "unknown_pass"};
+inline constexpr auto pass_not_valid = refusal_id{kProducts, "pass_not_valid"};
+inline constexpr auto pass_used_up = refusal_id{kProducts, "pass_used_up"};
+inline constexpr auto pass_has_reservations = refusal_id{kProducts, "pass_has_reservations"};
+inline constexpr auto unknown_voucher = refusal_id{kProducts, "unknown_voucher"};
+inline constexpr auto voucher_not_applicable = refusal_id{kProducts, "voucher_not_applicable"};
+inline constexpr auto gift_card_used = refusal_id{kProducts, "gift_card_used"};
+
+}  // namespace chepiao::refusal_code

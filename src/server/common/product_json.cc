@@ -1,0 +1,78 @@
+#include "server/common/product_json.h"
+
+#include <array>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/fare_names.h"
+#include "catalog/timetable/english_name.h"
+#include "server/contract/money.h"
+#include "server/contract/writer.h"
+
+namespace chepiao::api {
+namespace {
+
+struct offer_fields {
+  std::optional<contract::ProductName> passenger_type_name;
+  std::optional<contract::ProductName> product;
+  std::optional<std::vector<contract::TicketExtra>> extras;
+  std::optional<std::vector<contract::TicketDiscount>> discounts;
+  std::optional<contract::TicketPass> pass;
+};
+
+}  // namespace
+
+std::optional<contract::ProductName> product_name_json(coded_name const& name) {
+  if (name.code.empty()) return std::nullopt;
+  return contract::ProductName{.code = name.code, .name = name.name_zh, .name_en = name.name_en};
+}
+
+contract::TicketExtra extra_json(sold_extra const& unit, currency money) {
+  return {.code = unit.name.code,
+          .name = unit.name.name_zh,
+          .name_en = unit.name.name_en,
+          .category = category_name(unit.category),
+          .price = contract::money(unit.price, money)};
+}
+
+contract::TicketDiscount discount_json(bundle_discount const& discount, currency money) {
+  constexpr auto kKinds = std::to_array<std::string_view>({"transfer", "return", "group"});
+  return {.kind = kKinds.at(std::to_underlying(discount.kind)),
+          .amount = contract::money(discount.amount, money)};
+}
+
+contract::RideScope scope_json(timetable const& schedule, ride_scope const& scope) {
+  auto const texts = [](std::vector<std::string> const& list) {
+    return std::vector<contract::text>(list.begin(), list.end());
+  };
+  auto out = contract::RideScope{.kinds = texts(scope.kinds),
+                                 .numbers = texts(scope.numbers),
+                                 .classes = texts(scope.classes),
+                                 .stations = {}};
+  for (auto const& code : scope.stations) {
+    if (auto const id = schedule.station_by_code(code)) {
+      auto const& at = *schedule.find(*id);
+      out.stations.push_back({.code = at.code, .name = at.name, .name_en = english_name(at)});
+    }
+  }
+  return out;
+}
+
+void append_offer_fields(std::string& out, ticket_offer const& offer, currency money) {
+  auto values = offer_fields{};
+  set_offer_fields(values, offer, money);
+  auto fields = contract::writer{out};
+  fields.optional("passenger_type_name", values.passenger_type_name);
+  fields.optional("product", values.product);
+  fields.optional("extras", values.extras);
+  fields.optional("discounts", values.discounts);
+  fields.optional("pass", values.pass);
+  fields.optional("non_refundable", contract::only_if(offer.forfeit > minor_units{},
+                                                      contract::money(offer.forfeit, money)));
+}
+
+std::string_view passenger_type_code(passenger_type type, coded_name const& category) {
+  return category.code.empty() ? passenger_name(type) : category.code;
+}
+
+}  // namespace chepiao::api

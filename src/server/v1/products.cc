@@ -1,0 +1,127 @@
+// The public lists of products, and of a ride's extras.
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/fare_of.h"
+#include "catalog/timetable/boarding_day.h"
+#include "contract/products.h"
+#include "sales/command/refusals.h"
+#include "server/common/product_json.h"
+#include "server/common/stretch.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+std::vector<contract::text> passenger_types_json(product const& what) {
+  auto const& codes = what.conditions.passenger_types;
+  return {codes.begin(), codes.end()};
+}
+
+contract::Product product_json(public_context const& c, product const& what) {
+  auto out = contract::Product{.code = what.name.code,
+                               .name = what.name.name_zh,
+                               .name_en = what.name.name_en,
+                               .kind = kind_name(what.kind),
+                               .description = what.description_zh,
+                               .description_en = what.description_en,
+                               .percent = what.percent,
+                               .amount = contract::money(what.amount, c.schedule.money),
+                               .scope = scope_json(c.schedule, what.conditions.rides),
+                               .passenger_types = passenger_types_json(what),
+                               .days_ahead_min = what.conditions.days_ahead_min};
+  if (what.kind == product_kind::fare) {
+    out.default_ = &what == &c.catalog.products.default_fare();
+  }
+  if (what.kind == product_kind::fare || what.kind == product_kind::extra) {
+    out.limited = what.capacity.has_value();
+  }
+  if (what.kind == product_kind::extra) {
+    out.category = category_name(what.category);
+  }
+  if (what.kind == product_kind::pass) {
+    out.rides.emplace(contract::only_if(what.pass.rides > 0, contract::integer{what.pass.rides}));
+    out.valid_days = what.pass.valid_days;
+    out.refund_fee_percent = what.pass.refund_fee_percent;
+  }
+  return out;
+}
+
+result<contract::Products> list_products(public_context const& c,
+                                         contract::ListProductsQuery const& query) {
+  auto const& all = c.catalog.products;
+  auto const today = c.schedule.today(c.time.now());
+  auto out = contract::Products{
+      .products = {}, .return_percent = all.return_percent, .group_discounts = {}};
+  for (auto const& each : all.products) {
+    // The first day of travel that could be bought today.
+    auto const day = std::max(today + each.conditions.days_ahead_min, each.conditions.travel.from);
+    if (is_on_sale(each, {.sold_on = today, .travel_day = day, .channel = query.channel})) {
+      out.products.push_back(product_json(c, each));
+    }
+  }
+  for (auto const& group : all.groups) {
+    out.group_discounts.push_back(
+        {.passengers_min = group.passengers_min, .percent = group.percent});
+  }
+  return out;
+}
+
+result<contract::ExtraOffers> list_extras(public_context const& c,
+                                          contract::ListExtrasQuery const& query) {
+  auto const& schedule = c.schedule;
+  auto const now = c.time.now();
+  auto const departure = TRY(departure_of(schedule, c.path(), "id"));
+  auto const& run = *departure.run;
+  auto const stops = TRY(stretch_between(schedule, run, query.from, query.to, ""));
+  auto const place_class = TRY(class_called(schedule, query.class_, "class"));
+  auto const fare = TRY(fare_of(c.catalog.prices(), schedule,
+                                {.run = run,
+                                 .day = departure.id.day,
+                                 .from = stops.from,
+                                 .to = stops.to,
+                                 .place_class = place_class,
+                                 .sold_at = now,
+                                 .berth = {}}));
+  auto const* const counts = c.inventory.seats().find(departure.id);
+  auto const sale = product_sale{.sold_on = schedule.today(now),
+                                 .travel_day = boarding_day(run, departure.id, stops.from),
+                                 .channel = query.channel};
+  auto out = contract::ExtraOffers{};
+  for (auto const& each : c.catalog.products.products) {
+    if (each.kind != product_kind::extra ||
+        !is_offered(each, {schedule, run, stops.from, stops.to, place_class}, sale)) {
+      continue;
+    }
+    auto const price = product_price(each, c.catalog.prices(), fare.public_price);
+    auto const in_use =
+        counts != nullptr ? counts->uses(each.name.code, {stops.from, stops.to}) : 0;
+    out.extras.push_back({.code = each.name.code,
+                          .name = each.name.name_zh,
+                          .name_en = each.name.name_en,
+                          .category = category_name(each.category),
+                          .description = each.description_zh,
+                          .description_en = each.description_en,
+                          .price = contract::money(price, schedule.money),
+                          .per_ticket_max = each.per_ticket_max,
+                          .passenger_types = passenger_types_json(each),
+                          .available = each.capacity.transform([&](int capacity) {
+                            return contract::integer{std::max(capacity - in_use, 0)};
+                          })});
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_product_endpoints(endpoint_table& table) {
+  table.add<op::listProducts>(list_products);
+  table.add<op::listExtras>(list_extras);
+}
+
+}  // namespace chepiao::api::v1

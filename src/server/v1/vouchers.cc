@@ -1,0 +1,81 @@
+#include "server/v1/vouchers.h"
+
+#include <string>
+#include <utility>
+
+#include "sales/command/product_refusals.h"
+#include "server/common/caller.h"
+#include "server/common/voucher_code.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/promo_guesses.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+api_result<voucher_id> typed_voucher(request_context const& c,
+                                     promo_guesses& guesses,
+                                     contract::VoucherCode const& body) {
+  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
+  TRY(guesses.check(guesser));
+  if (auto const id = parse_voucher_code(c.accounts.signature(), body.code)) return *id;
+  auto const why = refusal{refusal_code::unknown_voucher, "code"};
+  guesses.note(guesser, why);
+  return std::unexpected{api_error{why}};
+}
+
+async_result<order_response> redeem_own_voucher(request_context const& c,
+                                                promo_guesses& guesses,
+                                                result<contract::VoucherCode> const& input) {
+  auto const order = TRY(order_id_in_path(c));
+  auto const key = TRY(idempotency_key(c.request));
+  auto const voucher = TRY(typed_voucher(c, guesses, TRY(input)));
+  auto const command = redeem_voucher{.order = order,
+                                      .account = c.caller,
+                                      .voucher = voucher,
+                                      .payment = {c.random.next_u64(), c.random.next_u64()}};
+  // The digest reaches the journal, so it has the id and not the code.
+  return submit_order_command(c, command, key, std::to_string(std::to_underlying(voucher)))
+      .then([&c](reply decided) { return decided_order(c, std::move(decided)); });
+}
+
+async_result<contract::Voucher> get_order_voucher(request_context const& c) {
+  return find_order(c, TRY(order_id_in_path(c)), c.caller)
+      .then([&c](order_view const& order) -> async_result<contract::Voucher> {
+        if (order.vouchers.voucher == voucher_id{}) return refuse(refusal_code::unknown_voucher);
+        return find_voucher(c, order.vouchers.voucher);
+      });
+}
+
+}  // namespace
+
+contract::Voucher voucher_json(request_context const& c, voucher_id id, minor_units balance) {
+  return {.code = voucher_code(c.accounts.signature(), id),
+          .balance = contract::money(balance, c.schedule.money),
+          .test = contract::only_if(is_test_voucher(id), true)};
+}
+
+async_result<contract::Voucher> find_voucher(request_context const& c, voucher_id id) {
+  auto const ask = [&](auto done) { c.sales.find_balance(id, std::move(done)); };
+  return async_result<minor_units>::from(ask).then(
+      [&c, id](minor_units balance) -> result<contract::Voucher> {
+        return voucher_json(c, id, balance);
+      });
+}
+
+void add_voucher_endpoints(endpoint_table& table, promo_guesses& guesses) {
+  table.add<op::redeemVoucher>(
+      [&guesses](request_context const& c, result<contract::VoucherCode> const& input) {
+        return redeem_own_voucher(c, guesses, input);
+      });
+  table.add<op::getOrderVoucher>(get_order_voucher);
+  table.add<op::checkVoucher>(
+      [&guesses](request_context const& c,
+                 contract::VoucherCode const& body) -> async_result<contract::Voucher> {
+        return find_voucher(c, TRY(typed_voucher(c, guesses, body)));
+      });
+}
+
+}  // namespace chepiao::api::v1
