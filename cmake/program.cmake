@@ -3,7 +3,7 @@
 chepiao_embed(server_listeners FOLDER "${PROJECT_SOURCE_DIR}/build/web" HEADER server/listeners/web_assets.h
               FUNCTION embedded_assets DEPENDS web_application "${web_stamp}")
 
-file(GLOB demo_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/demo/*")
+file(GLOB_RECURSE demo_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/demo/*")
 chepiao_embed(cli_commands FOLDER "${PROJECT_SOURCE_DIR}/demo" HEADER cli/commands/demo_files.h
               FUNCTION demo_files EXCLUDE "\\.mjs$" DEPENDS ${demo_files})
 

@@ -113,7 +113,17 @@ void add_demo(CLI::App& app, demo_arguments& d, chosen& choice) {
   command.add_option("--port", d.port, "port on localhost; 0 picks a free port")
       ->check(CLI::Range(0, 65'535))
       ->capture_default_str();
-  command.callback([&] { choice.run = [&d] { return run_demo(d); }; });
+  command
+      .add_option("--network", d.network,
+                  "rail: Chinese trains; coach: a European coach company, in data/demo-coach")
+      ->check(CLI::IsMember({"rail", "coach"}))
+      ->capture_default_str();
+  command.callback([&] {
+    if (d.network == "coach" && command.count("--data") == 0) {
+      d.data += "-coach";
+    }
+    choice.run = [&d] { return run_demo(d); };
+  });
 }
 
 void add_fairness(CLI::App& verify, fairness_arguments& f, chosen& choice) {

@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <span>
+#include <string_view>
 
 #include <fmt/format.h>
 
@@ -15,17 +17,32 @@
 namespace chepiao::app {
 namespace {
 
+struct demo_network {
+  std::string_view name;
+  std::string_view embedded_folder;
+  std::string_view unpacked_folder;  // in the data folder
+};
+constexpr auto kDemoNetworks = std::to_array<demo_network>({
+    {"rail", "/", "demo-timetable"},
+    {"coach", "/coach", "demo-coach-timetable"},
+});
+
 // Writes the embedded timetable into the data folder. A file that is already the same is left
 // alone, so that its time tells when the program last brought a different one.
 std::filesystem::file_time_type unpack_timetable(std::filesystem::path const& data,
-                                                 std::filesystem::path const& target) {
+                                                 demo_network const& network) {
+  auto const target = data / network.unpacked_folder;
   constexpr auto kFileBytesMax = 16U << 20U;
   auto const lock = data_folder{data, when_missing::create};
   auto files = system_io{};
   files.create_folders(target);
   auto newest = std::filesystem::file_time_type::min();
   for (auto const& file : demo_files()) {
-    auto const path = target / file.path.substr(1);
+    auto const embedded = std::filesystem::path{file.path};
+    if (embedded.parent_path() != network.embedded_folder) {
+      continue;
+    }
+    auto const path = target / embedded.filename();
     auto const bytes = std::as_bytes(std::span{file.bytes});
     auto const stored = files.read(path, kFileBytesMax);
     if (!stored || !std::ranges::equal(*stored, bytes)) {
@@ -39,11 +56,21 @@ std::filesystem::file_time_type unpack_timetable(std::filesystem::path const& da
 }  // namespace
 
 int run_demo(demo_arguments const& arguments) {
+  for (auto const& other : kDemoNetworks) {
+    if (other.name != arguments.network && exists(arguments.data / other.unpacked_folder)) {
+      fmt::print(stderr,
+                 "chepiao: {} holds the {} demo; choose another folder with --data "
+                 "(该目录属于另一个演示网络，请用 --data 指定其他目录)\n",
+                 arguments.data.string(), other.name);
+      return kBadUsage;
+    }
+  }
+  auto const& network = *std::ranges::find(kDemoNetworks, arguments.network, &demo_network::name);
   auto feed = import_arguments{};
   feed.feed = import_arguments::format::native;
-  feed.source = arguments.data / "demo-timetable";
+  feed.source = arguments.data / network.unpacked_folder;
   feed.data = arguments.data;
-  auto const unpacked = unpack_timetable(feed.data, feed.source);
+  auto const unpacked = unpack_timetable(feed.data, network);
   auto const in_force = arguments.data / "catalogue" / "current";
   auto const is_loaded = std::filesystem::exists(in_force);
   if (!is_loaded || unpacked > last_write_time(in_force)) {

@@ -6,7 +6,7 @@
 
 namespace chepiao {
 
-// Files of the demo timetable in the native import format. Defined by cmake/embed.cmake.
+// Files of the demo networks in the native import format. Defined by cmake/embed.cmake.
 std::span<http::asset const> demo_files();
 
 }  // namespace chepiao

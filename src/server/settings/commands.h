@@ -39,6 +39,7 @@ struct import_arguments {
   std::optional<std::filesystem::path> fare_map;
   std::optional<std::filesystem::path> station_map;
   bool replaces_all = false;
+  std::string preset;               // empty: by the feed's currency and vehicles
   std::vector<std::string> accept;  // of kRiskNames, or "all"
   std::string encoding;             // of the tables; empty: detect it
   activation_arguments activation;
@@ -108,6 +109,7 @@ int check_setup(serve_arguments const&);
 
 struct demo_arguments {
   std::filesystem::path data = "data/demo";
+  std::string network = "rail";  // or "coach"
   int port = 8080;
 };
 int run_demo(demo_arguments const&);

@@ -10,7 +10,7 @@ const copied = '站名\t到达\t出发\t里程\r\n上海虹桥\t\t２２：３�
 
 function demoWith(text, replacement) {
   const demo = new URL('../../../demo/', import.meta.url)
-  return readdirSync(demo).filter((name) => !name.endsWith('.mjs'))
+  return readdirSync(demo).filter((name) => /\.(csv|toml)$/.test(name))
     .map((name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(readFileSync(new URL(name, demo), 'utf8').replace(text, replacement)) }))
 }
 
