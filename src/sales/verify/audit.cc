@@ -79,8 +79,12 @@ class auditor {
   void fold(order_waitlisted const& e, instant at) {
     orders_.waitlisted(e, at, found_);
     halls_.waitlisted(e, at, found_);
+    promos_.waitlisted(e, at, found_);
   }
-  void fold(order_granted const& e, instant at) { orders_.granted(e, at, seats_, found_); }
+  void fold(order_granted const& e, instant at) {
+    orders_.granted(e, at, seats_, found_);
+    promos_.granted(e, found_);
+  }
   void fold(waitlist_served const&, instant) {}
   void fold(order_widened const& e, instant) { orders_.widened(e, found_); }
   void fold(departure_cancelled const& e, instant) {
@@ -105,14 +109,20 @@ class auditor {
   void fold(payments_archived const& e, instant) { money_.archived(e, found_); }
   void fold(payment_restored const& e, instant at) { money_.restored(e, at, found_); }
   void fold(student_trips_forgotten const&, instant) {}
-  void fold(card_ordered const&, instant) {}
-  void fold(card_issued const&, instant) {}
-  void fold(card_refunded const&, instant) {}
-  void fold(card_closed const&, instant) {}
-  void fold(voucher_redeemed const&, instant) {}
-  void fold(voucher_adjusted const&, instant) {}
+  void fold(card_ordered const& e, instant at) { orders_.ordered(e, at, found_); }
+  void fold(card_issued const& e, instant) { orders_.issued(e, found_); }
+  void fold(card_refunded const& e, instant at) { orders_.refunded(e, at, found_); }
+  void fold(card_closed const& e, instant at) { orders_.closed(e, at, found_); }
+  void fold(voucher_redeemed const& e, instant at) {
+    orders_.redeemed(e, at, found_);
+    money_.redeemed(e, found_);
+  }
+  void fold(voucher_adjusted const& e, instant) { orders_.vouchers().adjusted(e, found_); }
   void fold(balance_changed const&, instant) {}
-  void fold(day_closed const& e, instant) { money_.closed(e, found_); }
+  void fold(day_closed const& e, instant) {
+    money_.closed(e, found_);
+    orders_.vouchers().closed(e, found_);
+  }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }
   void fold(hall_closed const& e, instant at) { halls_.closed(e, at, found_); }
   void fold(catalog_activated const& e, instant) {

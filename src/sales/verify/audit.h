@@ -27,7 +27,7 @@ struct audit_report {
   std::uint64_t orders_ticketed = 0;
   std::uint64_t tickets_live = 0;   // held or sold, not given back
   std::uint64_t keys = 0;           // not forgotten
-  std::int64_t captured_minor = 0;  // all currencies together
+  std::int64_t captured_minor = 0;  // all currencies together, and vouchers too
   std::int64_t returned_minor = 0;
   std::uint64_t last_seq = 0;  // read and accepted
   std::uint32_t catalog = 0;   // the last version activated; 0: none

@@ -42,6 +42,9 @@ void hall_check::use(order_id order,
 
 void hall_check::reserved(order_reserved const& e, instant at, findings& out) {
   use(e.order, e.admitted, at, out);
+  if (e.replaces && e.replaces->keeps_places) {
+    return;
+  }
   for (auto const& t : e.tickets) {
     if (!is_let_in(t.departure, e.admitted, at)) {
       not_let_in_.push_back(e.order);

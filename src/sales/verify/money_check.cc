@@ -21,8 +21,18 @@ money_check::payment* money_check::find(payment_id id, findings& out) {
 void money_check::begun(payment_begun const& e, findings& out) {
   auto const fresh = payment{.method = e.method, .amount = count(e.amount), .payouts = {}};
   out.demand(payments_.emplace(e.payment, fresh).second, "payment_begun_twice", to_text(e.payment));
-  out.demand(count(e.amount) > 0 && e.method != payment_method::sandbox, "payment_malformed",
-             to_text(e.payment));
+  out.demand(count(e.amount) > 0 && e.method != payment_method::sandbox &&
+                 e.method != payment_method::voucher,
+             "payment_malformed", to_text(e.payment));
+}
+
+void money_check::redeemed(voucher_redeemed const& e, findings& out) {
+  auto const fresh = payment{.method = payment_method::voucher,
+                             .amount = count(e.amount),
+                             .payouts = {},
+                             .is = state::received};
+  out.demand(payments_.emplace(e.payment, fresh).second, "payment_begun_twice", to_text(e.payment));
+  out.demand(count(e.amount) > 0, "payment_malformed", to_text(e.payment));
 }
 
 void money_check::received(payment_received const& e, findings& out) {
@@ -62,7 +72,9 @@ void money_check::paid_out(payout_settled const& e, findings& out) {
     return;
   }
   auto const name = to_text(e.payment) + " number " + std::to_string(e.number);
-  out.demand(p->is == state::received && count(e.amount) > 0, "payout_of_nothing", name);
+  out.demand(
+      p->is == state::received && p->method != payment_method::voucher && count(e.amount) > 0,
+      "payout_of_nothing", name);
   auto const covered = count(e.covered);
   if (covered < 0 || covered > count(e.amount) || (covered > 0 && p->reversals.empty())) {
     return out.add("covered_by_nothing", name);

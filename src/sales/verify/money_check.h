@@ -18,6 +18,7 @@ class money_check {
   void begun(payment_begun const&, findings&);
   void received(payment_received const&, findings&);
   void captured(payment_captured const&, findings&);
+  void redeemed(voucher_redeemed const&, findings&);
   void ended(payment_ended const&, findings&);
   void paid_out(payout_settled const&, findings&);
   void reversed(reversal_recorded const&, findings&);

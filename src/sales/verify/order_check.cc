@@ -1,6 +1,7 @@
 #include "sales/verify/order_check.h"
 
 #include <algorithm>
+#include <bit>
 #include <string>
 #include <utility>
 #include <variant>
@@ -52,6 +53,8 @@ void order_check::record_begins(record const& r, findings& out) const {
       check_new(hold->order);
     } else if (auto const* const waiting = std::get_if<order_waitlisted>(&e)) {
       check_new(waiting->order);
+    } else if (auto const* const card = std::get_if<card_ordered>(&e)) {
+      check_new(card->order);
     }
   }
 }
@@ -69,18 +72,25 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
                      .waits_for = {},
                      .changing_to = {}};
   for (auto const& t : e.tickets) {
-    out.demand(count(t.price) >= 0, "price_negative", name);
+    check_price(t, name, out);
     fresh.price += count(t.price);
   }
   begin_change(e, fresh, at, seats, out);
+  use_passes(e, out);
+  auto const borrows = fresh.borrows_places();
   auto const number = orders_.add(e.order, std::move(fresh));
   if (!number) {
     out.add("order_made_twice", to_text(name));
     return;
   }
   for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
-    seats.take(e.tickets[i], ticket_of(e.order, i), out);
+    if (!borrows) {
+      seats.take(e.tickets[i], ticket_of(e.order, i), out);
+    }
     index_order(e.tickets[i].departure, *number);
+  }
+  if (borrows) {
+    check_borrowed_places(e.order, out);
   }
 }
 
@@ -147,10 +157,8 @@ std::int64_t order_check::worth(ticket_set const& tickets) {
   return sum;
 }
 
-std::int64_t order_check::exchange_part(tickets_changed const& e,
-                                        order_tickets part,
-                                        seat_check& seats,
-                                        findings& out) {
+std::int64_t order_check::exchange_part(
+    tickets_changed const& e, order& fresh, order_tickets part, seat_check& seats, findings& out) {
   auto* const old = find(part.order, out);
   if (old == nullptr) {
     return 0;
@@ -161,6 +169,9 @@ std::int64_t order_check::exchange_part(tickets_changed const& e,
   auto const credit = lose(*old, part.order, tickets, seats, out);
   old->changed |= part.tickets;
   old->given_back += credit;
+  for (auto const& moved : take_funding(old->funding, credit)) {
+    add_funding(fresh.funding, moved);
+  }
   note_gone(*old);
   return credit;
 }
@@ -185,16 +196,30 @@ void order_check::give_up(
     out.add(paid ? "paid_order_ended" : "illegal_transition", to_text(id));
     return;
   }
-  if (o.status == order_status::paid) {
-    o.given_back += o.paid;
-    returned_ += o.paid;
-  }
+  o.given_back += o.paid;  // a deposit, or what vouchers paid
+  pay_back(o, o.paid);
+  auto const borrowed = o.borrows_places();
   o.status = next;
   o.waits_for.reset();
   end_change(o);
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
-    seats.give(o.tickets[i], ticket_of(id, i), out);
+    count_ride(o.tickets[i], -1);
+    if (!borrowed) {
+      seats.give(o.tickets[i], ticket_of(id, i), out);
+    }
   }
+}
+
+bool order_check::is_unpaid(order const& o) {
+  return o.status == order_status::reserved || (o.waits_for && o.status == order_status::init);
+}
+
+std::int64_t order_check::amount_due(order const& o) {
+  auto due = o.price - (is_unpaid(o) ? o.paid : 0);
+  if (o.replaces) {
+    due += count(o.replaces->fee) + count(o.replaces->difference_fee) - worth(o.replaces->parts());
+  }
+  return due;
 }
 
 void order_check::cancelled(order_cancelled const& e, seat_check& seats, findings& out) {
@@ -219,15 +244,17 @@ void order_check::captured(payment_captured const& e, instant at, findings& out)
   }
   auto const name = e.order;
   auto const waits = o->waits_for && o->status == order_status::init;
-  out.demand(o->status == order_status::reserved || waits, "illegal_transition", name);
+  out.demand(is_unpaid(*o), "illegal_transition", name);
   out.demand(at < o->expires_at, "paid_after_its_deadline", name);
-  auto due = o->price;
-  if (o->replaces) {
-    auto const credit = worth(o->replaces->parts());
-    due += count(o->replaces->fee) + count(o->replaces->difference_fee) - credit;
-  }
+  auto const due = amount_due(*o);
   out.demand(count(e.amount) == due, "captured_another_amount",
              [&] { return to_text(name) + ": " + amounts(count(e.amount), "for", due); });
+  auto const is_test_money = [](funding_part const& part) { return is_test_voucher(part.voucher); };
+  out.demand(e.is_test || std::ranges::none_of(o->funding, is_test_money), "test_money_became_real",
+             name);
+  if (e.method != payment_method::sandbox) {
+    add_funding(o->funding, {.left = count(e.amount)});
+  }
   o->status = order_status::paid;
   o->paid += count(e.amount);
   captured_ += count(e.amount);
@@ -238,7 +265,8 @@ void order_check::captured(payment_captured const& e, instant at, findings& out)
 
 void order_check::ticketed(order_ticketed const& e, findings& out) {
   if (auto* const o = find(e.order, out)) {
-    out.demand(o->status == order_status::paid && !o->waits_for, "illegal_transition", e.order);
+    out.demand(o->status == order_status::paid && !o->waits_for && !o->card, "illegal_transition",
+               e.order);
     out.demand(!o->replaces, "ticketed_before_its_change", e.order);
     o->status = order_status::ticketed;
   }
@@ -261,7 +289,10 @@ void order_check::changed(tickets_changed const& e, seat_check& seats, findings&
              name);
   auto credit = std::int64_t{0};
   for (auto const& part : change.parts()) {
-    credit += exchange_part(e, part, seats, out);
+    credit += exchange_part(e, *o, part, seats, out);
+  }
+  for (auto i = std::size_t{0}; change.keeps_places && i < o->tickets.size(); ++i) {
+    seats.reseat(o->tickets[i], ticket_of(e.order, i), out);
   }
   for (auto const& part : change.rebooks) {
     rebook(part, out);
@@ -272,7 +303,7 @@ void order_check::changed(tickets_changed const& e, seat_check& seats, findings&
              name + ": " + amounts(count(e.credit), "for", credit));
   out.demand(count(e.returned) >= 0 && o->paid + credit == o->price + fees + count(e.returned),
              "change_does_not_add_up", name);
-  returned_ += count(e.returned);
+  pay_back(*o, count(e.returned));
   o->paid += credit - fees - count(e.returned);
   o->status = order_status::paid;
   end_change(*o);
@@ -345,6 +376,8 @@ void order_check::granted(order_granted const& e, instant at, seat_check& seats,
   auto const asked = *std::exchange(o->waits_for, {});
   auto price = std::int64_t{0};
   for (auto const& t : e.tickets) {
+    check_price(t, e.order, out);
+    out.demand(!t.offer->pass, "pass_not_valid", name);
     price += count(t.price);
   }
   auto const meets = [&](waiting_wish const& wish) {
@@ -360,9 +393,11 @@ void order_check::granted(order_granted const& e, instant at, seat_check& seats,
   out.demand(
       e.tickets.size() == asked.passengers.size() && std::ranges::any_of(asked.wishes, meets),
       "granted_what_nobody_asked_for", name);
+  auto const has_discount = [&](waiting_wish const& wish) { return wish.discount == e.discount; };
+  out.demand(std::ranges::any_of(asked.wishes, has_discount), "discount_of_another_amount", name);
   out.demand(count(e.returned) >= 0 && price + count(e.returned) == o->paid,
              "granted_for_another_amount", name);
-  returned_ += count(e.returned);
+  pay_back(*o, count(e.returned));
   o->paid = price;
   o->price = price;
   o->tickets = e.tickets;
@@ -374,6 +409,7 @@ void order_check::granted(order_granted const& e, instant at, seat_check& seats,
 
 void order_check::restocked(departure_restocked const& e, seat_check& seats, findings& out) {
   auto moved = std::vector<std::pair<held_ticket*, ticket_id>>{};
+  auto orders = std::set<order_id>{};
   for (auto const& to : e.places) {
     auto* const o = find(to.order, out);
     if (o == nullptr) {
@@ -386,13 +422,17 @@ void order_check::restocked(departure_restocked const& e, seat_check& seats, fin
     auto& t = o->tickets[to.ticket];
     out.demand(to.place == t.place || to.place == ticket_place::none, "another_kind_of_place",
                to_text(to.order));
-    seats.give(t, ticket_of(to.order, to.ticket), out);
+    if (!o->borrows_places()) {
+      seats.give(t, ticket_of(to.order, to.ticket), out);
+      moved.emplace_back(&t, ticket_of(to.order, to.ticket));
+    }
     t.place = to.place;
     t.seat = to.seat;
     t.coach = to.coach;
     t.label = to.label;
-    moved.emplace_back(&t, ticket_of(to.order, to.ticket));
+    orders.insert(to.order);
   }
+  check_borrowers_of(orders, out);
   seats.restock(e, out);
   for (auto const& [ticket, id] : moved) {
     seats.reseat(*ticket, id, out);
@@ -417,6 +457,7 @@ std::int64_t order_check::lose(order& o,
     if (known && (o.refunded & bit) == 0) {
       o.refunded |= bit;
       price += count(o.tickets[index].price);
+      count_ride(o.tickets[index], -1);
       seats.give(o.tickets[index], ticket_of(id, index), out);
     }
   }
@@ -424,8 +465,7 @@ std::int64_t order_check::lose(order& o,
 }
 
 void order_check::note_gone(order& o) {
-  auto const all = ~std::uint64_t{0} >> (kTicketsMax - o.tickets.size());
-  if (o.refunded == all) {
+  if (!o.tickets.empty() && std::cmp_equal(std::popcount(o.refunded), o.tickets.size())) {
     o.status = o.changed != 0 ? order_status::changed : order_status::refunded;
   }
 }
@@ -464,7 +504,10 @@ void order_check::refunded(tickets_refunded const& e,
   out.demand(!are_fee_free(*o, e.tickets, at, seats) || e.fee == minor_units{},
              "fee_on_a_free_ticket", name);
   o->given_back += back;
-  returned_ += count(e.amount);
+  out.demand(
+      count(e.reclaimed) >= 0 && count(e.reclaimed) <= std::max(count(e.fee), std::int64_t{0}),
+      "reclaimed_more_than_the_fee", name);
+  pay_back(*o, count(e.amount), e.voucher);
   out.demand(o->given_back <= o->paid, "refunds_exceed_captures",
              name + ": " + amounts(o->given_back, "of", o->paid));
   note_gone(*o);
@@ -496,8 +539,9 @@ bool order_check::is_over(order const& o, seat_check const& seats) {
     case order_status::changed:
       return true;
     case order_status::ticketed:
-      return std::ranges::all_of(o.tickets,
-                                 [&](auto const& t) { return seats.is_closed(t.departure); });
+      return (!o.card || !o.card->is_open) && std::ranges::all_of(o.tickets, [&](auto const& t) {
+               return seats.is_closed(t.departure);
+             });
     case order_status::init:
     case order_status::reserved:
     case order_status::paid:
@@ -506,11 +550,8 @@ bool order_check::is_over(order const& o, seat_check const& seats) {
   return false;
 }
 
-void order_check::settled(orders_settled const& e,
-                          instant at,
-                          key_check const& keys,
-                          seat_check& seats,
-                          findings& out) {
+void order_check::settled(
+    orders_settled const& e, instant at, key_check const& keys, seat_check& seats, findings& out) {
   out.demand(!e.orders.empty(), "nothing_settled", "");
   for (auto const id : e.orders) {
     auto* const o = find(id, out);
@@ -528,6 +569,8 @@ void order_check::settled(orders_settled const& e,
     o->settled = true;
     o->expires_at = at;
     o->tickets = {};
+    o->card.reset();
+    o->funding = {};
   }
 }
 

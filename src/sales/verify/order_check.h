@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <tuple>
 #include <unordered_map>
 #include <vector>
@@ -29,6 +30,12 @@ class order_check {
   void waitlisted(order_waitlisted const&, instant at, findings&);
   void widened(order_widened const&, findings&);
   void granted(order_granted const&, instant at, seat_check&, findings&);
+  void ordered(card_ordered const&, instant at, findings&);
+  void issued(card_issued const&, findings&);
+  void refunded(card_refunded const&, instant at, findings&);
+  void closed(card_closed const&, instant at, findings&);
+  void redeemed(voucher_redeemed const&, instant at, findings&);
+  voucher_check& vouchers() { return vouchers_; }
   // Once, with a ticket that is good.
   void checked_in(ticket_checked_in const&, instant at, findings&);
   // Tickets get other places: all of them leave the old ones before any takes a new one.
@@ -45,7 +52,7 @@ class order_check {
   // A record ends: nothing may be left between two states.
   void record_ends(findings&);
   void pack() { orders_.pack(); }  // between records
-  void sweep(instant now);  // likewise; forgets settled orders
+  void sweep(instant now);         // likewise; forgets settled orders
 
   std::size_t size() const { return orders_.size(); }
   std::size_t in_status(order_status status) const { return orders_.in_status(status); }
@@ -53,8 +60,8 @@ class order_check {
   std::int64_t returned_minor() const { return returned_; }
 
   static auto members(auto& self) {
-    auto& [orders, forgotten_ids, orders_on, paid_in_record, captured, returned] = self;
-    return std::tie(orders, forgotten_ids, orders_on, paid_in_record, captured, returned);
+    auto& [orders, forgotten_ids, orders_on, paid_in_record, captured, returned, vouchers] = self;
+    return std::tie(orders, forgotten_ids, orders_on, paid_in_record, captured, returned, vouchers);
   }
 
  private:
@@ -63,13 +70,24 @@ class order_check {
   void begin_change(order_reserved const&, order&, instant at, seat_check const&, findings&);
   void end_change(order&);
   // The tickets are gone to the order of the event; their price.
-  std::int64_t exchange_part(tickets_changed const&, order_tickets, seat_check&, findings&);
+  std::int64_t exchange_part(tickets_changed const&, order&, order_tickets, seat_check&, findings&);
   void rebook(order_tickets, findings&);
   std::int64_t worth(ticket_set const&);
   bool about_to_change(order const&, order_id, std::vector<std::uint8_t> const&);
   void give_up(order&, order_id, order_status, seat_check&, findings&);
   // Counts the tickets as gone; their price.
   std::int64_t lose(order&, order_id, std::vector<std::uint8_t> const&, seat_check&, findings&);
+  std::int64_t amount_due(order const&);
+  // As credit on the voucher if there is one, else to the order's payments.
+  void pay_back(order&, std::int64_t amount, voucher_id credit = {});
+  audited_card* find_card(order_id);
+  void use_passes(order_reserved const&, findings&);
+  void count_ride(held_ticket const&, int step);
+  // A pending change of extras has exactly the places of the tickets that it replaces.
+  void check_borrowed_places(order_id, findings&);
+  void check_borrowers_of(std::set<order_id> const& moved, findings&);
+  static void check_price(held_ticket const&, order_id, findings&);
+  static bool is_unpaid(order const&);
   void index_order(departure_id, std::uint32_t number);
   void revise_wishes(departure_revised const&, findings&);
   void rename_departure(departure_id from, departure_id to);
@@ -89,6 +107,7 @@ class order_check {
   std::vector<order_id> paid_in_record_;
   std::int64_t captured_ = 0;
   std::int64_t returned_ = 0;
+  voucher_check vouchers_;
 };
 
 }  // namespace chepiao

@@ -28,6 +28,7 @@ void order_check::closed(departure_closed const& e) {
 bool order_check::revised(departure_revised const& e, seat_check& seats, findings& out) {
   auto listed = std::vector<std::pair<held_ticket*, departure_revised::ticket_update const*>>{};
   auto seen = std::set<ticket_id>{};
+  auto orders = std::set<order_id>{};
   auto loses_places = false;
   for (auto const& to : e.tickets) {
     auto* const o = find(to.order, out);
@@ -43,7 +44,10 @@ bool order_check::revised(departure_revised const& e, seat_check& seats, finding
     out.demand(to.place == ticket_place::none || seats.keeps_stations(t, to, e.route.run),
                "ticket_for_other_stations", to_text(id));
     loses_places = loses_places || (to.place == ticket_place::none && seats.carries(t));
-    seats.give(t, id, out);
+    if (!o->borrows_places()) {
+      seats.give(t, id, out);
+    }
+    orders.insert(to.order);
     listed.emplace_back(&t, &to);
   }
   revise_wishes(e, out);
@@ -56,8 +60,11 @@ bool order_check::revised(departure_revised const& e, seat_check& seats, finding
       t->to = to->to;
       t->seat = to->seat;
     }
-    seats.reseat(*t, {.order = to->order, .index = to->ticket}, out);
+    if (!orders_.find(to->order)->borrows_places()) {
+      seats.reseat(*t, {.order = to->order, .index = to->ticket}, out);
+    }
   }
+  check_borrowers_of(orders, out);
   return loses_places;
 }
 

@@ -11,12 +11,19 @@ constexpr auto kPackedTicketsMax = std::size_t{16};
 
 bool is_packable(audited_order const& o) {
   auto const is_small = [](std::int64_t amount) { return std::in_range<std::int32_t>(amount); };
-  return !o.replaces && !o.waits_for && o.changing_to == order_id{} &&
+  auto const is_plain_ticket = [&](held_ticket const& t) {
+    return is_small(count(t.price)) && !t.offer->pass;
+  };
+  auto const is_plain_payment = [&](funding_part const& part) {
+    return is_small(part.left) && part.voucher == voucher_id{};
+  };
+  return !o.replaces && !o.waits_for && o.changing_to == order_id{} && !o.card &&
          o.tickets.size() <= kPackedTicketsMax &&
          (o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free) >> kPackedTicketsMax ==
              0 &&
          is_small(o.price) && is_small(o.paid) && is_small(o.given_back) &&
-         std::ranges::all_of(o.tickets, [&](auto const& t) { return is_small(count(t.price)); });
+         std::ranges::all_of(o.tickets, is_plain_ticket) &&
+         std::ranges::all_of(o.funding, is_plain_payment);
 }
 
 }  // namespace
@@ -141,6 +148,8 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.id_has_time = stored.id_has_time;
   out.last_key = stored.last_key;
   out.account = stored.account;
+  out.funding.clear();
+  add_funding(out.funding, {.left = stored.funded});
   out.tickets.clear();
   for (auto i = std::size_t{0}; i < stored.tickets; ++i) {
     auto const& t = tickets_[stored.first_ticket + i];
@@ -167,6 +176,7 @@ void order_table::pack(audited_order const& o, row& out) {
   out.price = static_cast<std::int32_t>(o.price);
   out.paid = static_cast<std::int32_t>(o.paid);
   out.given_back = static_cast<std::int32_t>(o.given_back);
+  out.funded = o.funding.empty() ? 0 : static_cast<std::int32_t>(o.funding.front().left);
   out.refunded = static_cast<std::uint16_t>(o.refunded);
   out.changed = static_cast<std::uint16_t>(o.changed);
   out.rebooked = static_cast<std::uint16_t>(o.rebooked);

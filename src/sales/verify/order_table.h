@@ -11,8 +11,21 @@
 #include "sales/event/record.h"
 #include "sales/verify/forgotten_order_ids.h"
 #include "sales/verify/row_index.h"
+#include "sales/verify/voucher_check.h"
 
 namespace chepiao {
+
+struct audited_card {
+  product_kind kind{};
+  instant refundable_until{};
+  instant closes_at{};
+  service_day first_day{};
+  service_day last_day{};
+  std::int64_t rides = 0;       // 0: any number
+  std::int64_t rides_used = 0;  // held, sold or travelled
+  voucher_id voucher{};         // of a gift card
+  bool is_open = false;         // issued, and neither refunded nor closed
+};
 
 struct audited_order {
   order_status status{};
@@ -34,11 +47,15 @@ struct audited_order {
   std::optional<exchange> replaces;           // while the change is pending
   std::optional<order_waitlisted> waits_for;  // while it waits
   order_id changing_to;                       // {}: none of its tickets is about to be changed
+  std::optional<audited_card> card{};         // until it is settled
+  order_funding funding{};
+
+  bool borrows_places() const { return replaces && replaces->keeps_places; }
 };
 
 // The live and recently settled orders, in about 92 bytes and 20 for each ticket. An order is
-// unpacked while a record is about it. One that waits, is being changed or is unusually large stays
-// unpacked.
+// unpacked while a record is about it. One that waits, is being changed, is unusually large, or has
+// to do with a card or a voucher stays unpacked.
 class order_table {
  public:
   // Orders are numbered from 0 as they are added.
@@ -75,6 +92,7 @@ class order_table {
     std::int32_t price = 0;
     std::int32_t paid = 0;
     std::int32_t given_back = 0;
+    std::int32_t funded = 0;
     std::uint32_t first_ticket = 0;
     std::uint32_t unpacked = kPacked;  // position in unpacked_
     std::uint16_t refunded = 0;

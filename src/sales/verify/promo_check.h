@@ -16,7 +16,9 @@ class promo_check {
  public:
   void defined(promo_code_defined const& e) { codes_[e.code].definition = e; }
   void reserved(order_reserved const&, instant at, findings&);
-  void paid(order_id order) { unpaid_.erase(order); }
+  void waitlisted(order_waitlisted const&, instant at, findings&);
+  void paid(order_id);
+  void granted(order_granted const&, findings&);
   void ended(order_id);  // cancelled or expired
 
   static auto members(auto& self) {
@@ -31,8 +33,18 @@ class promo_check {
     std::map<account_id, std::uint64_t> uses_by_account;
   };
 
+  // A use that is given back if its order ends without tickets.
+  struct pending_use {
+    std::string code;
+    account_id account{};
+    bool waits = false;
+  };
+
+  code* find(promo_use const&, std::string const& name, findings&);
+  void take(code&, order_id, pending_use, instant at, findings&);
+
   std::map<std::string, code> codes_;
-  std::map<order_id, std::pair<std::string, account_id>> unpaid_;  // with its code
+  std::map<order_id, pending_use> unpaid_;
 };
 
 }  // namespace chepiao

@@ -446,6 +446,245 @@ TEST(audit, sees_a_sale_of_what_the_operator_withholds) {
 }
 
 // The engine itself, driven at random: the independent check has nothing to say.
+constexpr auto kVoucher = voucher_from(0x100, false);
+auto const kCardCloses = kStart + 48h;
+
+event goodwill(std::int64_t amount, voucher_id voucher = kVoucher) {
+  return voucher_adjusted{.voucher = voucher, .money = {}, .amount = minor_units{amount}};
+}
+
+event redeemed(std::uint64_t order, std::int64_t amount, voucher_id voucher = kVoucher) {
+  return voucher_redeemed{.order = {0, order},
+                          .voucher = voucher,
+                          .payment = {0, order},
+                          .money = {},
+                          .amount = minor_units{amount}};
+}
+
+record paid_in_cash(std::uint64_t order, std::int64_t amount) {
+  auto const payment = payment_id{1, order};
+  auto const method = payment_method::counter;
+  return happened(
+      {payment_begun{payment, {0, order}, account_id{1}, method, {}, minor_units{amount}},
+       payment_received{payment, order_id{0, order}, {}},
+       payment_captured{{0, order}, method, minor_units{amount}}, order_ticketed{{0, order}}});
+}
+
+// Against the sandbox's account, so that the books add up.
+record closing_with(std::int64_t vouchers, std::int64_t goodwill) {
+  return happened({day_closed{.day = test::kToday,
+                              .balances = {{{}, 0, minor_units{-vouchers - goodwill}},
+                                           {{}, 11, minor_units{vouchers}},
+                                           {{}, 12, minor_units{goodwill}}}}});
+}
+
+event card(std::uint64_t order, product_kind kind) {
+  return card_ordered{.order = {0, order},
+                      .account = account_id{1},
+                      .money = {},
+                      .expires_at = kStart + 600s,
+                      .card = {.kind = kind,
+                               .price = minor_units{500},
+                               .refundable_until = kCardCloses,
+                               .closes_at = kCardCloses,
+                               .first_day = test::kToday,
+                               .last_day = test::kToday,
+                               .rides = 2}};
+}
+
+record card_bought(product_kind kind) {
+  auto const voucher = kind == product_kind::gift_card ? kVoucher : voucher_id{};
+  return happened({opened(), card(9, kind), paid(9, 500), card_issued{{0, 9}, voucher}});
+}
+
+held_ticket ride(std::uint16_t seat) {
+  auto t = ticket(seat, 0, 2);
+  t.price = {};
+  t.offer.edit().pass = pass_use{.pass = {0, 9}, .name = {"ten"}};
+  return t;
+}
+
+held_ticket with_bicycle(held_ticket t, std::int64_t price = 30) {
+  t.price += minor_units{30};
+  t.offer.edit().extras.push_back({.name = {"bicycle"}, .price = minor_units{price}});
+  return t;
+}
+
+// Order 2 replaces the first ticket of order 1.
+event change_to(held_ticket t, bool keeps_places) {
+  auto e = std::get<order_reserved>(reserved(2, {std::move(t)}));
+  e.replaces = exchange{.order = {0, 1}, .tickets = {0}, .keeps_places = keeps_places};
+  return e;
+}
+
+event change_completed(std::int64_t credit, std::int64_t returned = 0) {
+  return tickets_changed{.order = {0, 2},
+                         .credit = minor_units{credit},
+                         .returned = minor_units{returned},
+                         .old_order = {0, 1}};
+}
+
+TEST(audit, follows_the_life_of_a_card) {
+  auto const pass = card_bought(product_kind::pass);
+  auto const closed = happened({card_closed{{0, 9}}}, 48h);
+  auto const settled = happened({orders_settled{{{0, 9}}}}, 48h);
+  auto const refund = [](std::int64_t amount, milliseconds after = 0ms) {
+    return happened({card_refunded{{0, 9}, minor_units{amount}, minor_units{10}}}, after);
+  };
+  auto const illegal = testing_codes{"illegal_transition"};
+  EXPECT_EQ(codes({pass, closed, settled}), testing_codes{});
+  EXPECT_EQ(codes({pass, refund(400), settled}), testing_codes{});
+  EXPECT_EQ(codes({pass, settled}), testing_codes{"settled_too_early"});
+  EXPECT_EQ(codes({pass, happened({card_closed{{0, 9}}})}), testing_codes{"card_closed_early"});
+  EXPECT_EQ(codes({pass, refund(491)}), testing_codes{"refund_of_another_amount"});
+  EXPECT_EQ(codes({pass, refund(400, 48h)}), testing_codes{"card_refunded_too_late"});
+  EXPECT_EQ(codes({pass, refund(100), refund(100)}), illegal);
+  auto const ordered = happened({card(9, product_kind::pass)});
+  EXPECT_EQ(codes({ordered, happened({card_issued{{0, 9}}})}), illegal);
+  EXPECT_EQ(codes({ordered, happened({paid(9, 500), order_ticketed{{0, 9}}})}), illegal);
+  EXPECT_EQ(codes({ordered, happened({paid(9, 500), card_issued{{0, 9}, kVoucher}})}),
+            testing_codes{"card_malformed"});
+}
+
+TEST(audit, sees_a_voucher_overspent) {
+  auto const overspent = testing_codes{"voucher_overspent"};
+  auto const begin = happened({opened(), goodwill(80), reserved(1, {ticket(0, 0, 2)}),
+                               reserved(2, {ticket(1, 0, 2)}), redeemed(1, 60)});
+  EXPECT_EQ(codes({begin, happened({redeemed(2, 20)})}), testing_codes{});
+  EXPECT_EQ(codes({begin, happened({redeemed(2, 21)})}), overspent);
+  EXPECT_EQ(codes({begin, happened({goodwill(-21)})}), overspent);
+  EXPECT_EQ(codes({begin, happened({order_cancelled{{0, 1}}, redeemed(2, 80)})}), testing_codes{});
+  EXPECT_EQ(codes({begin, happened({goodwill(90), redeemed(2, 101)})}),
+            testing_codes{"redeemed_more_than_due"});
+  EXPECT_EQ(codes({begin, paid_in_cash(1, 100)}), testing_codes{"captured_another_amount"});
+
+  auto const gift = card_bought(product_kind::gift_card);
+  auto const refund = happened({card_refunded{{0, 9}, minor_units{500}}});
+  EXPECT_EQ(codes({gift, refund, closing_with(0, 0)}), testing_codes{});
+  EXPECT_EQ(codes({gift, happened({reserved(1, {ticket(0, 0, 2)}), redeemed(1, 1)}), refund}),
+            overspent);
+  EXPECT_EQ(codes({gift, happened({card(8, product_kind::gift_card), redeemed(8, 1)})}),
+            testing_codes{"gift_card_paid_by_voucher"});
+}
+
+TEST(audit, returns_to_a_voucher_only_what_the_later_payments_do_not_cover) {
+  auto const begin =
+      happened({opened(), goodwill(80), reserved(1, {ticket(0, 0, 2)}), redeemed(1, 60)});
+  auto const after = [&](record const& then, record const& closing) {
+    return codes({begin, paid_in_cash(1, 40), then, closing});
+  };
+  auto const refund = happened({refunded(1, {0}, 90, 10)});
+  EXPECT_EQ(after(refund, closing_with(70, -80)), testing_codes{});
+  EXPECT_EQ(after(refund, closing_with(80, -80)), testing_codes{"vouchers_differ_from_the_books"});
+  EXPECT_EQ(after(refund, closing_with(70, -70)), testing_codes{"goodwill_differs_from_the_books"});
+
+  auto as_credit = std::get<tickets_refunded>(refund.events[0]);
+  as_credit.voucher = voucher_from(0x200, false);
+  EXPECT_EQ(after(happened({as_credit}), closing_with(110, -80)), testing_codes{});
+
+  auto const changed = happened({change_to(ticket(1, 0, 2), false), change_completed(100),
+                                 order_ticketed{{0, 2}}, refunded(2, {0}, 100)});
+  EXPECT_EQ(after(changed, closing_with(80, -80)), testing_codes{});
+}
+
+TEST(audit, sees_a_test_voucher_pay_as_real_money) {
+  auto const voucher = voucher_from(0x100, true);
+  EXPECT_EQ(codes({happened({opened(), goodwill(60, voucher), reserved(1, {ticket(0, 0, 2)}),
+                             redeemed(1, 60, voucher)}),
+                   paid_in_cash(1, 40)}),
+            testing_codes{"test_money_became_real"});
+}
+
+TEST(audit, sees_a_pass_overused) {
+  auto const pass = card_bought(product_kind::pass);
+  auto const both = happened(
+      {reserved(1, {ride(0)}), paid(1, 0), order_ticketed{{0, 1}}, reserved(3, {ride(1)})});
+  auto const third = happened({reserved(4, {ride(2)})});
+  EXPECT_EQ(codes({pass, both, third}), testing_codes{"pass_overused"});
+  EXPECT_EQ(codes({pass, both, happened({order_cancelled{{0, 3}}}), third}), testing_codes{});
+  EXPECT_EQ(codes({pass, both, happened({refunded(1, {0}, 0)}), third}), testing_codes{});
+  auto const changed =
+      happened({change_to(ride(5), false), change_completed(0), order_ticketed{{0, 2}}});
+  EXPECT_EQ(codes({pass, both, changed}), testing_codes{});
+  EXPECT_EQ(codes({pass, both, changed, third}), testing_codes{"pass_overused"});
+
+  auto const invalid = testing_codes{"pass_not_valid"};
+  auto tomorrow = ride(0);
+  tomorrow.boards_after = 1;
+  EXPECT_EQ(codes({pass, happened({reserved(1, {tomorrow})})}), invalid);
+  EXPECT_EQ(codes({happened({opened(), card(9, product_kind::pass)}), third}), invalid);
+  EXPECT_EQ(codes({pass, happened({card_refunded{{0, 9}, minor_units{500}}}), third}), invalid);
+}
+
+TEST(audit, sees_extras_that_cost_more_than_their_ticket) {
+  EXPECT_EQ(codes({happened({opened(), reserved(1, {with_bicycle(ticket(0, 0, 2), 131)})})}),
+            testing_codes{"extras_exceed_the_price"});
+}
+
+TEST(audit, lets_a_change_of_extras_borrow_exactly_its_old_place) {
+  auto const sold =
+      happened({opened(), reserved(1, {ticket(0, 0, 2)}), paid(1, 100), order_ticketed{{0, 1}}});
+  auto const pending = happened({change_to(with_bicycle(ticket(0, 0, 2)), true)});
+  auto const done = happened({paid(2, 30), change_completed(100), order_ticketed{{0, 2}}});
+  auto const same_seat = happened({reserved(3, {ticket(0, 1, 2)})});
+  auto const twice = testing_codes{"seat_sold_twice"};
+  auto const another = testing_codes{"borrows_another_place"};
+  EXPECT_EQ(codes({sold, pending, done, same_seat}), twice);
+  EXPECT_EQ(codes({sold, pending, happened({order_cancelled{{0, 2}}}), same_seat}), twice);
+  EXPECT_EQ(codes({sold, pending, done, happened({refunded(2, {0}, 130)}), same_seat}),
+            testing_codes{});
+  EXPECT_EQ(codes({sold, happened({change_to(ticket(1, 0, 2), true)})}), another);
+  EXPECT_EQ(codes({sold, happened({change_to(ticket(0, 0, 3), true)})}), another);
+
+  auto restock = departure_restocked{.departure = kDeparture,
+                                     .formation = "short",
+                                     .classes = {{place_class_id{0}, 10}},
+                                     .places = {{{0, 1}, 0, {}, seat_index{4}, "02", "01A"}},
+                                     .replacements = {}};
+  EXPECT_EQ(codes({sold, pending, happened({restock})}), another);
+  restock.places.push_back({{0, 2}, 0, {}, seat_index{4}, "02", "01A"});
+  EXPECT_EQ(codes({sold, pending, happened({restock}), done, same_seat}), testing_codes{});
+}
+
+TEST(audit, keeps_a_waitlist_order_s_promo_code_only_if_it_gets_the_discount) {
+  auto const code =
+      promo_code_defined{.code = "ONCE", .terms = {.percent_off = 10, .money = {}, .max_uses = 1}};
+  auto const use = promo_use{"ONCE", minor_units{10}};
+  auto const wish = [](std::int64_t discount) {
+    return waiting_wish{.departure = kDeparture,
+                        .to = stop_index{2},
+                        .closes_at = kStart + 1h,
+                        .prices = {minor_units{100 - discount}},
+                        .discount = minor_units{discount}};
+  };
+  auto const waits = happened({opened(), code,
+                               order_waitlisted{.order = {0, 1},
+                                                .money = {},
+                                                .pay_by = kStart + 600s,
+                                                .ends_at = kStart + 1h,
+                                                .deposit = minor_units{100},
+                                                .passengers = {{}},
+                                                .wishes = {wish(10), wish(0)},
+                                                .promo = use},
+                               paid(1, 100)});
+  auto const granted = [](std::int64_t discount) {
+    auto t = ticket(0, 0, 2);
+    t.price = minor_units{100 - discount};
+    return happened({order_granted{{0, 1}, {t}, minor_units{discount}, minor_units{discount}}});
+  };
+  auto discounted = with_bicycle(ticket(1, 0, 2));
+  discounted.price = minor_units{120};
+  auto hold = std::get<order_reserved>(reserved(2, {discounted}));
+  hold.promo = use;
+  auto const again = happened({hold});
+  auto const overused = testing_codes{"promo_code_overused"};
+  EXPECT_EQ(codes({waits, again}), overused);
+  EXPECT_EQ(codes({waits, granted(10), again}), overused);
+  EXPECT_EQ(codes({waits, granted(0), again}), testing_codes{});
+  EXPECT_EQ(codes({waits, happened({order_cancelled{{0, 1}}}), again}), testing_codes{});
+  EXPECT_EQ(codes({waits, granted(11)}), testing_codes{"discount_of_another_amount"});
+}
+
 TEST(audit, finds_nothing_in_what_the_engine_decides) {
   auto world = test::small_world{};
   world.add(
