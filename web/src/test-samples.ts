@@ -1,4 +1,4 @@
-import type { BoardingTicket, Booking, BookingJourney, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, Booking, BookingJourney, ExtraOffer, FareOffer, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderCard, OrderLeg, Product, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
@@ -98,4 +98,25 @@ export const sampleWatchJob = (changes: Partial<WatchJob> = {}): WatchJob => ({
     { at: '2026-12-17T03:00:01+08:00', what: 'refused', service: 'G1', date: '2026-12-24', class: 'second', why: { code: 'unpaid_order_exists', zh: '请先支付', en: 'You have another order to pay' } },
   ],
   ...changes,
+})
+
+export const sampleFares: FareOffer[] = [
+  { code: 'saver', price: yuan(60), terms: { refund: 'none', change: 'fee' }, available: 2 },
+  { code: 'standard', price: yuan(100), terms: { refund: 'fee', change: 'free' } },
+  { code: 'flex', price: yuan(130), terms: { refund: 'free', change: 'free' } },
+]
+
+const anywhere = { kinds: [], numbers: [], classes: [], stations: [] }
+
+export const sampleProduct = (code: string, name: string, changes: Partial<Product> = {}): Product => ({
+  code, name, name_en: name, kind: 'fare', description: '', description_en: '', percent: 100, amount: yuan(0), scope: anywhere, passenger_types: [], days_ahead_min: 0, ...changes,
+})
+
+export const sampleExtra = (changes: Partial<ExtraOffer> = {}): ExtraOffer => ({
+  code: 'bicycle', name: '自行车', name_en: 'Bicycle', category: 'bicycle', description: '', description_en: '', price: yuan(9), per_ticket_max: 1, passenger_types: [], ...changes,
+})
+
+export const samplePass = (changes: Partial<OrderCard> = {}): OrderCard => ({
+  kind: 'pass', code: 'ten-trips', name: '十次卡', name_en: 'Ten-trip card', refundable_until: '2027-06-01T00:00:00+08:00', first_day: '2026-12-01', last_day: '2027-05-31',
+  holder: { name: 'Li Hua', document_type: null, document_number: '', type: 'adult' }, rides: 10, rides_used: 0, scope: anywhere, refund_fee_percent: 10, ...changes,
 })

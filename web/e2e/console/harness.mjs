@@ -13,7 +13,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 
 // A missing message is shown as its key.
 const consoleKey = /\b[acw]\.[a-z][a-zA-Z]+\.[\w.-]+/g
-const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')})\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
+const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')}|product)\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
 
 // Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
 export function apiClient(url, token) {

@@ -21,7 +21,8 @@ async function messagesOf(application, language) {
 export const shopSections = readdirSync(new URL('i18n/messages', source)).map((file) => file.replace(/\.ts$/, ''))
 
 async function shopMessages(language) {
-  return Object.fromEntries(await Promise.all(shopSections.map(async (name) => [name, (await load(`i18n/messages/${name}.ts`))[language]])))
+  const sections = await Promise.all(shopSections.map(async (name) => [name, (await load(`i18n/messages/${name}.ts`))[language]]))
+  return { ...Object.fromEntries(sections), product: (await load('i18n/productMessages.ts'))[language] }
 }
 
 // Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.

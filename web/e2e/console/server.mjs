@@ -26,13 +26,13 @@ async function serveLivePages(viteUrl, port) {
   return proxy
 }
 
-// `empty` starts it as a newcomer does. Otherwise it has the demo timetable and the demo accounts.
-export async function startServer({ empty = false, flags = [] } = {}) {
+// `empty` starts it as a newcomer does. Otherwise it has the demo accounts, and the timetable in the folder `feed`.
+export async function startServer({ empty = false, flags = [], feed = fileURLToPath(new URL(`../../../${feed}`, import.meta.url)) } = {}) {
   const folder = newFolder('console')
   const data = join(folder, 'data')
   const server = new Server(data)
   if (!empty) {
-    const imported = run('import', 'native', fileURLToPath(new URL('../../../demo', import.meta.url)), '--data', data)
+    const imported = run('import', 'native', feed, '--data', data)
     if (imported.code !== 0) throw new Error(imported.out + imported.err)
   }
   server.arguments = () => ['serve', '--data', data, '--listen', `127.0.0.1:${server.port}`, ...(empty ? [] : ['--demo', '--unguarded']), ...flags]

@@ -1,4 +1,5 @@
 // Steps on the booking page, for every story that buys a ticket.
+import assert from 'node:assert/strict'
 import { residentId } from '../people.mjs'
 import { chooseTrain } from './search.steps.mjs'
 
@@ -43,4 +44,12 @@ export async function enterPassengers({ field, t }, names) {
 export async function placedOrder({ page, api }) {
   await page.waitForURL('**/orders/*')
   return api('GET', new URL(page.url()).pathname)
+}
+
+// The shop of an operator with one fare says nothing of fares, extras, passes or vouchers.
+export async function assertNoProducts({ page, loaded, t }) {
+  await loaded()
+  const keys = ['fare.heading', 'fare.standard', 'extras.heading', 'pass.heading', 'voucher.add', 'group.paste'].map((key) => `product.${key}`)
+  for (const key of keys) assert.equal(await page.getByText(t(key), { exact: true }).count(), 0, key)
+  assert.equal(await page.locator('a[href^="/passes"]').count(), 0)
 }

@@ -1,7 +1,7 @@
 // A promo code from the console to a paid order, and back to the console's count.
 import assert from 'node:assert/strict'
 import { visible } from '../browser.mjs'
-import { enterPassenger, openBooking, placedOrder } from './booking.steps.mjs'
+import { assertNoProducts, enterPassenger, openBooking, placedOrder } from './booking.steps.mjs'
 import { dateIn } from './trips.steps.mjs'
 
 export default async function ({ step, open, server, t }) {
@@ -48,6 +48,7 @@ export default async function ({ step, open, server, t }) {
 
   await step('a passenger mistypes it, corrects it and pays the lower price', async () => {
     await book('G1')
+    await assertNoProducts(buyer)
     await enterCode('SPRNG')
     await refused('unknown_promo_code')
     await buyer.inspect('unknown')
@@ -60,8 +61,10 @@ export default async function ({ step, open, server, t }) {
     assert.equal(total.amount, 4 * discount.amount)
     await visible(line)
     await buyer.inspect('order')
+    await assertNoProducts(buyer)
     const paid = await pay(t('order.pay', { amount: `¥${Math.floor(total.amount / 100)}` }))
     assert.deepEqual([paid.status, paid.total], ['TICKETED', total])
+    await assertNoProducts(buyer)
   })
 
   await step('the same account cannot use it again', async () => {

@@ -2,7 +2,7 @@ import { get, getBlob, getText, patch, post, put, remove, url } from './client'
 import type { Query } from './contract'
 import type {
   BookingChange, EmailWish, FactorEnrolment, Farewell, InvoiceBuyer, Journey, JourneyQuery, LetterProof, Me, NewAccount, NewNotificationChannel, NewOrder,
-  NewPassenger, NewSession, NewWaiting, NewWatchJob, Order, Payment, PaymentMethod, ProviderReturn,
+  NewPassenger, NewSession, NewWaiting, NewWatchJob, Order, Payment, PaymentMethod, ProviderReturn, Schemas,
 } from './types'
 
 export type BookingFile = 'tickets.pdf' | 'calendar.ics'
@@ -80,10 +80,14 @@ export const api = {
     post('/orders/{id}/payments', { path: { id }, body: { method, device }, key }) as Promise<Payment>,
   payment: (id: string) => get('/payments/{id}', { path: { id } }),
   cancel: (id: string, key: string) => post('/orders/{id}/cancel', { path: { id }, body: {}, key }),
-  refundQuote: (reference: string, ticketIds: string[]) =>
-    post('/bookings/{reference}/refund-quotes', { path: { reference }, body: { ticket_ids: ticketIds } }),
-  refund: (reference: string, ticketIds: string[], quote: string, key: string) =>
-    post('/bookings/{reference}/refunds', { path: { reference }, body: { ticket_ids: ticketIds, quote }, key }),
+  refundQuote: (reference: string, ticketIds: string[], asCredit?: true) =>
+    post('/bookings/{reference}/refund-quotes', { path: { reference }, body: { ticket_ids: ticketIds, as_credit: asCredit } }),
+  refund: (reference: string, ticketIds: string[], quote: string, key: string, asCredit?: true) =>
+    post('/bookings/{reference}/refunds', { path: { reference }, body: { ticket_ids: ticketIds, quote, as_credit: asCredit }, key }),
+  orderCard: (order: Schemas['NewCardOrder'], key: string) => post('/card-orders', { body: order, key }),
+  refundCard: (id: string, refund: Schemas['NewRefund'], key: string) => post('/orders/{id}/refunds', { path: { id }, body: refund, key }),
+  changeExtras: (id: string, change: Schemas['ExtrasChange'], key: string) => post('/orders/{id}/extras', { path: { id }, body: change, key }),
+  redeemVoucher: (id: string, code: string, key: string) => post('/orders/{id}/vouchers', { path: { id }, body: { code }, key }),
   changeQuote: (reference: string, change: BookingChange) => post('/bookings/{reference}/change-quotes', { path: { reference }, body: change }),
   change: (reference: string, change: BookingChange, quote: string, key: string) =>
     post('/bookings/{reference}/changes', { path: { reference }, body: { ...change, quote }, key }),

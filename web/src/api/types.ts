@@ -36,8 +36,10 @@ export type NewAccount = Schemas['NewAccount']
 export type NewChange = Schemas['NewChange']
 export type NewNotificationChannel = Schemas['NewNotificationChannel']
 export type NewOrder = Schemas['NewOrder']
-// The form always says which kind of passenger it is.
-export type NewPassenger = Schemas['NewPassenger'] & Required<Pick<Schemas['NewPassenger'], 'type' | 'document_type' | 'document_number'>>
+// The form always says which kind of passenger it is. `extraCounts` are the booking form's extras by direction, and are not sent.
+export type NewPassenger = Schemas['NewPassenger'] & Required<Pick<Schemas['NewPassenger'], 'type' | 'document_type' | 'document_number'>> & {
+  extraCounts?: Record<number, Record<string, number>>
+}
 export type NewWaiting = Schemas['NewWaiting']
 export type NewWatchJob = Schemas['NewWatchJob']
 export type WatchJob = Schemas['WatchJob']
@@ -71,3 +73,9 @@ export type TicketTerms = Schemas['TicketTerms']
 export type Waiting = Schemas['Waiting']
 export type Waiver = Schemas['Waiver']
 export type ProviderReturn = Schemas['ProviderReturn']
+export type ExtraOffer = Schemas['ExtraOffer']
+export type FareOffer = Schemas['FareOffer']
+export type OrderCard = Schemas['OrderCard']
+export type Product = Schemas['Product']
+export type TicketExtra = Schemas['TicketExtra']
+export type Voucher = Schemas['Voucher']

@@ -16,6 +16,8 @@ export const routes: RouteRecordRaw[] = [
   { path: '/', name: 'search', component: SearchView },
   { path: '/journeys', name: 'journeys', component: () => import('@/views/JourneysView.vue'), meta: { title: 'search.submit' } },
   { path: '/book', name: 'book', component: () => import('@/views/BookingView.vue'), meta: { title: 'booking.heading' } },
+  { path: '/passes', name: 'cards', component: () => import('@/views/CardsView.vue'), meta: { title: 'app.cards.both' } },
+  { path: '/passes/:code', name: 'buy-card', component: () => import('@/views/BuyCardView.vue'), props: true, meta: { title: 'app.cards.both' } },
   { path: '/sign-in', name: 'sign-in', component: () => import('@/views/SignInView.vue'), meta: { title: 'account.signIn' } },
   { path: '/booking', name: 'guest-link', component: () => import('@/features/guest/GuestLinkView.vue'), meta: { title: 'guest.find' } },
   { path: '/find-booking', name: 'find-booking', component: () => import('@/features/guest/FindBookingView.vue'), meta: { title: 'guest.find' } },

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
+import * as products from './productMessages'
 import { shopMessages } from './shopMessages'
 
-const en = shopMessages('en')
-const zh = shopMessages('zh')
+const en = { ...shopMessages('en'), product: products.en }
+const zh = { ...shopMessages('zh'), product: products.zh }
 
 const paths = (tree: object, at = ''): string[] =>
   Object.entries(tree).flatMap(([key, value]) => (typeof value === 'string' ? [at + key] : paths(value as object, `${at}${key}.`)))

@@ -1,7 +1,7 @@
 import { reactive, shallowReactive } from 'vue'
 import { defineStore } from 'pinia'
 import { api } from '@/api/endpoints'
-import type { Booking, BookingChange, NewOrder, NewWaiting, Order, PaymentMethod } from '@/api/types'
+import type { Booking, BookingChange, NewOrder, NewWaiting, Order, PaymentMethod, Schemas } from '@/api/types'
 import { useGuestStore } from '@/features/guest/guestStore'
 
 // The bookings and orders that pages show, each once.
@@ -79,7 +79,11 @@ export const useOrderStore = defineStore('orders', () => {
     join: (waiting: NewWaiting, key: string): Promise<Order> => act(api.joinWaitlist(waiting, key)),
     pay: (id: string, key: string, method?: PaymentMethod): Promise<Order> => act(api.pay(id, key, method)),
     cancel: (id: string, key: string): Promise<Order> => act(api.cancel(id, key)),
-    refund: (id: string, tickets: string[], quote: string, key: string): Promise<Order> => act(api.refund(id, tickets, quote, key)),
+    refund: (id: string, tickets: string[], quote: string, key: string, asCredit?: true): Promise<Order> => act(api.refund(id, tickets, quote, key, asCredit)),
+    orderCard: (order: Schemas['NewCardOrder'], key: string): Promise<Order> => act(api.orderCard(order, key)),
+    refundCard: (id: string, refund: Schemas['NewRefund'], key: string): Promise<Order> => act(api.refundCard(id, refund, key)),
+    changeExtras: (id: string, change: Schemas['ExtrasChange'], key: string): Promise<Order> => act(api.changeExtras(id, change, key)),
+    redeem: (id: string, code: string, key: string): Promise<Order> => act(api.redeemVoucher(id, code, key)),
     change: (id: string, change: BookingChange, quote: string, key: string): Promise<Order> => act(api.change(id, change, quote, key)),
   }
 })

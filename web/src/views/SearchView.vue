@@ -6,6 +6,7 @@ import SearchForm from '@/features/search/SearchForm.vue'
 import { oneAdult } from '@/features/search/party'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
 import { tripParameters, wholeDay, type Trip } from '@/features/search/trip'
+import { cardsTitle } from '@/features/shop/cardsTitle'
 import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 
@@ -32,6 +33,9 @@ function again({ from, to }: RecentSearch): void {
       <p v-if="isEmpty" class="text-lg" role="status">{{ $t('search.nothingOnSale') }}</p>
       <SearchForm v-else @search="search" />
     </section>
+    <RouterLink v-if="store.settings?.product_kinds?.some((kind) => kind === 'pass' || kind === 'gift_card')" to="/passes" class="mt-3 inline-flex min-h-11 items-center font-medium text-rail underline underline-offset-4">
+      {{ $t(cardsTitle()!) }}
+    </RouterLink>
     <section v-if="recent.length && !isEmpty" class="mt-8">
       <h2 class="mb-3 text-muted">{{ $t('search.recent') }}</h2>
       <ul class="flex flex-wrap gap-3">

@@ -5,6 +5,7 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import PassengerForm from '@/features/passenger/PassengerForm.vue'
 import { passengerBody, passengerErrors } from '@/features/passenger/passengerRules'
+import { typeName } from '@/features/passenger/passengerTypes'
 import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -46,7 +47,7 @@ const { run: remove, pending: removing, problem: removeProblem } = useAsyncActio
         <div class="min-w-0">
           <p class="truncate font-medium">{{ each.name }}</p>
           <p v-if="each.document_type" class="text-sm text-muted">{{ $t(`passenger.documents.${each.document_type}`) }} …{{ each.document_number.slice(-4) }}</p>
-          <p v-else class="text-sm text-muted">{{ $t(`passenger.types.${each.type}`) }}</p>
+          <p v-else class="text-sm text-muted">{{ typeName(each.type) }}</p>
         </div>
         <UiButton :disabled="removing" :aria-label="$t('traveller.removeOne', { name: each.name })" @click="remove(each.traveller_id)">
           {{ $t('traveller.remove') }}

@@ -1,10 +1,13 @@
 <script setup lang="ts">
-import { computed, nextTick, useTemplateRef, watch } from 'vue'
-import type { Order } from '@/api/types'
+import { computed, defineAsyncComponent, nextTick, useTemplateRef, watch } from 'vue'
+import type { NewPassenger, Order } from '@/api/types'
 import { useSaleStart } from '@/composables/useSaleStart'
 import SignInDialog from '@/features/account/SignInDialog.vue'
 import GuestCheckout from '@/features/guest/GuestCheckout.vue'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
+import { atFare } from '@/features/product/fareChoice'
+import { useProductStore } from '@/features/product/productStore'
+import { productText as pt } from '@/features/product/productText'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import SeatSection from '@/features/seat/SeatSection.vue'
 import TermsSection from '@/features/terms/TermsSection.vue'
@@ -13,6 +16,7 @@ import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
+import UiProblem from '@/ui/UiProblem.vue'
 import BookingPrice from './BookingPrice.vue'
 import BookingSummary from './BookingSummary.vue'
 import FormProblem from './FormProblem.vue'
@@ -20,25 +24,46 @@ import HoldConflictDialog from './HoldConflictDialog.vue'
 import HoldSummary from './HoldSummary.vue'
 import JourneySection from './JourneySection.vue'
 import UnconfirmedOrder from './UnconfirmedOrder.vue'
+import type { TicketProducts } from './useBookingProducts'
 import { useCheckout } from './useCheckout'
+
+const ExtrasSection = defineAsyncComponent(() => import('./ExtrasSection.vue'))
+const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
+const PassSection = defineAsyncComponent(() => import('./PassSection.vue'))
 
 const emit = defineEmits<{ placed: [order: Order] }>()
 
 const draft = useDraftStore()
 const store = useSettingsStore()
+const catalog = useProductStore()
 const form = useTemplateRef<HTMLFormElement>('form')
 const {
-  legs, selectSeats, selectFallback, waitlist, price, promoCode, promoProblem, hold, conflict, resume,
+  legs, selectSeats, selectFallback, waitlist, products, price, promoCode, promoProblem, hold, conflict, resume,
   submit, retry, needsSignIn, showErrors, errors, pending, unconfirmed, problem, problemAt,
 } = useCheckout((order) => emit('placed', order))
 
 const opensAt = useSaleStart(() => legs.value.map(({ leg }) => leg))
 const seatedLegs = computed(() => legs.value.filter(({ tooFewSeats }) => !tooFewSeats))
 const passengersMax = computed(() => (waitlist.active ? store.settings?.waitlist.passengers_max : undefined) ?? store.passengersMax)
+const fares = computed(() => legs.value.map(products.faresOn))
+const expected = (legIndex: number, who: NewPassenger): TicketProducts => products.expectedOn(legs.value[legIndex]!, who)
 const termsLegs = computed(() => {
-  if (waitlist.active) return waitlist.options.map(({ leg }) => leg)
-  return legs.value.map(({ leg }, index) => ({ ...leg, prices: price.value?.tickets.filter((ticket) => ticket.leg === index).map((ticket) => ticket.price.amount) }))
+  if (waitlist.active) return waitlist.options.map(({ leg }) => ({ ...leg, product: fares.value[0]?.chosen?.code }))
+  return legs.value.map((each, index) => ({
+    ...each.leg,
+    product: fares.value[index]?.chosen?.code ?? (fares.value[index]?.types.length ? undefined : draft.passengers.map((who) => expected(index, who).pass?.code).find(Boolean)),
+    prices: price.value?.tickets.filter((ticket) => ticket.leg === index).map((ticket) => ticket.price.amount),
+  }))
 })
+const pricedLegs = computed(() =>
+  (waitlist.dearest ? [waitlist.dearest] : legs.value).map((each, index) => {
+    const fare = fares.value[index]?.chosen
+    return { ...each, offer: each.offer && atFare(each.offer, waitlist.active ? each.offer.products?.find(({ code }) => code === fare?.code) : fare) }
+  }),
+)
+// The next step that a larger party would reach.
+const groupDiscount = computed(() => catalog.catalog?.group_discounts.find(({ passengers_min }) => draft.seatsNeeded > 1 && draft.seatsNeeded < passengers_min))
+const hasExtras = computed(() => products.extras.offers.value.flat().length > 0 || products.extras.problem.value || problemAt('extras'))
 
 // Booking another train from the waitlist dialog removes the control that had the focus.
 watch(() => draft.chosen?.journey, () => form.value?.querySelector<HTMLElement>('input:checked')?.focus(), { flush: 'post' })
@@ -81,20 +106,41 @@ async function focusError(): Promise<void> {
             <RouterLink :to="resultsPath ?? '/'" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">{{ $t('booking.otherTrain') }}</RouterLink>
           </FormProblem>
         </template>
+        <template #fares="{ leg }">
+          <FormProblem :problem="problemAt(`fare ${legs.indexOf(leg)}`)" />
+          <template v-if="products.faresOn(leg).offers.length">
+            <p class="mt-4 mb-2 font-semibold" aria-hidden="true">{{ pt('fare.heading') }}</p>
+            <UiProblem v-if="catalog.problem" :problem="catalog.problem" :retry="catalog.load" />
+            <FarePicker
+              v-else-if="catalog.catalog"
+              :model-value="products.faresOn(leg).chosen?.code ?? ''"
+              :offers="products.faresOn(leg).offers"
+              :products="catalog.products"
+              :passengers="products.faresOn(leg).types.length"
+              :passenger-types="products.faresOn(leg).types"
+              :label="legs.length > 1 ? pt('fare.of', { service: leg.leg.service }) : undefined"
+              @update:model-value="products.selectFare(leg, $event)"
+            />
+          </template>
+        </template>
       </JourneySection>
+      <PassSection v-if="products.passes.usable.value.length" :passes="products.passes"><FormProblem :problem="problemAt('pass')" /></PassSection>
       <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')" :allows-infants="!waitlist.active">
+        <p v-if="groupDiscount && !waitlist.active" class="mb-2 text-sm text-rail-deep">{{ pt('group.discount', { count: groupDiscount.passengers_min, percent: groupDiscount.percent }) }}</p>
         <FormProblem :problem="problemAt('party')" />
       </PassengerSection>
       <FormProblem :problem="problemAt('waitlist')" />
       <WaitlistSection v-if="waitlist.active" :request="waitlist" />
       <template v-else>
         <GuestCheckout />
+        <ExtrasSection v-if="hasExtras" :extras="products.extras"><FormProblem :problem="problemAt('extras')" /></ExtrasSection>
         <SeatSection
           v-if="seatedLegs.length"
           :legs="seatedLegs"
           :wanted="draft.seatsNeeded"
           :show-errors="showErrors"
           :rejected="problem?.code === 'seat_taken'"
+          :fee-on="products.extras.seatFeeOn"
           @select="selectSeats"
         >
           <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>
@@ -103,8 +149,8 @@ async function focusError(): Promise<void> {
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
     </div>
     <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :waitlist="waitlist.active">
-      <BookingPrice :legs="waitlist.dearest ? [waitlist.dearest] : legs" :passengers="draft.passengers" :quote="price" :deposit="waitlist.active" />
-      <PromoCodeField v-if="!waitlist.active" v-model="promoCode" :problem="promoProblem" :discount="price?.discount" />
+      <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :deposit="waitlist.active" />
+      <PromoCodeField v-model="promoCode" :deferred="waitlist.active" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>
   </form>
   <HoldConflictDialog

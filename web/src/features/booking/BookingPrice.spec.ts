@@ -1,7 +1,8 @@
 import { mount } from '@vue/test-utils'
-import { expect, it } from 'vitest'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it } from 'vitest'
 import type { ClassOffer, NewPassenger, OrderQuote } from '@/api/types'
-import { sampleLeg, yuan } from '@/test-samples'
+import { sampleExtra, sampleLeg, yuan } from '@/test-samples'
 import BookingPrice from './BookingPrice.vue'
 
 const offer: ClassOffer = { class: 'second', name: '二等座', name_en: 'Second class', available: 9, price: yuan(100), child_price: yuan(50) }
@@ -9,6 +10,8 @@ const adult: NewPassenger = { name: '', document_type: 'passport', document_numb
 const passengers: NewPassenger[] = [adult, { ...adult, type: 'child', on_lap: true }, { ...adult, type: 'child' }]
 const props = { legs: [{ leg: sampleLeg(), offer }], passengers }
 const part = { from: sampleLeg().from, to: sampleLeg().to, leg: 0, place: 'seat' as const }
+
+beforeEach(() => void setActivePinia(createPinia()))
 
 it('names the passenger type, coach and seat of each fare', () => {
   const legs = [{ leg: sampleLeg(), offer, seats: [{ coach: '02', seat: '1A' }, { coach: '02', seat: '1B' }] }]
@@ -34,4 +37,12 @@ it('shows what each pays once that is known', () => {
   expect(text).toContain('Child¥80')
   expect(text).toContain('Total¥250')
   expect(text).not.toContain('Estimate')
+})
+
+it('counts the fares of a group, and its lines add up to the quote', () => {
+  const ticket = { ...part, price: yuan(85), product: { code: 'flex', name: '', name_en: 'Flex' }, discounts: [{ kind: 'group' as const, amount: yuan(15) }] }
+  const tickets = [0, 1, 2, 3, 4, 5].map((passenger) => ({ ...ticket, passenger, ...(passenger < 2 && { price: yuan(94), extras: [sampleExtra()] }) }))
+  const price = mount(BookingPrice, { props: { ...props, passengers: tickets.map(() => adult), quote: { total: yuan(528), tickets } } })
+  expect(price.findAll('li').map((line) => line.text())).toEqual(['6 × Adult · Flex¥600', '2 × Bicycle¥18'])
+  expect(price.text()).toContain('Group discount−¥90Total¥528')
 })

@@ -6,31 +6,53 @@ import type { Money, NewPassenger } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { fareOf } from '@/features/journey/legOffers'
 import { kindOf } from '@/features/passenger/passengerKind'
+import { typeOffer } from '@/features/passenger/passengerRules'
+import { hasOwnTypes, typeName } from '@/features/passenger/passengerTypes'
+import { nameOf } from '@/features/product/productText'
 import PromoDiscount from '@/features/promo/PromoDiscount.vue'
 import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
 import type { PriceDetails } from './ownHold'
+import { counted, discountLines, extraLines, fareIn, itemisedMax, type PricedTicket, type PriceLine } from './priceLines'
 import type { BookingLeg } from './useBookingLegs'
 
 type PricedLeg = Pick<BookingLeg, 'leg' | 'offer'> & Partial<Pick<BookingLeg, 'fallback' | 'seats'>>
 
-const { legs, passengers, quote } = defineProps<{ legs: readonly PricedLeg[]; passengers: readonly NewPassenger[]; quote?: PriceDetails; deposit?: boolean }>()
+const { legs, passengers, quote, expected } = defineProps<{
+  legs: readonly PricedLeg[]
+  passengers: readonly NewPassenger[]
+  quote?: PriceDetails
+  expected?: (legIndex: number, who: NewPassenger) => PricedTicket
+  deposit?: boolean
+}>()
 
 const { t } = useI18n()
 const className = useClassName()
 const seatList = useSeatList()
 
+// A type of the operator's own has no price in a search.
+function estimate(offer: PricedLeg['offer'], who: NewPassenger): Money | undefined {
+  const fare = offer && fareOf(offer, kindOf(who))
+  const percent = who.type !== 'child' && hasOwnTypes() ? (typeOffer(who.type)?.percent ?? 100) : 100
+  return fare && { ...fare, amount: Math.round((fare.amount * percent) / 100) }
+}
+
 // Seats go to the passengers in order, passing over lap infants.
-function linesOf({ offer, fallback, seats }: PricedLeg, legIndex: number): { name: string; price: Money | undefined }[] {
+function linesOf({ offer, fallback, seats }: PricedLeg, legIndex: number): PriceLine[] {
   const seated = passengers.filter(({ on_lap }) => !on_lap)
-  return passengers.map((who, index) => {
+  const isItemised = passengers.length <= itemisedMax
+  const tickets = passengers.map((who, index) => {
     const quoted = quote?.tickets.find(({ leg, passenger }) => leg === legIndex && passenger === index)
+    const { product, pass, extras }: PricedTicket = quoted ?? expected?.(legIndex, who) ?? {}
     const position = seated.indexOf(who)
     const stands = quoted ? quoted.place === 'standing' : fallback === 'standing' && position >= (offer?.available ?? 0)
-    const seat = seats?.[position]
+    const seat = isItemised ? seats?.[position] : undefined
     const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class)
-    return { name: [t(`passenger.types.${kindOf(who)}`), place].filter(Boolean).join(' · '), price: quoted?.price ?? (offer && fareOf(offer, kindOf(who))) }
+    const fare = pass ?? product
+    const price = quoted ? fareIn(quoted) : estimate(offer, who)
+    return { name: [typeName(kindOf(who)), fare && nameOf(fare), place].filter(Boolean).join(' · '), price: price && pass ? { ...price, amount: 0 } : price, extras }
   })
+  return [...(isItemised ? tickets : counted(tickets)), ...extraLines(tickets)]
 }
 
 const trains = computed(() =>
@@ -54,6 +76,10 @@ const total = computed(() => {
         </li>
       </ul>
     </div>
+    <p v-for="{ name, price } in discountLines(quote?.tickets ?? [])" :key="name" class="flex justify-between gap-4 text-sm text-rail-deep">
+      <span>{{ name }}</span>
+      <span class="whitespace-nowrap">−{{ money(price) }}</span>
+    </p>
     <!-- A quote's ticket prices are already discounted, so they would not add up to the amount before the discount. -->
     <template v-if="quote?.promo_code && quote.discount">
       <p class="flex justify-between gap-4 text-muted">

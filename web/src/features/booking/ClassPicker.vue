@@ -3,6 +3,7 @@ import { useId } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { money } from '@/i18n/format'
 import { fallbacksOf } from './useBookingLegs'
 
@@ -15,6 +16,12 @@ const className = useClassName()
 
 const hasSeats = (offer: ClassOffer): boolean => offer.available >= passengers
 const isOpen = (offer: ClassOffer): boolean => offer.price !== null && (hasSeats(offer) || fallbacksOf(offer, passengers, legCount).length > 0)
+
+function priceText(offer: ClassOffer): string {
+  const { price } = atLowestFare(offer, passengers)
+  if (!price) return ''
+  return faresLeft(offer, passengers).length > 1 ? t('journey.fromPrice', { price: money(price) }) : money(price)
+}
 
 function availability(offer: ClassOffer): string {
   if (!offer.price) return t('booking.notSold')
@@ -42,7 +49,7 @@ function availability(offer: ClassOffer): string {
       />
       <span class="block text-[0.95rem]">{{ className(offer) }}</span>
       <span class="flex flex-wrap items-baseline justify-between gap-x-2">
-        <span v-if="offer.price" class="text-lg font-semibold">{{ money(offer.price) }}</span>
+        <span v-if="offer.price" class="text-lg font-semibold">{{ priceText(offer) }}</span>
         <span class="text-sm" :class="isOpen(offer) && !hasSeats(offer) ? 'font-medium text-warn' : 'text-muted'">{{ availability(offer) }}</span>
       </span>
     </label>

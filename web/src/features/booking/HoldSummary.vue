@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // An unpaid order in brief: its trains, the amount due and the deadline.
 import type { Order } from '@/api/types'
+import { nameOf } from '@/features/product/productText'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 
@@ -9,6 +10,7 @@ defineProps<{ order: Order }>()
 
 <template>
   <div>
+    <p v-if="order.card">{{ nameOf(order.card) }}</p>
     <p v-for="(leg, index) in order.waits_for?.wishes.slice(0, 1) ?? order.legs" :key="index">
       <template v-if="leg.departs_at">{{ dayText(dayOf(leg.departs_at)) }} {{ clockTime(leg.departs_at) }} ·</template>
       {{ leg.service }} · {{ placeName(leg.from) }} → {{ placeName(leg.to) }}

@@ -44,6 +44,7 @@ const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex ==
         :class="journey.legs.length > 1 ? 'mt-2' : 'mt-4'"
         @update:model-value="draft.setClass(index, each.legIndex, $event)"
       />
+      <slot name="fares" :leg="each" />
       <FallbackChoice v-if="each.tooFewSeats" :leg="each" :show-errors="showErrors" class="mt-3" @select="$emit('fallback', each, $event)" />
       <WatchOffer v-if="each.tooFewSeats && each.offer && journey.legs.length === 1" :leg="each.leg" :offers="[each.offer]" />
     </template>

@@ -28,6 +28,8 @@ export function heldPrice({ tickets, total, promo_code, discount }: Order, passe
 export function causesRefusal(hold: Order, { code, field }: Problem, legs: readonly { leg: Leg; classCode: string; seats: SeatChoice[] }[]): boolean {
   if (code === 'unpaid_order_exists') return true
   if (code === 'ticket_exists' || code === 'journey_conflict') return overlapsHold(hold, legs)
+  if (code === 'pass_used_up') return hold.tickets.some(({ pass }) => pass)
+  if (code === 'extra_sold_out') return overlapsHold(hold, legs) && hold.tickets.some(({ extras }) => extras?.some((extra) => field === `extras.${extra.code}`))
   return legs.some(({ leg, classCode, seats }, index) => {
     if (!field?.startsWith(`legs[${index}]`)) return false
     return heldSeats(hold, leg, classCode).some((own) => code === 'sold_out' || (code === 'seat_taken' && seats.some((seat) => sameSeat(seat, own))))

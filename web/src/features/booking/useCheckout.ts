@@ -3,13 +3,14 @@ import type { Problem } from '@/api/problem'
 import type { NewOrder, NewWaiting, Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useBuyer } from '@/features/guest/useBuyer'
-import { passengerBody, passengerErrors, type PassengerErrors } from '@/features/passenger/passengerRules'
+import { passengerErrors, type PassengerErrors } from '@/features/passenger/passengerRules'
 import { useWaitlistRequest, type WaitlistRequest } from '@/features/waitlist/useWaitlistRequest'
 import { useDraftStore } from '@/stores/draft'
 import { tabRef } from '@/stores/tabState'
 import { heldPrice, isUnpaid, overlapsHold, type PriceDetails } from './ownHold'
 import { problemPlace, type ProblemPlace } from './problemPlace'
 import { useBookingLegs, type BookingLeg } from './useBookingLegs'
+import { useBookingProducts, type BookingProducts } from './useBookingProducts'
 import { useOrderQuote, type OrderPricing } from './useOrderQuote'
 import { useOrderSubmission, type OrderSubmission } from './useOrderSubmission'
 import { useOwnHold, type HoldConflict } from './useOwnHold'
@@ -18,6 +19,7 @@ type Checkout = ReturnType<typeof useBookingLegs> &
   Pick<OrderPricing, 'quote' | 'promoProblem'> &
   Pick<OrderSubmission, 'unconfirmed' | 'retry'> & {
     waitlist: WaitlistRequest
+    products: BookingProducts
     promoCode: Ref<string>
     price: ComputedRef<PriceDetails | undefined>
     hold: ComputedRef<Order | undefined>
@@ -35,8 +37,8 @@ type Checkout = ReturnType<typeof useBookingLegs> &
 
 const hasErrors = (errors: PassengerErrors[]): boolean => errors.some((found) => Object.keys(found).length > 0)
 
-function legBody({ leg, classCode, seats, fallback }: BookingLeg): NewOrder['legs'][number] {
-  const body = { departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: classCode }
+function legBody({ leg, classCode, seats, fallback }: BookingLeg, product: string | undefined): NewOrder['legs'][number] {
+  const body = { departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: classCode, ...(product && { product }) }
   if (fallback === 'standing') return { ...body, standing: 'if_no_seat' }
   return seats.length ? { ...body, seats } : body
 }
@@ -51,6 +53,7 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   const replacing = ref(false)
   const booking = useBookingLegs(() => submission.active.value || replacing.value, () => own.hold.value)
   const waitlist = useWaitlistRequest(() => booking.legs.value.find(({ fallback }) => fallback === 'waitlist'))
+  const products = useBookingProducts(() => booking.legs.value, () => own.hold.value)
   const promoCode = tabRef('checkout.promoCode', () => '')
   const showErrors = ref(false)
   const isPlaced = ref(false)
@@ -61,10 +64,14 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   const errors = computed(() => passengerErrors(draft.passengers, !waitlist.active))
   const order = computed((): NewOrder | undefined => {
     const legs = booking.legs.value
-    if (!legs.length || !legs.every(isLegComplete) || hasErrors(errors.value)) return undefined
-    return { legs: legs.map(legBody), passengers: draft.passengers.map(passengerBody) }
+    if (!legs.length || !legs.every(isLegComplete) || hasErrors(errors.value) || !products.extras.isReady.value) return undefined
+    return { legs: legs.map((leg) => legBody(leg, products.faresOn(leg).chosen?.code)), passengers: draft.passengers.map(products.passengerBody) }
   })
-  const waitlistBody = (): NewWaiting | undefined => (waitlist.active && order.value ? waitlist.body(order.value.passengers) : undefined)
+  function waitlistBody(): NewWaiting | undefined {
+    if (!waitlist.active || !order.value) return undefined
+    const product = order.value.legs[0]?.product
+    return { ...waitlist.body(order.value.passengers), ...(product && { product }), ...(promoCode.value && { promo_code: promoCode.value }) }
+  }
   const fingerprint = computed(() => JSON.stringify([waitlistBody() ?? order.value, promoCode.value]))
   const isUnchanged = computed(() => draft.placed?.fingerprint === fingerprint.value && buyer.owns(draft.placed.orderId))
   const resumable = computed(() => (isUnchanged.value ? own.hold.value : undefined))
@@ -135,13 +142,14 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   watch(action.pending, (now) => now || (replacing.value = false))
   watch(submission.problem, (refusal) => {
     if (refusal?.field === 'promo_code') pricing.promoProblem.value = refusal.code
+    if (refusal) products.refreshAfter(refusal)
   })
   watch(() => JSON.stringify(order.value), () => submission.active.value || (submission.problem.value = undefined))
 
   const problem = computed(() => action.problem.value ?? submission.problem.value)
 
   return {
-    ...booking, ...pricing, waitlist, promoCode, needsSignIn, showErrors, problem, resume,
+    ...booking, ...pricing, waitlist, products, promoCode, needsSignIn, showErrors, problem, resume,
     price: computed(() => (resumable.value?.tickets.length ? heldPrice(resumable.value, draft.passengers.length) : pricing.quote.value)),
     hold: computed(() => (isPlaced.value ? undefined : own.hold.value)),
     conflict: own.conflict,

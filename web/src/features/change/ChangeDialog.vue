@@ -1,15 +1,19 @@
 <script setup lang="ts">
 // Reviews and confirms a change: its trains, classes, seats and cost. The slot offers ways around a refusal.
-import { computed, reactive, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, reactive, ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
-import type { BookingChange, Order, SeatChoice } from '@/api/types'
+import type { BookingChange, FareOffer, Order, SeatChoice, Ticket } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { useLoad } from '@/composables/useLoad'
 import ChangeCost from '@/features/itinerary/ChangeCost.vue'
 import ConnectionNote from '@/features/itinerary/ConnectionNote.vue'
 import { useOrderActions } from '@/features/order/useOrderActions'
+import { useProductStore } from '@/features/product/productStore'
+import { productText as pt } from '@/features/product/productText'
+import { extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
 import SeatPicker from '@/features/seat/SeatPicker.vue'
 import TripTimes from '@/features/trip/TripTimes.vue'
+import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiLoading from '@/ui/UiLoading.vue'
@@ -17,20 +21,24 @@ import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import type { NewLeg } from './newRoute'
 
-const { bookingId, ticketIds, legs, seatCount } = defineProps<{ bookingId: string; ticketIds: string[]; legs: NewLeg[]; seatCount: number }>()
+const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
+
+// `tickets` are those of `ticketIds`. Without them no fare is offered.
+const { bookingId, ticketIds, legs, seatCount, tickets = [] } = defineProps<{ bookingId: string; ticketIds: string[]; legs: NewLeg[]; seatCount: number; tickets?: Ticket[] }>()
 const emit = defineEmits<{ changed: [to: Order]; close: [] }>()
 
 const className = useClassName()
-const choices = reactive(legs.map((leg) => ({ ...leg, seats: [] as SeatChoice[] })))
+const choices = reactive(legs.map((leg) => ({ ...leg, seats: [] as SeatChoice[], product: '' })))
 const choosingSeats = ref(false)
 const lacksSeats = computed(() => choosingSeats.value && choices.some(({ seats }) => seats.length && seats.length !== seatCount))
 const request = computed<BookingChange>(() => ({
   ticket_ids: ticketIds,
-  legs: choices.map(({ departure_id, from, to, class: code, seats }) => ({
+  legs: choices.map(({ departure_id, from, to, class: code, seats, product }) => ({
     departure_id,
     from: from.code,
     to: to.code,
     class: code,
+    ...(product && { product }),
     ...(choosingSeats.value && seats.length === seatCount && { seats }),
   })),
 }))
@@ -38,6 +46,22 @@ const request = computed<BookingChange>(() => ({
 const { data: quote, problem: noQuote, pending: quoting, load } = useLoad(() => api.changeQuote(bookingId, request.value))
 const { change } = useOrderActions(() => bookingId)
 const problem = computed(() => noQuote.value ?? change.problem.value)
+
+const catalog = useProductStore()
+const payingTypes = computed(() => tickets.filter(({ pass, place }) => !pass && place !== 'lap').map(({ passenger }) => passenger.type))
+function faresOn(leg: NewLeg): FareOffer[] {
+  const fares = leg.classes.find((offer) => offer.class === leg.class)?.products ?? []
+  return fares.length > 1 && payingTypes.value.length ? fares : []
+}
+watch(() => choices.some((leg) => faresOn(leg).length), (hasFares) => hasFares && void catalog.load(), { immediate: true })
+// Until one is selected, the server keeps each ticket's fare if it can. The quote names that of the first train.
+const quotedFare = computed(() => quote.value && (quote.value.tickets.find((line) => line.new_product)?.new_product?.code ?? 'standard'))
+
+const seatFee = useLoad(async (signal) => {
+  const isPaidFor = tickets.every(({ extras }) => extras?.some(({ category }) => category === 'seat_choice'))
+  return choices[0] && !isPaidFor && sellsExtras() ? seatFeeIn(await extrasOn(choices[0], choices[0].class, signal))?.price : undefined
+})
+watch(() => choices[0]?.class, seatFee.load, { immediate: true })
 
 function quoteAgain(): void {
   change.problem.value = undefined
@@ -54,7 +78,7 @@ watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
 </script>
 
 <template>
-  <UiDialog :heading="$t('change.cost')" :wide="choosingSeats" @close="$emit('close')">
+  <UiDialog :heading="$t('change.cost')" :wide="choosingSeats || choices.some((leg) => faresOn(leg).length)" @close="$emit('close')">
     <div class="space-y-3">
       <template v-for="(leg, index) in choices" :key="index">
         <ConnectionNote v-if="index" :before="choices[index - 1]!" :after="leg" />
@@ -64,14 +88,24 @@ watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
           v-model="leg.class"
           :label="$t('change.classOn', { train: leg.service })"
           :options="leg.classes.map((offer) => ({ value: offer.class, text: className(offer) }))"
-          @update:model-value="leg.seats = []"
+          @update:model-value="Object.assign(leg, { seats: [], product: '' })"
         />
         <p v-else-if="leg.classes[0]" class="text-sm text-muted">{{ className(leg.classes[0]) }}</p>
+        <FarePicker
+          v-if="catalog.catalog && faresOn(leg).length"
+          :model-value="leg.product || (!index && quotedFare) || ''"
+          :offers="faresOn(leg)"
+          :products="catalog.products"
+          :passengers="seatCount"
+          :passenger-types="payingTypes"
+          :label="pt('fare.of', { service: leg.service })"
+          @update:model-value="leg.product = $event"
+        />
         <SeatPicker v-if="choosingSeats" v-model="leg.seats" :leg="leg" :class-code="leg.class" :wanted="seatCount" version="" :rejected="problem?.code === 'seat_taken'" />
       </template>
       <label v-if="seatCount" class="flex min-h-11 cursor-pointer items-center gap-3">
         <input v-model="choosingSeats" type="checkbox" class="size-5 shrink-0 accent-rail" />
-        {{ $t('seat.choose') }}
+        <span>{{ $t('seat.choose') }} <span v-if="seatFee.data.value?.amount" class="ms-1 text-sm text-muted">{{ pt('seatFee', { amount: money(seatFee.data.value) }) }}</span></span>
       </label>
       <p v-if="lacksSeats" role="status" class="text-warn">{{ $t('seat.incomplete') }}</p>
       <UiLoading v-if="quoting && !quote" :label="$t('common.loading')" :rows="1" />

@@ -2,7 +2,8 @@
 // A change of one journey: which trains, for whom, and to what. It starts with the ticket `pressed`, or else with all.
 import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney, Order, Settings } from '@/api/types'
-import { isBroken } from '@/features/itinerary/bookingTickets'
+import { isBroken, ticketsOf } from '@/features/itinerary/bookingTickets'
+import { typeName } from '@/features/passenger/passengerTypes'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -61,7 +62,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
       <legend class="font-semibold">{{ $t('change.who') }}</legend>
       <label v-for="{ index, name, type, on_lap } in candidates" :key="index" :class="choice">
         <input v-model="chosen" type="checkbox" :value="index" class="size-5 shrink-0 accent-rail" />
-        <span class="wrap-anywhere">{{ name }} <span class="ms-1 text-sm text-muted">{{ $t(`passenger.types.${on_lap ? 'infant' : type}`) }}</span></span>
+        <span class="wrap-anywhere">{{ name }} <span class="ms-1 text-sm text-muted">{{ typeName(on_lap ? 'infant' : type) }}</span></span>
       </label>
     </fieldset>
   </div>
@@ -73,6 +74,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     :booking-id="booking.booking_id"
     :ticket-ids="party.flatMap(({ ticket_ids }) => ticket_ids)"
     :legs="picked"
+    :tickets="ticketsOf(booking, party.flatMap(({ ticket_ids }) => ticket_ids))"
     :seat-count="seatCount"
     @changed="$emit('changed', $event)"
     @close="picked = undefined"

@@ -81,7 +81,7 @@ it.each([
   await press(view, label)
   expect(view.text()).toMatch(/G101 isn’t available.*breaks the connection.*G7.*No route has enough seats.*¥553 back.*¥1,106 back/)
   await press(view, 'Confirm refund')
-  expect(refund).toHaveBeenLastCalledWith('abc', ticketIds, 'q', expect.any(String))
+  expect(refund).toHaveBeenLastCalledWith('abc', ticketIds, 'q', expect.any(String), undefined)
 })
 
 function brokenReturnTrip(to = sampleJourney().to) {

@@ -4,7 +4,7 @@ import { legOffers } from '@/features/journey/legOffers'
 // A train that a change books.
 export interface NewLeg extends Pick<JourneyLeg, 'departure_id' | 'service' | 'from' | 'to' | 'expected_departs_at' | 'expected_arrives_at' | 'class'> {
   // To choose from, including `class`.
-  classes: Pick<ClassOffer, 'class' | 'name' | 'name_en'>[]
+  classes: Pick<ClassOffer, 'class' | 'name' | 'name_en' | 'products'>[]
 }
 
 export const legsOfAlternative = ({ legs }: Alternative): NewLeg[] =>

@@ -5,6 +5,8 @@ import UiTextField from '@/ui/UiTextField.vue'
 import { useGuestStore } from './guestStore'
 import { useBuyer } from './useBuyer'
 
+defineProps<{ hint?: string }>()
+
 const guest = useGuestStore()
 const { isGuest, prepare } = useBuyer()
 const signingIn = ref(false)
@@ -25,7 +27,7 @@ const beginEarly = (): void => void (guest.email.trim() && prepare().catch(() =>
       autocomplete="email"
       class="max-w-md"
       :label="$t('guest.email')"
-      :hint="$t('guest.emailHint')"
+      :hint="hint ?? $t('guest.emailHint')"
       :error="guest.emailError && $t(`guest.${guest.emailError}`)"
       @focusout="beginEarly"
     />

@@ -24,6 +24,7 @@ interface Stored {
 }
 
 const storageKey = 'chepiao.guest'
+const checkoutPaths = ['/orders', '/order-quotes', '/card-orders', '/voucher-checks']
 const isAhead = (time: string): boolean => Date.parse(time) > serverNow()
 const orderIn = (path: string): string | undefined => /^\/(?:orders|bookings)\/([^/]+)/.exec(path)?.[1]
 
@@ -86,7 +87,7 @@ export const useGuestStore = defineStore('guest', () => {
 
   connectGuest({
     tokenFor(method, path) {
-      if (method === 'POST' && ['/orders', '/order-quotes'].includes(path)) return session.signedIn ? undefined : checkout.value?.token
+      if (method === 'POST' && checkoutPaths.includes(path)) return session.signedIn ? undefined : checkout.value?.token
       // A payment is followed, and an address corrected, on the page of its booking.
       return tokenOf(orderIn(path.startsWith('/payments/') || path === '/guest-email' ? location.pathname : path))
     },
@@ -94,7 +95,7 @@ export const useGuestStore = defineStore('guest', () => {
       const access = [checkout.value, ...Object.values(stored.value.orders)].find((each) => each?.token === token)
       if (access) addOrders([orderId], access)
     },
-    rejected: (token, path) => (['/orders', '/order-quotes'].includes(path) ? setCheckout(undefined) : removeToken(token)),
+    rejected: (token, path) => (checkoutPaths.includes(path) ? setCheckout(undefined) : removeToken(token)),
   })
 
   addEventListener('storage', (event) => {

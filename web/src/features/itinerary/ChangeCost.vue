@@ -2,6 +2,7 @@
 // The prices, fees and kept discount of a quoted change.
 import { computed } from 'vue'
 import type { Money, Quote } from '@/api/types'
+import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
 import ChangeBalance from './ChangeBalance.vue'
 
@@ -27,6 +28,7 @@ const lines = computed(() => ({
         <dd>{{ money(amount) }}</dd>
       </div>
     </dl>
+    <p v-if="quote.lost_discount?.amount" class="text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
     <p v-if="quote.discount?.amount" class="text-sm wrap-anywhere text-rail-deep">
       {{ $t('change.keptDiscount', { code: quote.promo_code, amount: money(quote.discount) }) }}
     </p>

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { clockTime, money } from '@/i18n/format'
 import { availabilityOf, partyTotal, type Party } from './legOffers'
 
@@ -17,7 +18,8 @@ const { t } = useI18n()
 const className = useClassName()
 const availability = computed(() => availabilityOf(offer, party))
 const enabled = computed(() => !opensAt && ['seats', 'standing', 'waitlist'].includes(availability.value))
-const total = computed(() => partyTotal(offer, party))
+const lowest = computed(() => atLowestFare(offer, party.passengers))
+const total = computed(() => partyTotal(lowest.value, party))
 const isPlentiful = computed(() => !opensAt && availability.value === 'seats' && offer.available > fewAtMost)
 const status = computed(() => {
   if (opensAt) return t('journey.onSaleAt', { time: clockTime(opensAt) })
@@ -37,8 +39,8 @@ const status = computed(() => {
   >
     <span>{{ className(offer) }}</span>
     <span class="flex flex-wrap items-baseline gap-x-1.5 sm:flex-col">
-      <span v-if="offer.price" class="text-[0.9375rem] font-semibold whitespace-nowrap sm:text-lg" :class="enabled && availability !== 'waitlist' ? 'text-rail' : 'text-muted'">
-        {{ money(offer.price) }}
+      <span v-if="lowest.price" class="text-[0.9375rem] font-semibold whitespace-nowrap sm:text-lg" :class="enabled && availability !== 'waitlist' ? 'text-rail' : 'text-muted'">
+        {{ faresLeft(offer, party.passengers).length > 1 ? $t('journey.fromPrice', { price: money(lowest.price) }) : money(lowest.price) }}
       </span>
       <span v-if="total" class="text-muted">{{ $t('party.total', { price: money(total) }) }}</span>
       <span :class="isPlentiful ? 'text-muted max-sm:sr-only' : { 'font-medium text-warn': enabled || opensAt }">{{ status }}</span>

@@ -2,7 +2,7 @@
 import { del, get, update } from 'idb-keyval'
 import type { Booking, Order, Ticket } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
-import { fetchBarcode } from '@/features/ticket/fetchBarcode'
+import { fetchBarcode, fetchPassBarcode } from '@/features/ticket/fetchBarcode'
 import { journeysOfOrder } from '@/features/trip/directions'
 import { userCache } from '@/stores/userCache'
 
@@ -13,7 +13,7 @@ export interface SavedTrips {
   owner: string
   trips: { booking: Booking; savedAt: string }[]
   savedAt: string
-  // By barcodeKey().
+  // By barcodeKey(), or by the order of a pass.
   barcodes: Record<string, string>
 }
 
@@ -23,8 +23,11 @@ const storageKey = (holder: Holder): string => `trips.${holder}`
 export const barcodeKey = (ticket: Ticket): string =>
   [ticket.ticket_id, ticket.departure_id, ticket.coach, ticket.seat, ticket.expected_departs_at, ticket.expected_arrives_at].join(' ')
 
-const validTickets = ({ trips }: Pick<SavedTrips, 'trips'>): Ticket[] =>
-  trips.flatMap(({ booking }) => allTickets(booking).filter(({ status }) => status === 'TICKETED'))
+const wantedBarcodes = ({ trips }: Pick<SavedTrips, 'trips'>): { key: string; fetch: () => Promise<string> }[] =>
+  trips.flatMap(({ booking }) => [
+    ...allTickets(booking).flatMap((ticket) => (ticket.status === 'TICKETED' ? { key: barcodeKey(ticket), fetch: () => fetchBarcode(ticket) } : [])),
+    ...booking.orders.flatMap(({ order_id, status, card }) => (status === 'TICKETED' && card?.kind === 'pass' ? { key: order_id, fetch: () => fetchPassBarcode(order_id) } : [])),
+  ])
 
 // A browser may refuse IndexedDB, or be out of space. Tickets then need the network.
 async function attempt<Result>(action: () => Promise<Result>): Promise<Result | undefined> {
@@ -57,17 +60,20 @@ export async function readSavedTrips(holder: Holder): Promise<SavedTrips | undef
 
 export const clearSavedTrips = (holder: Holder): Promise<void> => attempt(() => del(storageKey(holder), userCache))
 
-export async function savedBarcode(ticket: Ticket): Promise<string | undefined> {
+async function findBarcode(key: string): Promise<string | undefined> {
   const all = await Promise.all([readSavedTrips('account'), readSavedTrips('guest')])
-  return all.map((saved) => saved?.barcodes[barcodeKey(ticket)]).find(Boolean)
+  return all.map((saved) => saved?.barcodes[key]).find(Boolean)
 }
+
+export const savedBarcode = (ticket: Ticket): Promise<string | undefined> => findBarcode(barcodeKey(ticket))
+export const savedPassBarcode = findBarcode
 
 // Replaces what is saved, then downloads the missing barcodes. `isCurrent` turns false when the owner signs out.
 export async function saveTrips(holder: Holder, content: Omit<SavedTrips, 'barcodes'>, isCurrent: () => boolean): Promise<void> {
   const change = (edit: (saved: SavedTrips | undefined) => SavedTrips | undefined): Promise<void> =>
     update<SavedTrips | undefined>(storageKey(holder), (saved) => (isCurrent() ? edit(saved) : saved), userCache)
   const withBarcodes = (trips: Omit<SavedTrips, 'barcodes'>, barcodes: SavedTrips['barcodes'] = {}): SavedTrips => {
-    const wanted = new Set(validTickets(trips).map(barcodeKey))
+    const wanted = new Set(wantedBarcodes(trips).map(({ key }) => key))
     return { ...trips, barcodes: Object.fromEntries(Object.entries(barcodes).filter(([key]) => wanted.has(key))) }
   }
 
@@ -76,10 +82,10 @@ export async function saveTrips(holder: Holder, content: Omit<SavedTrips, 'barco
     const plain = JSON.parse(JSON.stringify(content)) as typeof content
     await change((saved) => withBarcodes(plain, saved?.barcodes))
     const known = (await readSavedTrips(holder))?.barcodes ?? {}
-    for (const ticket of validTickets(content).filter((each) => !(barcodeKey(each) in known))) {
+    for (const { key, fetch } of wantedBarcodes(content).filter((each) => !(each.key in known))) {
       if (!isCurrent()) return
-      const svg = await attempt(() => fetchBarcode(ticket))
-      if (svg) await change((saved) => saved && withBarcodes(saved, { ...saved.barcodes, [barcodeKey(ticket)]: svg }))
+      const svg = await attempt(fetch)
+      if (svg) await change((saved) => saved && withBarcodes(saved, { ...saved.barcodes, [key]: svg }))
     }
   })
 }

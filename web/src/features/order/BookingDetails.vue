@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The page of the booking that the order `id` belongs to. `id` must not change: give it a key.
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import JourneyRemedies from '@/features/change/JourneyRemedies.vue'
 import GuestEmailNote from '@/features/guest/GuestEmailNote.vue'
 import { isBroken, ticketIdsOf } from '@/features/itinerary/bookingTickets'
@@ -22,6 +22,9 @@ import OrderCheckout from './OrderCheckout.vue'
 import { isUnpaid } from './orderLegs'
 import { useBooking } from './useBooking'
 
+const CardDetails = defineAsyncComponent(() => import('@/features/card/CardDetails.vue'))
+const OrderVoucher = defineAsyncComponent(() => import('@/features/voucher/OrderVoucher.vue'))
+
 const { id } = defineProps<{ id: string }>()
 
 const { booking, isGuest, problem, offlineSince, reload } = useBooking(id)
@@ -34,6 +37,7 @@ const disrupted = computed(() => {
 })
 const brokenBeforePayment = computed(() => (booking.value && isUnpaid(firstOrder(booking.value)) ? booking.value.journeys.filter(isBroken) : []))
 const hasCounterRefund = computed(() => Boolean(booking.value?.money.refunded.amount) && booking.value?.money.history.some(({ method }) => method === 'counter'))
+const card = computed(() => booking.value && firstOrder(booking.value).card)
 const endedText = computed(() => booking.value && endedOrderText(booking.value))
 </script>
 
@@ -57,8 +61,12 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
         <DisruptionCauses :booking="booking" :journey="journey" />
       </div>
       <OrderCheckout v-for="order in booking.orders" :key="order.order_id" :order="order" @stale="reload" />
-      <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />
-      <BookingTickets :booking="booking" />
+      <OrderVoucher v-for="order in booking.orders.filter((each) => each.refunded_as_credit)" :key="order.order_id" :order="order" />
+      <CardDetails v-if="card" :order="firstOrder(booking)" :card="card" />
+      <template v-else>
+        <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />
+        <BookingTickets :booking="booking" />
+      </template>
       <BookingPayments :booking="booking" />
     </template>
   </div>

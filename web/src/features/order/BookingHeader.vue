@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
+import { nameOf } from '@/features/product/productText'
 import { firstOrder, knownJourneys, summaryOf } from '@/features/trip/bookingSummary'
 import { directionOf } from '@/features/trip/directions'
 import { placeName } from '@/i18n/placeName'
@@ -12,7 +13,9 @@ const { booking } = defineProps<{ booking: Booking | undefined }>()
 
 const { t } = useI18n()
 const summary = computed(() => booking && summaryOf(booking))
+const card = computed(() => booking && firstOrder(booking).card)
 const title = computed(() => {
+  if (card.value) return nameOf(card.value)
   const journeys = booking ? knownJourneys(booking) : []
   const ends = journeys[0] ?? (booking && firstOrder(booking).waits_for?.wishes[0])
   const [from, to] = [ends?.from, ends?.to].map(placeName)
@@ -24,7 +27,7 @@ const title = computed(() => {
   <header>
     <h1 class="text-2xl font-semibold tracking-tight sm:text-3xl">{{ title }}</h1>
     <div v-if="booking && summary" class="mt-2 flex flex-wrap items-center gap-x-4 gap-y-1">
-      <StatusBadge :status="summary.status" />
+      <StatusBadge :status="summary.status" :is-card="!!card" />
       <p class="text-muted">{{ $t('order.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ booking.reference }}</span></p>
       <p v-if="summary.remainder" class="text-muted">{{ $t('trip.ticketsLeft', summary.remainder) }}</p>
     </div>

@@ -1,14 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Booking } from '@/api/types'
+import type { Booking, Order } from '@/api/types'
 import MoneyHistory from '@/features/itinerary/MoneyHistory.vue'
+import { productText as pt } from '@/features/product/productText'
 import PromoDiscount from '@/features/promo/PromoDiscount.vue'
-import { firstOrder } from '@/features/trip/bookingSummary'
+import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
 const first = computed(() => firstOrder(booking))
+const voucherAmounts = computed(() => {
+  const sum = (orders: Order[], part: 'paid_by_voucher' | 'refunded_as_credit'): number => orders.reduce((total, order) => total + (order[part]?.amount ?? 0), 0)
+  const amounts = { paid: sum(ticketedOrders(booking), 'paid_by_voucher'), refunded: sum(booking.orders, 'refunded_as_credit') }
+  return Object.entries(amounts).filter(([, amount]) => amount)
+})
 </script>
 
 <template>
@@ -26,6 +32,10 @@ const first = computed(() => firstOrder(booking))
       <template v-if="!booking.money.history.length">
         <dt>{{ $t('order.total') }}</dt>
         <dd class="font-semibold">{{ money(first.total) }}</dd>
+      </template>
+      <template v-for="[name, amount] in voucherAmounts" :key="name">
+        <dt>{{ pt(`voucher.${name}`) }}</dt>
+        <dd>{{ money({ ...first.total, amount }) }}</dd>
       </template>
       <dt>{{ $t('order.created') }}</dt>
       <dd>{{ dayText(dayOf(first.created_at), 'long') }} {{ clockTime(first.created_at) }}</dd>

@@ -24,7 +24,7 @@ it('refunds all tickets but those that were used at a gate', async () => {
   await view.findAll('button').at(-1)!.trigger('click')
   await flushPromises()
   expect(view.findAll('dialog li').map((item) => item.text().slice(0, 11))).toEqual(['Passenger 2', 'Passenger 3'])
-  expect(quote).toHaveBeenCalledWith('abc', ['abc-2', 'abc-3'])
+  expect(quote).toHaveBeenCalledWith('abc', ['abc-2', 'abc-3'], undefined)
 })
 
 it('leads to the new time, and shows what was booked beside it', () => {

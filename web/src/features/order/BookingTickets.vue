@@ -1,12 +1,14 @@
 <script setup lang="ts">
 // The tickets of a booking by journey and train, and then those that are no longer valid.
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RouteLocationRaw } from 'vue-router'
 import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { ticketsToChange, ticketsToRefund } from '@/features/itinerary/openTickets'
+import { isSelectable } from '@/features/product/extraChoice'
+import { sellsExtras } from '@/features/product/rideExtras'
 import { useUnchangeableTickets } from '@/features/terms/useUnchangeableTickets'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
@@ -16,6 +18,8 @@ import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import LegNews from './LegNews.vue'
 
+const ExtrasDialog = defineAsyncComponent(() => import('@/features/product/ExtrasDialog.vue'))
+
 const { booking } = defineProps<{ booking: Booking }>()
 
 const { t } = useI18n()
@@ -24,7 +28,14 @@ const unchangeable = useUnchangeableTickets(() => booking)
 const refundable = computed(() => ticketsToRefund(booking))
 const changeable = computed(() => ticketsToChange(booking).filter(({ ticket_id }) => !unchangeable.value.includes(ticket_id)))
 const countOf = (tickets: Ticket[], ids: string[]): number => tickets.filter(({ ticket_id }) => ids.includes(ticket_id)).length
-const ended = computed(() => [...new Set([firstOrder(booking), ...ticketedOrders(booking)])].flatMap(({ tickets }) => tickets.filter((ticket) => !isLive(ticket))))
+// A ticket that was reissued with other extras goes on as the new one.
+const ended = computed(() => {
+  const reissued = ticketedOrders(booking).flatMap(({ replaces }) => (replaces?.extras_only ? replaces.ticket_ids : []))
+  return [...new Set([firstOrder(booking), ...ticketedOrders(booking)])].flatMap(({ tickets }) => tickets.filter((ticket) => !isLive(ticket) && !reissued.includes(ticket.ticket_id)))
+})
+const editingExtras = shallowRef<Ticket>()
+const takesExtras = (ticket: Ticket): boolean => refundable.value.includes(ticket) && ticket.place !== 'lap' && (sellsExtras() || (ticket.extras?.some(isSelectable) ?? false))
+const orderOf = ({ ticket_id }: Ticket): string => ticket_id.slice(0, ticket_id.lastIndexOf('-'))
 const changePage = (query: Record<string, string>): RouteLocationRaw => ({ name: 'change', params: { id: booking.booking_id }, query })
 
 function headingOf({ from, to }: BookingJourney, index: number): string {
@@ -52,6 +63,8 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
           :ticket="ticket"
           :can-change="changeable.includes(ticket)"
           :can-refund="refundable.includes(ticket)"
+          :can-change-extras="takesExtras(ticket)"
+          @extras="editingExtras = ticket"
           @change="$router.push(changePage({ ticket: ticket.ticket_id }))"
           @refund="refunding = [ticket.ticket_id]"
         />
@@ -64,6 +77,14 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
       <summary class="cursor-pointer py-2.5 font-medium text-rail">{{ $t('ticket.ended', { count: ended.length }) }}</summary>
       <TicketCard v-for="ticket in ended" :key="ticket.ticket_id" :ticket="ticket" class="mt-3" />
     </details>
-    <RefundDialog v-if="refunding" :booking-id="booking.booking_id" :tickets="refundable" :preselected="refunding" @close="refunding = undefined" />
+    <RefundDialog
+      v-if="refunding"
+      :booking-id="booking.booking_id"
+      :tickets="refundable"
+      :preselected="refunding"
+      :paid-by-voucher="booking.orders.some((order) => order.paid_by_voucher)"
+      @close="refunding = undefined"
+    />
+    <ExtrasDialog v-if="editingExtras" :order-id="orderOf(editingExtras)" :ticket="editingExtras" @close="editingExtras = undefined" />
   </div>
 </template>

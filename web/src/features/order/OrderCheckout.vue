@@ -3,6 +3,7 @@
 import { onMounted, shallowRef, useTemplateRef } from 'vue'
 import type { Order, Payment } from '@/api/types'
 import PaymentProgress from '@/features/payment/PaymentProgress.vue'
+import { productText as pt } from '@/features/product/productText'
 import OrderTerms from '@/features/terms/OrderTerms.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import WaitingCard from '@/features/waitlist/WaitingCard.vue'
@@ -20,7 +21,7 @@ onMounted(() => changeHeading.value?.focus())
 </script>
 
 <template>
-  <h2 v-if="order.replaces && isUnpaid(order)" ref="changeHeading" tabindex="-1" class="text-lg font-semibold outline-none">{{ $t('change.unpaid') }}</h2>
+  <h2 v-if="order.replaces && isUnpaid(order)" ref="changeHeading" tabindex="-1" class="text-lg font-semibold outline-none">{{ order.replaces.extras_only ? pt('extras.unpaid') : $t('change.unpaid') }}</h2>
   <PaymentProgress :order-id="order.order_id" :begun="payment" :order-status="order.status" @settled="$emit('stale')" />
   <template v-if="isUnpaid(order)">
     <OrderPayment :order="order" @stale="$emit('stale')" @begun="payment = $event" />

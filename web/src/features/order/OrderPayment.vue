@@ -5,6 +5,8 @@ import { useGuestStore } from '@/features/guest/guestStore'
 import OpenInBrowser from '@/features/payment/OpenInBrowser.vue'
 import PaymentMethods from '@/features/payment/PaymentMethods.vue'
 import { needsOtherBrowser, useProviderPayment } from '@/features/payment/useProviderPayment'
+import { productText as pt } from '@/features/product/productText'
+import VoucherPayment from '@/features/voucher/VoucherPayment.vue'
 import { money } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
@@ -18,7 +20,12 @@ const emit = defineEmits<{ stale: []; begun: [payment: Payment] }>()
 
 const { pay, cancel } = useOrderActions(() => order.order_id)
 const begin = useProviderPayment(() => order.order_id)
-const subject = computed(() => (order.replaces ? 'change' : 'order'))
+// The section of the messages.
+const subject = computed(() => {
+  if (order.card) return 'product.card'
+  if (order.replaces?.extras_only) return 'product.extras'
+  return order.replaces ? 'change' : 'order'
+})
 const asking = ref(false)
 
 const settings = useSettingsStore()
@@ -55,6 +62,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
 
 <template>
   <section class="card overflow-hidden p-5 shadow-[inset_0_4px_0_var(--color-stripe)] sm:p-6">
+    <VoucherPayment :order="order" class="mb-4" />
     <PaymentMethods v-if="method && methods.length > 1" v-model="method" :methods="methods" class="mb-5" />
     <div class="flex flex-wrap items-center justify-between gap-4">
       <HoldCountdown v-if="order.hold_expires_at" :until="order.hold_expires_at" @over="emit('stale')" />
@@ -68,7 +76,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <OpenInBrowser v-if="method && needsOtherBrowser(method)" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
     <UiProblem :problem="pay.problem.value ?? begin.problem.value" class="mt-4" />
     <UiProblem v-if="!method" :problem="settings.problem" :retry="settings.load" class="mt-4" />
-    <p v-if="order.replaces" class="mt-3">{{ $t('change.pending') }}</p>
+    <p v-if="order.replaces" class="mt-3">{{ order.replaces.extras_only ? pt('extras.pending') : $t('change.pending') }}</p>
     <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t('order.payMethod') }}</p>
     <p v-if="due.amount && settings.settings && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
       {{ $t(method ? 'order.balanceOnly' : 'order.counterOnly') }}

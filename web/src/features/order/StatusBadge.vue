@@ -1,7 +1,8 @@
 <script setup lang="ts">
+import { productText as pt } from '@/features/product/productText'
 import type { BookingSummary } from '@/features/trip/bookingSummary'
 
-defineProps<{ status: BookingSummary['status'] }>()
+defineProps<{ status: BookingSummary['status']; isCard?: boolean }>()
 
 const looks: Partial<Record<BookingSummary['status'], string>> = {
   INIT: 'bg-warn-soft text-warn',
@@ -14,6 +15,6 @@ const looks: Partial<Record<BookingSummary['status'], string>> = {
 
 <template>
   <span class="inline-block rounded-full px-3 py-1 text-sm font-medium whitespace-nowrap" :class="looks[status] ?? 'bg-line/60 text-ink'">
-    {{ $t(`order.status.${status}`) }}
+    {{ isCard && status === 'TICKETED' ? pt('card.status.paid') : $t(`order.status.${status}`) }}
   </span>
 </template>

@@ -1,4 +1,4 @@
-import type { BookingChange, Order, PaymentMethod } from '@/api/types'
+import type { BookingChange, Order, PaymentMethod, Schemas } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { useOrderStore } from '@/stores/orders'
@@ -19,7 +19,10 @@ export function useOrderActions(id: () => string) {
   return {
     pay: keyed((key, method?: PaymentMethod) => orders.pay(id(), key, method)),
     cancel: keyed((key) => orders.cancel(id(), key)),
-    refund: keyed((key, ticketIds: string[], quote: string) => orders.refund(id(), ticketIds, quote, key)),
+    refund: keyed((key, ticketIds: string[], quote: string, asCredit?: true) => orders.refund(id(), ticketIds, quote, key, asCredit)),
+    refundCard: keyed((key, refund: Schemas['NewRefund']) => orders.refundCard(id(), refund, key)),
+    changeExtras: keyed((key, change: Schemas['ExtrasChange']) => orders.changeExtras(id(), change, key)),
+    redeem: keyed((key, code: string) => orders.redeem(id(), code, key)),
     change: keyed((key, change: BookingChange, quote: string) => orders.change(id(), change, quote, key)),
   }
 }

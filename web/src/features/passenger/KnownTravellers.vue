@@ -9,6 +9,7 @@ import UiChip from '@/ui/UiChip.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { defaultDocument } from './defaultDocument'
 import { isBlank, isSamePerson, personKey } from './passengerRules'
+import { typeName } from './passengerTypes'
 
 // The account's saved passengers, as toggles.
 const { max } = defineProps<{ max: number }>()
@@ -49,7 +50,7 @@ function toggle(who: NewPassenger) {
         class="max-w-full" @click="toggle(who)"
       >
         <span class="truncate">{{ who.name }}</span>
-        <span class="ms-2 text-sm text-muted">{{ who.document_number ? `…${who.document_number.slice(-4)}` : $t(`passenger.types.${who.type}`) }}</span>
+        <span class="ms-2 text-sm text-muted">{{ who.document_number ? `…${who.document_number.slice(-4)}` : typeName(who.type) }}</span>
       </UiChip>
     </div>
     <UiProblem :problem="problem" class="mt-3" />

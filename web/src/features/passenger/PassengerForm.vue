@@ -9,10 +9,11 @@ import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { documentsRequired } from './defaultDocument'
 import { kindOf, withKind, type PassengerKind } from './passengerKind'
-import { documentTypes, needsDocument, passengerField, passengerTypes, type PassengerErrors } from './passengerRules'
+import { documentTypes, needsDocument, passengerField, type PassengerErrors } from './passengerRules'
+import { hasOwnTypes, typeHint, typeName, typesOnSale } from './passengerTypes'
 
 // `problem` is the server's refusal of this passenger.
-const { errors = {}, problem, allowsInfants } = defineProps<{ n: number; removable?: boolean; errors?: PassengerErrors; problem?: Problem; allowsInfants?: boolean }>()
+const { errors = {}, problem, allowsInfants } = defineProps<{ n: number; heading?: string; removable?: boolean; errors?: PassengerErrors; problem?: Problem; allowsInfants?: boolean }>()
 defineEmits<{ remove: [] }>()
 const passenger = defineModel<NewPassenger>({ required: true })
 
@@ -21,8 +22,12 @@ const problemText = useProblemText()
 const headingId = useId()
 const fields = useTemplateRef('fields')
 const documents = computed(() => documentTypes.map((value) => ({ value, text: t(`passenger.documents.${value}`) })))
-const kinds = computed<readonly PassengerKind[]>(() => (allowsInfants || passenger.value.on_lap ? [...passengerTypes, 'infant'] : passengerTypes))
-const types = computed(() => kinds.value.map((value) => ({ value, text: t(`passenger.types.${value}`) })))
+const kinds = computed<readonly PassengerKind[]>(() => {
+  const hasInfants = allowsInfants && typesOnSale().includes('child')
+  // A saved passenger may have a type that is no longer sold.
+  return [...new Set([...typesOnSale(), ...(hasInfants ? ['infant'] : []), kindOf(passenger.value)])]
+})
+const types = computed(() => kinds.value.map((value) => ({ value, text: typeName(value) })))
 
 const field = <Key extends keyof NewPassenger>(key: Key): WritableComputedRef<NewPassenger[Key]> =>
   computed({
@@ -64,8 +69,8 @@ async function openDocument(): Promise<void> {
   <div role="group" :aria-labelledby="headingId" class="min-w-0">
     <div class="flex min-h-11 items-center justify-between">
       <h3 :id="headingId" class="font-semibold">
-        {{ $t('passenger.nth', { n }) }}
-        <span v-if="passenger.type === 'child'" class="font-normal text-muted">· {{ $t(`passenger.types.${type}`) }}</span>
+        {{ heading ?? $t('passenger.nth', { n }) }}
+        <span v-if="passenger.type === 'child'" class="font-normal text-muted">· {{ typeName(type) }}</span>
       </h3>
       <button
         v-if="removable"
@@ -80,19 +85,19 @@ async function openDocument(): Promise<void> {
     <!-- What must be typed comes first; the passenger type precedes the fields that it can make necessary. -->
     <div ref="fields" class="grid gap-4 sm:grid-cols-2">
       <UiTextField v-model="name" :label="$t('passenger.name')" :error="errorAt('name')" :autocomplete="`section-passenger${n} name`" />
-      <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :error="errorAt('type')" />
+      <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
       <template v-if="showsDocument">
         <UiTextField
           v-model="documentNumber"
           :label="$t(isNeeded ? 'passenger.number' : 'passenger.numberOptional')"
-          :hint="isNeeded && !documentsRequired() ? $t('passenger.documentNeeded') : undefined"
+          :hint="isNeeded && !documentsRequired() ? $t(hasOwnTypes() ? 'product.type.documentNeeded' : 'passenger.documentNeeded') : undefined"
           :error="errorAt('document_number')"
           autocomplete="off"
           @input="opened = true"
         />
         <UiSelect v-model="documentType" :label="$t('passenger.document')" :options="documents" />
       </template>
-      <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :error="errorAt('type')" />
+      <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
     </div>
     <UiButton v-if="!showsDocument" variant="quiet" class="-ms-4 mt-1 text-sm" @click="openDocument">{{ $t('passenger.addDocument') }}</UiButton>
   </div>

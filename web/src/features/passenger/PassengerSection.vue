@@ -7,12 +7,14 @@ import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import { documentsRequired } from './defaultDocument'
 import KnownTravellers from './KnownTravellers.vue'
+import NameList from './NameList.vue'
 import PassengerForm from './PassengerForm.vue'
 import { passengerField, type PassengerErrors } from './passengerRules'
 
 defineProps<{ max: number; errors: readonly PassengerErrors[]; problem?: Problem; allowsInfants?: boolean }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 const session = useSessionStore()
+const groupMin = 10
 const list = useTemplateRef('list')
 
 const set = (index: number, next: NewPassenger) =>
@@ -34,6 +36,7 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
     <p class="mb-2 text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
     <slot />
     <KnownTravellers v-if="session.signedIn" v-model="passengers" :max="max" class="my-3" />
+    <NameList v-if="max >= groupMin && !documentsRequired()" v-model="passengers" :max="max" class="my-3" />
     <div ref="list" class="divide-y divide-line">
       <PassengerForm
         v-for="(passenger, index) in passengers"

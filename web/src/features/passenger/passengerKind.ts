@@ -5,8 +5,8 @@ export type PassengerKind = PassengerType | 'infant'
 
 export const kindOf = ({ type, on_lap }: NewPassenger): PassengerKind => (on_lap ? 'infant' : type)
 
-export const withKind = ({ name, document_type, document_number }: NewPassenger, kind: PassengerKind): NewPassenger => ({
-  name, document_type, document_number, ...(kind === 'infant' ? { type: 'child', on_lap: true } : { type: kind }),
+export const withKind = ({ name, document_type, document_number, extraCounts }: NewPassenger, kind: PassengerKind): NewPassenger => ({
+  name, document_type, document_number, ...(extraCounts && { extraCounts }), ...(kind === 'infant' ? { type: 'child', on_lap: true } : { type: kind }),
 })
 
 // What a search can tell apart: students and disabled veterans are adults there.

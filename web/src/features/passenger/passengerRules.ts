@@ -1,11 +1,14 @@
-import type { DocumentType, NewPassenger, PassengerType } from '@/api/types'
+import type { DocumentType, NewPassenger, PassengerType, Schemas } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import { documentsRequired } from './defaultDocument'
 import { isResidentId } from './residentId'
 
 export const documentTypes: readonly DocumentType[] = [
   'resident_id', 'passport', 'hk_macau_permit', 'taiwan_permit', 'foreigner_residence',
 ]
+// The built-in ones. The settings list those on sale.
 export const passengerTypes: readonly PassengerType[] = ['adult', 'child', 'student', 'disabled']
+export const typeOffer = (type: PassengerType): Schemas['PassengerTypeOffer'] | undefined => useSettingsStore().settings?.passenger_types?.find(({ code }) => code === type)
 
 // Keys of the texts under `passenger`.
 type ShapeError = 'numberResident' | 'numberPassport' | 'numberHkMacau' | 'numberTaiwan' | 'numberForeigner'
@@ -46,7 +49,7 @@ export const normalNumber = (number: string) =>
 
 export const isBlank = ({ name, document_number }: NewPassenger) => !name.trim() && !document_number.trim()
 export const hasDocument = ({ document_number }: NewPassenger): boolean => normalNumber(document_number) !== ''
-export const needsDocument = ({ type }: NewPassenger): boolean => documentsRequired() || type === 'student' || type === 'disabled'
+export const needsDocument = ({ type }: NewPassenger): boolean => documentsRequired() || (typeOffer(type)?.needs_document ?? (type === 'student' || type === 'disabled'))
 
 // What tells saved passengers apart: the document, or without one the name and type.
 export const personKey = (who: NewPassenger): string =>
@@ -54,7 +57,11 @@ export const personKey = (who: NewPassenger): string =>
 export const isSamePerson = (one: NewPassenger, other: NewPassenger): boolean => personKey(one) === personKey(other)
 
 // A passenger as it is sent. An empty number means that there is no document.
-export const passengerBody = (who: NewPassenger): NewPassenger => ({ ...who, name: who.name.trim(), document_number: normalNumber(who.document_number) })
+export function passengerBody(who: NewPassenger): NewPassenger {
+  const body = { ...who, name: who.name.trim(), document_number: normalNumber(who.document_number) }
+  delete body.extraCounts
+  return body
+}
 
 // `allowsInfants`: orders take lap infants, but waitlists and watch jobs do not.
 export function passengerErrors(passengers: readonly NewPassenger[], allowsInfants = false): PassengerErrors[] {

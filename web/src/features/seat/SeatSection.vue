@@ -1,17 +1,26 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import type { SeatChoice } from '@/api/types'
+import { computed, ref } from 'vue'
+import type { ExtraOffer, SeatChoice } from '@/api/types'
 import type { BookingLeg } from '@/features/booking/useBookingLegs'
+import { productText as pt } from '@/features/product/productText'
+import { money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import SeatPicker from './SeatPicker.vue'
 import { useSeatList } from './seatText'
 
 // A leg without selected seats gets them assigned. `showErrors`: the passenger has tried to submit.
-const { legs, wanted } = defineProps<{ legs: readonly BookingLeg[]; wanted: number; showErrors: boolean; rejected: boolean }>()
+const { legs, wanted, feeOn } = defineProps<{
+  legs: readonly BookingLeg[]
+  wanted: number
+  showErrors: boolean
+  rejected: boolean
+  feeOn?: (leg: BookingLeg) => ExtraOffer | undefined
+}>()
 const emit = defineEmits<{ select: [leg: BookingLeg, seats: SeatChoice[]] }>()
 
 const choosing = ref(legs.some(({ seats }) => seats.length > 0))
 const seatList = useSeatList()
+const fees = computed(() => [...new Set(legs.flatMap((leg) => feeOn?.(leg)?.price ?? []).filter(({ amount }) => amount).map(money))].join(' / '))
 
 function assignAutomatically(): void {
   choosing.value = false
@@ -29,7 +38,7 @@ function assignAutomatically(): void {
       </label>
       <label class="flex min-h-11 cursor-pointer items-center gap-3">
         <input type="radio" name="seats" class="size-5 shrink-0 accent-rail" :checked="choosing" @change="choosing = true" />
-        {{ $t('seat.choose') }}
+        <span>{{ $t('seat.choose') }} <span v-if="fees" class="ms-1 text-sm text-muted">{{ pt('seatFee', { amount: fees }) }}</span></span>
       </label>
     </div>
     <template v-if="choosing">

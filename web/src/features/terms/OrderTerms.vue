@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import type { Order } from '@/api/types'
 import TermsSection from './TermsSection.vue'
+import { productOf } from './useTicketTerms'
 
 const { order } = defineProps<{ order: Order }>()
 
@@ -10,7 +11,10 @@ const options = computed(() => (order.tickets.length ? undefined : order.waits_f
 const legs = computed(() => {
   const soldAt = order.created_at
   if (options.value) return options.value.map((option) => ({ ...option, soldAt }))
-  return order.legs.map((leg) => ({ ...leg, soldAt, prices: order.tickets.filter((ticket) => ticket.leg === leg.leg).map(({ price }) => price.amount) }))
+  return order.legs.map((leg) => {
+    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg)
+    return { ...leg, soldAt, prices: tickets.map(({ price }) => price.amount), product: productOf(tickets.find(({ pass }) => !pass) ?? tickets[0]) }
+  })
 })
 </script>
 

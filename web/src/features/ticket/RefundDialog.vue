@@ -1,29 +1,36 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { useOrderActions } from '@/features/order/useOrderActions'
+import { productText as pt } from '@/features/product/productText'
+import CreditChoice from '@/features/voucher/CreditChoice.vue'
 import { money } from '@/i18n/format'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import TicketChoice from './TicketChoice.vue'
 
-const { bookingId, preselected } = defineProps<{ bookingId: string; tickets: readonly Ticket[]; preselected: readonly string[] }>()
+const { bookingId, tickets, preselected } = defineProps<{ bookingId: string; tickets: readonly Ticket[]; preselected: readonly string[]; paidByVoucher?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 
 const { run: refund, pending, problem } = useOrderActions(() => bookingId).refund
 const chosen = ref([...preselected])
-const cost = useLoad(async () => (chosen.value.length ? api.refundQuote(bookingId, chosen.value) : undefined))
+const store = useSettingsStore()
+const asCredit = ref(false)
+const chosenTickets = computed(() => tickets.filter(({ ticket_id }) => chosen.value.includes(ticket_id)))
+const forfeited = computed(() => chosenTickets.value.reduce((sum, ticket) => sum + (ticket.non_refundable?.amount ?? 0), 0))
+const cost = useLoad(async () => (chosen.value.length ? api.refundQuote(bookingId, chosen.value, asCredit.value || undefined) : undefined))
 const { data: quote, problem: noQuote, pending: asking } = cost
 
 // What it costs changes with the tickets and with time.
-watch(chosen, () => void cost.load(), { immediate: true })
+watch([chosen, asCredit], () => void cost.load(), { immediate: true })
 watch(problem, (now) => now?.code.startsWith('quote_') && void cost.load())
 
 async function confirm(): Promise<void> {
-  if (quote.value && (await refund(chosen.value, quote.value.quote))) emit('close')
+  if (quote.value && (await refund(chosen.value, quote.value.quote, asCredit.value || undefined))) emit('close')
 }
 </script>
 
@@ -31,9 +38,14 @@ async function confirm(): Promise<void> {
   <UiDialog :heading="$t('ticket.refundHeading')" @close="$emit('close')">
     <p class="mb-3 text-muted">{{ $t('ticket.refundText') }}</p>
     <TicketChoice v-model="chosen" :tickets="tickets" />
-    <div v-if="quote && chosen.length" class="my-4" :class="{ 'opacity-50': asking }" aria-live="polite">
+    <div v-if="quote && chosen.length && !noQuote" class="my-4" :class="{ 'opacity-50': asking }" aria-live="polite">
       <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(quote.fee) }) }}</p>
-      <p class="text-lg font-semibold">{{ $t('ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
+      <p v-if="quote.lost_discount?.amount" class="mb-1 text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
+      <p v-if="forfeited && quote.fee.amount >= forfeited" class="mb-1 text-sm text-muted">{{ pt('refund.forfeited', { amount: money({ ...quote.fee, amount: forfeited }) }) }}</p>
+      <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
+      <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
+      <p v-if="paidByVoucher && !asCredit && quote.to_return.amount" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
+      <CreditChoice v-if="store.settings?.vouchers && (quote.to_return.amount || asCredit)" v-model="asCredit" class="mt-2" />
     </div>
     <UiProblem :problem="problem ?? noQuote" class="my-4" />
     <div class="mt-4 flex justify-end gap-3">

@@ -2,14 +2,17 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Ticket } from '@/api/types'
+import { ticketTypeName } from '@/features/passenger/passengerTypes'
+import { productText as pt } from '@/features/product/productText'
+import TicketProducts from '@/features/product/TicketProducts.vue'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
-const { ticket } = defineProps<{ ticket: Ticket; canChange?: boolean; canRefund?: boolean }>()
-defineEmits<{ change: []; refund: [] }>()
+const { ticket } = defineProps<{ ticket: Ticket; canChange?: boolean; canRefund?: boolean; canChangeExtras?: boolean }>()
+defineEmits<{ change: []; refund: []; extras: [] }>()
 
 const { locale } = useI18n()
 const placeText = usePlaceText()
@@ -73,16 +76,25 @@ const days = computed(() =>
           </p>
         </div>
         <p class="ms-auto text-end">
-          <span class="block text-sm text-muted">{{ $t(`passenger.types.${ticket.place === 'lap' ? 'infant' : ticket.passenger.type}`) }}</span>
+          <span class="block text-sm text-muted">{{ ticketTypeName(ticket) }}</span>
           <span class="text-xl font-semibold" :class="{ 'line-through': over }">{{ money(ticket.price) }}</span>
         </p>
       </div>
+      <TicketProducts :ticket="ticket" class="-mt-1 px-5 pb-4" />
     </div>
     <div v-if="valid" class="stub flex shrink-0 items-center justify-center gap-5 p-5 sm:w-52 sm:flex-col sm:gap-3">
       <TicketCode :ticket="ticket" />
       <p v-if="checkedIn" class="text-center text-sm text-muted">{{ $t('ticket.checkedInText') }}</p>
       <div v-else class="text-center">
         <p class="text-sm text-muted">{{ $t(ticket.passenger.document_number ? 'ticket.boardingWithId' : 'ticket.boarding') }}</p>
+        <button
+          v-if="canChangeExtras"
+          type="button"
+          class="mt-1 inline-flex min-h-11 items-center px-2 text-rail underline-offset-4 hover:underline"
+          @click="$emit('extras')"
+        >
+          {{ pt('extras.change') }}
+        </button>
         <button
           v-if="canChange"
           type="button"

@@ -1,3 +1,4 @@
+import { getText } from '@/api/client'
 import { api } from '@/api/endpoints'
 import type { Ticket } from '@/api/types'
 
@@ -6,3 +7,5 @@ export function fetchBarcode({ ticket_id: id }: Ticket): Promise<string> {
   const hyphen = id.lastIndexOf('-')
   return api.ticketCode(id.slice(0, hyphen), Number(id.slice(hyphen + 1)))
 }
+
+export const fetchPassBarcode = (id: string): Promise<string> => getText('/orders/{id}/pass/aztec.svg', { path: { id } })

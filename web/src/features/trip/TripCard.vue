@@ -1,11 +1,14 @@
 <script setup lang="ts">
 // One booking in a list.
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { Booking, JourneyLeg } from '@/api/types'
+import CardSummary from '@/features/card/CardSummary.vue'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { isUnpaid } from '@/features/order/orderLegs'
 import StatusBadge from '@/features/order/StatusBadge.vue'
+import { productText as pt } from '@/features/product/productText'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
 import { firstOrder, knownJourneys, summaryOf } from './bookingSummary'
@@ -14,6 +17,7 @@ import TripTimes from './TripTimes.vue'
 
 const { booking } = defineProps<{ booking: Booking; upcoming: boolean }>()
 
+const { t } = useI18n()
 const placeText = usePlaceText()
 const summary = computed(() => summaryOf(booking))
 const journeys = computed(() => knownJourneys(booking))
@@ -21,6 +25,13 @@ const unpaid = computed(() => booking.orders.find(isUnpaid))
 const isBroken = computed(() => booking.journeys.some(({ status }) => status === 'broken' || status === 'cancelled'))
 const wishes = computed(() => (journeys.value.length ? [] : (firstOrder(booking).waits_for?.wishes ?? [])))
 const names = computed(() => [...new Set(ticketsOf(booking, journeys.value.flatMap(ticketIdsOf)).map(({ passenger }) => passenger.name))].join(' · '))
+const card = computed(() => firstOrder(booking).card)
+const dueText = computed(() => {
+  const { replaces, due, total, hold_expires_at } = unpaid.value ?? {}
+  if (!total || !hold_expires_at) return ''
+  const values = { amount: money(due ?? total), time: clockTime(hold_expires_at) }
+  return replaces?.extras_only ? pt('extras.payBy', values) : t(replaces ? 'trip.payChangeBy' : 'trip.payBy', values)
+})
 const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).filter(isLive).map(placeText).join(' · ')
 </script>
 
@@ -30,8 +41,8 @@ const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).
     class="card block overflow-hidden transition-colors hover:border-rail"
     :class="{ 'border-stripe': unpaid || summary.status === 'PAID' }"
   >
-    <p v-if="unpaid?.hold_expires_at" class="flex justify-between gap-3 bg-stripe px-4 py-2 font-semibold text-on-stripe sm:px-5">
-      {{ $t(unpaid.replaces ? 'trip.payChangeBy' : 'trip.payBy', { amount: money(unpaid.due ?? unpaid.total), time: clockTime(unpaid.hold_expires_at) }) }}
+    <p v-if="dueText" class="flex justify-between gap-3 bg-stripe px-4 py-2 font-semibold text-on-stripe sm:px-5">
+      {{ dueText }}
       <span aria-hidden="true">›</span>
     </p>
     <p v-else-if="summary.status === 'PAID'" class="bg-warn-soft px-4 py-2 font-semibold text-warn sm:px-5">{{ $t('trip.waiting') }}</p>
@@ -40,6 +51,7 @@ const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).
       <span aria-hidden="true">›</span>
     </p>
     <div class="divide-y divide-line px-4 *:py-4 sm:px-5">
+      <CardSummary v-if="card" :card="card" :is-paid="summary.status === 'TICKETED'" />
       <JourneyItinerary
         v-for="(journey, index) in journeys"
         :key="journey.journey_id"
@@ -63,7 +75,7 @@ const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).
         <p>{{ $t('trip.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ booking.reference }}</span></p>
       </div>
       <div class="shrink-0 text-end">
-        <StatusBadge :status="summary.status" />
+        <StatusBadge :status="summary.status" :is-card="!!card" />
         <p class="mt-1 font-semibold">{{ money(summary.price) }}</p>
       </div>
     </div>

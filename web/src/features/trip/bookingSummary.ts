@@ -14,7 +14,7 @@ export interface BookingSummary {
 export const firstOrder = ({ orders }: Booking): Order => orders[0]!
 
 export const ticketedOrders = ({ orders }: Booking): Order[] =>
-  orders.filter(({ status, tickets }) => tickets.length && ['TICKETED', 'CHANGED', 'REFUNDED'].includes(status))
+  orders.filter(({ status, tickets, card }) => (tickets.length || card) && ['TICKETED', 'CHANGED', 'REFUNDED'].includes(status))
 
 const latestOrder = (booking: Booking): Order => ticketedOrders(booking).at(-1) ?? firstOrder(booking)
 

@@ -5,6 +5,8 @@ import { api } from '@/api/endpoints'
 import type { WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
+import { useProductStore } from '@/features/product/productStore'
+import { nameOf } from '@/features/product/productText'
 import { dayText, instantText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
@@ -24,6 +26,9 @@ const classText = (code: string) => {
   const known = store.settings?.place_classes.find((each) => each.class === code)
   return known ? className(known) : code
 }
+const catalog = useProductStore()
+if (job.wish.product && !catalog.catalog) void catalog.load()
+const fareText = (code: string): string => nameOf(catalog.find(code) ?? { name: code, name_en: code })
 const looks = { attention: 'bg-warn-soft text-warn', good: 'bg-rail-soft text-rail-deep', over: 'bg-line/60 text-ink' }
 const state = computed(() => jobStateOf(job))
 const orderId = computed(() => job.order_id ?? job.waitlist_order_id)
@@ -65,6 +70,8 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
         <p class="text-muted">
           {{ days }} · {{ departureTimes }} · {{ job.wish.classes.map(classText).join(' / ') }}
           <template v-if="job.wish.services.length"> · {{ job.wish.services.join(' ') }}</template>
+          <template v-if="job.wish.product"> · {{ fareText(job.wish.product) }}</template>
+          <template v-if="job.wish.promo_code"> · {{ job.wish.promo_code }}</template>
           <template v-if="job.wish.group"> · {{ job.wish.group }}</template>
         </p>
       </div>

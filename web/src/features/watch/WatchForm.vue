@@ -7,12 +7,17 @@ import { useClassName } from '@/composables/useClassName'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { passengerBody, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
+import { useProductStore } from '@/features/product/productStore'
+import { nameOf, productText as pt } from '@/features/product/productText'
+import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import DateField from '@/features/search/DateField.vue'
 import { addDays } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
+import { tabRef } from '@/stores/tabState'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import MoreWishes from './MoreWishes.vue'
 import { useWatchDraftStore } from './watchDraft'
@@ -28,9 +33,20 @@ const key = useIdempotencyKey()
 const form = useTemplateRef<HTMLElement>('form')
 const { ways, firstDay, lastDay, classes, leavesFrom, leavesUntil, services, onlyTell, relay, longer, changes, waitlist, group, more, passengers } =
   toRefs(useWatchDraftStore().form)
+const product = tabRef('watch.product', () => '')
+const promoCode = tabRef('watch.promoCode', () => '')
 const tried = ref(false)
 watch(firstDay, (day) => (lastDay.value = day > lastDay.value ? day : lastDay.value))
 watch(() => store.clampDate(undefined), (today) => (firstDay.value ||= today), { immediate: true })
+
+const catalog = useProductStore()
+watch(() => store.settings?.product_kinds?.includes('fare'), (hasFares) => hasFares && void catalog.load(), { immediate: true })
+const fares = computed(() => {
+  const all = catalog.products.filter(({ kind }) => kind === 'fare')
+  const usual = all.find((fare) => fare.default)
+  return [{ value: '', text: usual ? nameOf(usual) : pt('fare.standard') }, ...all.filter((fare) => fare !== usual).map((fare) => ({ value: fare.code, text: nameOf(fare) }))]
+})
+const hasContingent = computed(() => catalog.find(product.value)?.limited ?? false)
 
 // Days that are not on sale yet, too: the job begins when they are.
 const kDaysAhead = 60
@@ -53,9 +69,11 @@ function wish(): NewWatchJob {
     relay: relay.value,
     longer: longer.value,
     changes: changes.value,
-    waitlist: waitlist.value,
+    waitlist: waitlist.value && !hasContingent.value,
     ...wishesToo(more.value, store.settings?.currency_exponent ?? 2),
     ...(group.value.trim() ? { group: group.value.trim() } : {}),
+    ...(product.value ? { product: product.value } : {}),
+    ...(promoCode.value ? { promo_code: promoCode.value } : {}),
     passengers: passengers.value.map(passengerBody),
   }
 }
@@ -111,6 +129,7 @@ async function submit(): Promise<void> {
         </div>
         <p v-if="tried && !classes.length" role="alert" tabindex="-1" data-form-error class="text-sm text-danger">{{ $t('watch.classMissing') }}</p>
       </fieldset>
+      <UiSelect v-if="fares.length > 1" v-model="product" :label="pt('fare.heading')" :options="fares" class="max-w-sm" />
       <UiTextField v-model="services" :label="$t('watch.services')" :hint="$t('watch.servicesHint')" autocomplete="off" :maxlength="400" />
       <div>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
@@ -126,7 +145,7 @@ async function submit(): Promise<void> {
           {{ $t('watch.changes') }}
         </label>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
-          <input v-model="waitlist" type="checkbox" :disabled="onlyTell" class="size-5 shrink-0 accent-rail" />
+          <input v-model="waitlist" type="checkbox" :disabled="onlyTell || hasContingent" class="size-5 shrink-0 accent-rail" />
           {{ $t('watch.waitlist') }}
         </label>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
@@ -139,7 +158,8 @@ async function submit(): Promise<void> {
       </MoreWishes>
     </section>
     <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" :problem="passengerProblem" />
-    <UiProblem v-if="!passengerProblem" :problem="problem" />
+    <PromoCodeField v-model="promoCode" deferred :problem="problem?.field === 'promo_code' ? problem.code : undefined" />
+    <UiProblem v-if="!passengerProblem && problem?.field !== 'promo_code'" :problem="problem" />
     <div class="flex gap-3">
       <UiButton type="submit" variant="primary" :pending="pending" class="min-h-12 grow text-lg">{{ $t('watch.begin') }}</UiButton>
       <UiButton @click="emit('cancel')">{{ $t('common.cancel') }}</UiButton>

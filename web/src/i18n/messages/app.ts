@@ -1,4 +1,5 @@
 export const zh = {
+  cards: { both: '通票和礼品卡', giftCards: '礼品卡', passes: '通票', vouchers: '代金券余额' },
   api: '开放接口',
   footerNavigation: '帮助与条款',
   name: '车票',
@@ -12,6 +13,7 @@ export const zh = {
 }
 
 export const en: typeof zh = {
+  cards: { both: 'Passes and gift cards', giftCards: 'Gift cards', passes: 'Passes', vouchers: 'Voucher balance' },
   api: 'Developer API',
   footerNavigation: 'Help and legal',
   name: 'chepiao',

@@ -1,4 +1,5 @@
 export const zh = {
+  deferred: '提交时校验优惠码，购票成功才会使用。',
   add: '使用优惠码',
   label: '优惠码',
   apply: '使用',
@@ -19,6 +20,7 @@ export const zh = {
 }
 
 export const en: typeof zh = {
+  deferred: 'We check the code when you submit, and use it only if you get tickets.',
   add: 'Add a promo code',
   label: 'Promo code',
   apply: 'Apply',

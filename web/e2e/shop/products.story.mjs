@@ -1,0 +1,268 @@
+// A passenger of the coach demo buys, uses and refunds fares, a senior fare, a bicycle and a pass, and pays with vouchers.
+import assert from 'node:assert/strict'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { readBarcode } from '../barcode.mjs'
+import { visible } from '../browser.mjs'
+import { signInToApi } from '../console/harness.mjs'
+import { startServer as startDemoServer } from '../console/server.mjs'
+import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
+import { openBooking, placedOrder } from './booking.steps.mjs'
+import { dateIn } from './trips.steps.mjs'
+
+export const variants = ['en-phone', 'zh-desktop']
+
+// A gate opens 24 hours before departure, so the Saver has to be on sale until then.
+export async function startServer() {
+  const feed = newFolder('coach')
+  cpSync(new URL('../../../demo/coach', import.meta.url), feed, { recursive: true })
+  const products = join(feed, 'products.toml')
+  writeFileSync(products, readFileSync(products, 'utf8').replace(/^days_ahead_min.*$/m, ''))
+  return startDemoServer({ feed }).finally(() => removeFolder(feed))
+}
+
+const route = { from: 'MUC', to: 'SZG', classCode: 'seat' }
+const hourMs = 3_600_000
+
+async function departuresIn(api, days) {
+  const date = await dateIn(api, days)
+  const { journeys } = await api('GET', `/journeys?from=${route.from}&to=${route.to}&date=${date}`)
+  return journeys.map(({ legs: [leg] }) => ({ ...route, date, service: leg.service, leg }))
+}
+
+export default async function ({ open, step, server, t, language }) {
+  const gate = (await signInToApi(server.url, 'staff')).api
+  const buyer = await open({ username: 'demo', options: { serviceWorkers: 'block' } })
+  const { page, api, button, field, inspect } = buyer
+  const p = (key, values) => t(`product.${key}`, values)
+  const { products } = await api('GET', '/products')
+  const named = (code) => products.find((product) => product.code === code)[language === 'zh' ? 'name' : 'name_en']
+  const euros = ({ amount }) => `€${amount % 100 ? (amount / 100).toFixed(2) : amount / 100}`
+  const dialog = page.getByRole('dialog')
+  const summary = page.getByRole('region', { name: t('booking.summary') })
+  const ticketOf = (name) => page.getByRole('article', { name: new RegExp(` ${name}$`) }).first()
+  const soon = [...(await departuresIn(api, 0)), ...(await departuresIn(api, 1))].find(({ leg }) => Date.parse(leg.departs_at) > Date.now() + 2 * hourMs)
+  const [later] = await departuresIn(api, 9)
+  const reread = ({ order_id }) => api('GET', `/orders/${order_id}`)
+
+  async function enterNames(names) {
+    for (const [index, name] of names.entries()) {
+      if (index) await button(t('passenger.add')).click()
+      await field(t('passenger.name')).nth(index).fill(name)
+    }
+  }
+
+  async function book(departure, names, fare) {
+    await openBooking(buyer, departure)
+    await enterNames(names)
+    await page.getByRole('radio', { name: named(fare) }).check()
+  }
+
+  // The total on the form is what the order costs.
+  async function hold() {
+    const total = summary.locator('p', { has: page.getByText(t('booking.total'), { exact: true }) })
+    const shown = await total.innerText()
+    await button(t('booking.hold')).click()
+    const order = await placedOrder(buyer)
+    assert(shown.endsWith(euros(order.total)), `${shown} is not ${euros(order.total)}`)
+    return order
+  }
+
+  async function pay(due, confirmation = t('order.confirmed.TICKETED')) {
+    await button(due.amount ? t('order.pay', { amount: euros(due) }) : t('order.getTickets')).click()
+    await visible(page.getByText(confirmation))
+  }
+
+  async function buy() {
+    const order = await hold()
+    await pay(order.due)
+    return reread(order)
+  }
+
+  async function scan(scope) {
+    await scope.getByRole('button', { name: t('ticket.enlarge') }).click()
+    const barcode = await readBarcode(dialog.getByRole('img'))
+    await button(t('common.close'), dialog).click()
+    return barcode
+  }
+
+  async function checkIn(name) {
+    const boarded = await gate('POST', '/checkins', { barcode: await scan(ticketOf(name)) })
+    await page.reload()
+    await visible(ticketOf(name).getByText(t('ticket.checkedIn'), { exact: true }))
+    return boarded
+  }
+
+  async function confirmRefund() {
+    await button(t('ticket.refundConfirm'), dialog).click()
+    await visible(page.getByText(t('order.confirmed.REFUNDED')))
+  }
+
+  async function orderCard(code, holder) {
+    await buyer.goto('/passes')
+    await page.getByRole('link', { name: p('card.buyOne', { name: named(code) }) }).click()
+    if (holder) await field(t('passenger.name')).fill(holder)
+    await visible(button(t('booking.hold')))
+    await inspect(`buy-${code}`)
+    await button(t('booking.hold')).click()
+    const order = await placedOrder(buyer)
+    await pay(order.due, p('card.confirmed'))
+    return order
+  }
+
+  await step('the results show the lowest fare, which the form preselects; a Saver is used, and not refunded', async () => {
+    const query = `/journeys?from=${route.from}&to=${route.to}&date=${soon.date}`
+    const offer = (await api('GET', query)).journeys.find(({ legs }) => legs[0].service === soon.service).classes[0]
+    const saver = offer.products.find(({ code }) => code === 'saver')
+    await buyer.goto(query)
+    await visible(page.getByRole('article', { name: soon.service }).getByText(t('journey.fromPrice', { price: euros(saver.price) })))
+    await inspect('results')
+    await openBooking(buyer, soon)
+    await visible(page.getByRole('radio', { name: named('saver'), checked: true }))
+    await visible(page.getByText(t('terms.noRefund')))
+    await enterNames(['Anna Berg', 'Ben Berg'])
+    const order = await buy()
+    assert.deepEqual(order.tickets.map(({ product, price }) => [product.code, price]), [['saver', saver.price], ['saver', saver.price]])
+    assert.equal((await checkIn('Anna Berg')).product.code, 'saver')
+    await button(t('ticket.refund'), ticketOf('Ben Berg')).click()
+    await visible(dialog.getByRole('alert'))
+    assert(await button(t('ticket.refundConfirm'), dialog).isDisabled())
+    await inspect('saver-refund')
+    await button(t('common.back'), dialog).click()
+  })
+
+  let creditCode
+  await step('a Flex is used, and another is refunded in full as a voucher', async () => {
+    await book(soon, ['Cara Dahl', 'Dan Dahl'], 'flex')
+    const order = await buy()
+    assert.equal((await checkIn('Cara Dahl')).product.code, 'flex')
+    await button(t('ticket.refund'), ticketOf('Dan Dahl')).click()
+    await dialog.getByRole('checkbox', { name: p('refund.asCredit') }).check()
+    await visible(dialog.getByText(p('refund.credit', { amount: euros(order.tickets[1].price) })))
+    await inspect('refund-as-credit')
+    await confirmRefund()
+    creditCode = await page.locator('[data-voucher-code]').innerText()
+    assert.deepEqual((await api('POST', '/voucher-checks', { code: creditCode })).balance, order.tickets[1].price)
+    await inspect('credit')
+  })
+
+  await step('two seniors with bicycles pay with that voucher and another method; one travels, one is refunded', async () => {
+    await book(soon, ['Eva Falk', 'Fritz Falk'], 'standard')
+    for (const [index, name] of ['Eva Falk', 'Fritz Falk'].entries()) {
+      await field(t('passenger.type')).nth(index).selectOption('senior')
+      await page.locator('summary', { hasText: name }).click()
+      await page.getByRole('group', { name: p('extras.for', { name }) }).getByRole('checkbox', { name: named('bicycle') }).check()
+    }
+    await visible(page.getByText(p('type.agesFrom', { min: 65 })))
+    await visible(page.getByText(p('seatFee', { amount: '€2.50' })))
+    await visible(summary.getByText(t('booking.total'), { exact: true }))
+    await visible(summary.getByText(`2 × ${named('bicycle')}`))
+    await inspect('form')
+    const held = await hold()
+    await button(p('voucher.add')).click()
+    await field(p('voucher.code')).fill('AAAA-BBBB')
+    await button(p('voucher.apply')).click()
+    await visible(page.locator('input[aria-invalid=true]'))
+    await field(p('voucher.code')).fill(creditCode.toLowerCase())
+    await button(p('voucher.apply')).click()
+    await visible(button(p('voucher.add')))
+    const { paid_by_voucher: paid, due } = await reread(held)
+    assert(paid.amount > 0 && due.amount > 0 && paid.amount + due.amount === held.total.amount)
+    await visible(page.getByText(p('voucher.paidPart', { paid: euros(paid), due: euros(due) })))
+    await inspect('voucher')
+    await pay(due)
+    const boarded = await checkIn('Eva Falk')
+    assert.deepEqual([boarded.passenger_type, boarded.extras.map(({ code }) => code)], ['senior', ['bicycle']])
+    await button(t('ticket.refund'), ticketOf('Fritz Falk')).click()
+    await visible(dialog.getByText(p('refund.toVoucher')))
+    await confirmRefund()
+    assert((await reread(held)).refunded.amount > 0)
+    const { extras } = await api('GET', `/departures/${soon.leg.departure_id}/extras?from=${route.from}&to=${route.to}&class=seat`)
+    assert.equal(extras.find(({ code }) => code === 'bicycle').available, 4)
+    await inspect('seniors')
+  })
+
+  await step('a bicycle is added later and removed again, and a change takes another fare', async () => {
+    await book(later, ['Gus Holm'], 'standard')
+    const order = await buy()
+    const bicycle = dialog.getByRole('checkbox', { name: named('bicycle') })
+    await button(p('extras.change')).click()
+    await bicycle.check()
+    await visible(dialog.getByText(t('change.pay', { amount: '€9' })))
+    await inspect('extras')
+    await button(t('change.confirmPay'), dialog).click()
+    await visible(page.getByRole('heading', { name: p('extras.unpaid') }))
+    await pay({ amount: 900 }, p('extras.confirmed'))
+    await visible(ticketOf('Gus Holm').getByText(named('bicycle')))
+    assert.equal(await page.getByText(t('ticket.ended', { count: 1 })).count(), 0)
+    await inspect('extras-added')
+    await button(p('extras.change')).click()
+    await bicycle.uncheck()
+    await button(p('extras.confirm'), dialog).click()
+    await ticketOf('Gus Holm').getByText(named('bicycle')).waitFor({ state: 'detached' })
+
+    await button(t('ticket.change')).click()
+    await page.locator('[data-choice]:enabled').last().click()
+    await visible(dialog.getByRole('radio', { name: named('standard'), checked: true }))
+    await dialog.getByRole('radio', { name: named('flex') }).check()
+    await visible(button(t('change.confirmPay'), dialog))
+    await inspect('change')
+    await button(t('change.confirmPay'), dialog).click()
+    await visible(page.getByRole('timer'))
+    await pay((await api('GET', `/bookings/${order.order_id}`)).orders.at(-1).due, t('order.confirmed.CHANGED'))
+    await visible(ticketOf('Gus Holm').getByText(named('flex')))
+  })
+
+  await step('a group is entered as a list and gets its discount, which a refund takes back', async () => {
+    await openBooking(buyer, later)
+    await page.getByRole('radio', { name: named('flex') }).check()
+    await button(p('group.paste')).click()
+    await field(p('group.names')).fill(['Ida', 'Jon', 'Kai', 'Lea', 'Max', 'Nia'].map((name) => `${name} Roth`).join('\n'))
+    await button(p('group.add')).click()
+    await visible(summary.getByText(p('discounts.group')))
+    await inspect('group')
+    await buy()
+    await button(t('ticket.refund'), ticketOf('Ida Roth')).click()
+    await visible(dialog.getByText(p('refund.lostDiscount', { amount: '|' }).split('|')[1]))
+    await inspect('lost-discount')
+    await button(t('common.back'), dialog).click()
+  })
+
+  await step('a ten-trip card is bought, reserves a seat, opens the gate and is refunded', async () => {
+    const pass = await orderCard('ten-trips', 'Olga Prinz')
+    const barcode = await scan(page)
+    await inspect('pass')
+    await openBooking(buyer, soon)
+    await visible(page.getByRole('checkbox', { name: p('pass.use', { name: named('ten-trips'), holder: 'Olga Prinz' }), checked: true }))
+    await visible(summary.getByText(t('booking.total'), { exact: true }))
+    await inspect('reservation')
+    const reservation = await buy()
+    assert.deepEqual([reservation.total.amount, reservation.tickets[0].pass.pass_id], [0, pass.order_id])
+    assert.equal((await gate('POST', '/checkins', { barcode })).ticket_id, reservation.tickets[0].ticket_id)
+
+    await buyer.goto('/orders')
+    await visible(page.getByRole('link', { name: named('ten-trips') }))
+    await inspect('trips')
+    await buyer.goto('/passes')
+    await inspect('passes')
+    await page.getByRole('link', { name: p('card.ridesLeft', { left: 9, count: 10 }) }).click()
+    await button(p('card.refund')).click()
+    await visible(dialog.getByText(p('card.used', { amount: '' })))
+    await inspect('pass-refund')
+    await confirmRefund()
+    const { status, refunded, total } = await reread(pass)
+    assert(status === 'REFUNDED' && refunded.amount > 0 && refunded.amount < total.amount)
+  })
+
+  await step('a gift card shows its code, whose balance can be checked', async () => {
+    await orderCard('gift-25')
+    const code = await page.locator('[data-voucher-code]').innerText()
+    await inspect('gift-card')
+    await buyer.goto('/passes')
+    await field(p('voucher.code')).fill(code)
+    await button(p('voucher.check')).click()
+    await visible(page.getByText(p('card.balance', { amount: '€25' })))
+    await buyer.goto('/statement')
+    await inspect('statement')
+  })
+}

@@ -1,0 +1,58 @@
+import { computed, watch, type ComputedRef, type Ref } from 'vue'
+import type { Problem } from '@/api/problem'
+import type { ExtraOffer, NewPassenger, Order, Schemas } from '@/api/types'
+import { useLoad } from '@/composables/useLoad'
+import { isSelectable, unitsOf } from '@/features/product/extraChoice'
+import { isForType } from '@/features/product/productStore'
+import { extrasOfJourney, extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
+import { useDraftStore } from '@/stores/draft'
+import type { BookingLeg } from './useBookingLegs'
+
+export interface BookingExtras {
+  // For each direction.
+  offers: ComputedRef<ExtraOffer[][]>
+  problem: Ref<Problem | undefined>
+  load: () => Promise<void>
+  // False while extras are chosen and it is not known whether the trains have them.
+  isReady: ComputedRef<boolean>
+  seatFeeOn: (leg: BookingLeg) => ExtraOffer | undefined
+  // One entry for each unit.
+  unitsOn: (leg: BookingLeg, who: NewPassenger) => ExtraOffer[]
+  bodyOf: (who: NewPassenger) => Schemas['NewExtra'][]
+}
+
+// The extras of the booking form. Those of the buyer's unpaid order `hold` count as available.
+export function useBookingExtras(legs: () => readonly BookingLeg[], hold: () => Order | undefined): BookingExtras {
+  const draft = useDraftStore()
+  const rides = computed(() => (sellsExtras() ? legs().map(({ key, leg }) => `${key} ${leg.from.code} ${leg.to.code}`).join() : ''))
+  const { data, problem, load } = useLoad(async (signal) => ({
+    rides: rides.value,
+    byLeg: new Map(await Promise.all((rides.value ? legs() : []).map(async ({ key, leg, classCode }) => [key, await extrasOn(leg, classCode, signal)] as const))),
+  }))
+  watch(rides, load, { immediate: true })
+
+  function offersOn({ key, leg }: BookingLeg): ExtraOffer[] {
+    const held = hold()?.tickets.flatMap(({ departure_id, extras = [] }) => (departure_id === leg.departure_id ? extras : [])) ?? []
+    const withHeld = (offer: ExtraOffer): ExtraOffer =>
+      offer.available === undefined ? offer : { ...offer, available: offer.available + held.filter(({ code }) => code === offer.code).length }
+    return data.value?.byLeg.get(key)?.map(withHeld) ?? []
+  }
+
+  const positionsOf = (journey: number): number[] => legs().flatMap(({ journeyIndex }, position) => (journeyIndex === journey ? position : []))
+  const offers = computed(() => draft.chosenJourneys.map((_, journey) => extrasOfJourney(positionsOf(journey).map((position) => offersOn(legs()[position]!))).filter(isSelectable)))
+
+  const chosenBy = (who: NewPassenger, journey: number): { code: string; quantity: number }[] =>
+    (offers.value[journey] ?? []).flatMap((offer) => {
+      const quantity = unitsOf(who.extraCounts?.[journey], offer.code)
+      return quantity && !who.on_lap && isForType(offer, who.type) ? { code: offer.code, quantity } : []
+    })
+  const hasChosen = (): boolean => draft.passengers.some(({ extraCounts = {} }) => Object.values(extraCounts).some((counts) => Object.values(counts).some(Boolean)))
+
+  return {
+    offers, problem, load,
+    isReady: computed(() => data.value?.rides === rides.value || !hasChosen()),
+    seatFeeOn: (leg) => seatFeeIn(offersOn(leg)),
+    unitsOn: (leg, who) => chosenBy(who, leg.journeyIndex).flatMap(({ code, quantity }) => offersOn(leg).flatMap((offer) => (offer.code === code ? Array<ExtraOffer>(quantity).fill(offer) : []))),
+    bodyOf: (who) => offers.value.flatMap((_, journey) => chosenBy(who, journey).map((extra) => ({ ...extra, legs: positionsOf(journey) }))),
+  }
+}

@@ -1,0 +1,91 @@
+import { computed, watch, type ComputedRef } from 'vue'
+import { get } from '@/api/client'
+import { api } from '@/api/endpoints'
+import type { NewPassenger, OrderCard } from '@/api/types'
+import { useLoad } from '@/composables/useLoad'
+import { isHolder, isValidOn, ridesLeft } from '@/features/card/passRules'
+import { defaultDocument } from '@/features/passenger/defaultDocument'
+import { isBlank } from '@/features/passenger/passengerRules'
+import { useDraftStore } from '@/stores/draft'
+import { useSessionStore } from '@/stores/session'
+import { useSettingsStore } from '@/stores/settings'
+import { tabRef } from '@/stores/tabState'
+import type { BookingLeg } from './useBookingLegs'
+
+// A pass of the buyer that is valid on some of the trip.
+export interface UsablePass {
+  id: string
+  card: OrderCard
+  legKeys: string[]
+  hasRides: boolean
+  // With the whole document number.
+  holder: NewPassenger | undefined
+}
+
+export interface BookingPasses {
+  usable: ComputedRef<UsablePass[]>
+  passOf: (who: NewPassenger) => UsablePass | undefined
+  isUsed: (pass: UsablePass) => boolean
+  canUse: (pass: UsablePass) => boolean
+  setUsed: (pass: UsablePass, used: boolean) => void
+}
+
+// A passenger travels on a pass of theirs unless the buyer declines it. `heldRides` are those of the buyer's unpaid order.
+export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (passId: string) => number): BookingPasses {
+  const draft = useDraftStore()
+  const session = useSessionStore()
+  const store = useSettingsStore()
+  const declined = tabRef<string[]>('checkout.declinedPasses', () => [])
+
+  // Also if no pass is on sale any more, because those that were sold stay valid.
+  const { data, load } = useLoad(async (signal) => {
+    const orders = session.signedIn ? (await get('/passes', { signal })).orders : []
+    return { orders, travellers: orders.some(({ card }) => card?.holder?.document_number) ? await api.travellers() : [] }
+  })
+  watch(() => session.username, load, { immediate: true })
+
+  function holderOf(card: OrderCard): NewPassenger | undefined {
+    const known = card.holder?.document_number ? data.value?.travellers.find((each) => isHolder(card, each)) : card.holder
+    return known && { name: known.name, document_type: known.document_type ?? defaultDocument(), document_number: known.document_number, type: known.type }
+  }
+
+  const usable = computed(() =>
+    (data.value?.orders ?? []).flatMap(({ order_id: id, card }): UsablePass | [] => {
+      if (!card) return []
+      const legKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode) ? key : []))
+      const rides = ridesLeft(card) + heldRides(id)
+      return legKeys.length && rides ? { id, card, legKeys, hasRides: rides >= legKeys.length, holder: holderOf(card) } : []
+    }),
+  )
+
+  const isWanted = ({ id, hasRides }: UsablePass): boolean => hasRides && !declined.value.includes(id)
+  // Namesakes without documents look the same, and only one of them holds it.
+  const holderIn = ({ card }: UsablePass): NewPassenger | undefined => draft.passengers.find((who) => !who.on_lap && isHolder(card, who))
+  const passOf = (who: NewPassenger): UsablePass | undefined => usable.value.find((pass) => isWanted(pass) && holderIn(pass) === who)
+  const blankFor = ({ holder }: UsablePass): number => draft.passengers.findIndex((who) => isBlank(who) && !who.on_lap && (who.type === 'child') === (holder?.type === 'child'))
+  const canAdd = (pass: UsablePass): boolean => pass.holder !== undefined && (blankFor(pass) >= 0 || draft.passengers.length < store.passengersMax)
+
+  function addHolder(pass: UsablePass): void {
+    if (!pass.holder || holderIn(pass)) return
+    const index = blankFor(pass)
+    if (index < 0) draft.passengers.push({ ...pass.holder })
+    else draft.passengers[index] = { ...pass.holder, extraCounts: draft.passengers[index]?.extraCounts }
+  }
+
+  function setUsed(pass: UsablePass, used: boolean): void {
+    if (used) addHolder(pass)
+    const sameHolder = usable.value.filter((other) => holderIn(other) === holderIn(pass)).map(({ id }) => id)
+    declined.value = [...new Set([...declined.value, ...sameHolder])].filter((id) => !used || id !== pass.id)
+  }
+
+  watch(data, () => {
+    const pass = usable.value.find((each) => isWanted(each) && blankFor(each) >= 0)
+    if (pass && draft.passengers.every(isBlank)) addHolder(pass)
+  })
+
+  return {
+    usable, passOf, setUsed,
+    isUsed: (pass) => draft.passengers.some((who) => passOf(who) === pass),
+    canUse: (pass) => pass.hasRides && (holderIn(pass) !== undefined || canAdd(pass)),
+  }
+}

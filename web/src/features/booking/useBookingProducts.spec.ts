@@ -1,0 +1,102 @@
+import { createPinia, setActivePinia } from 'pinia'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { effectScope, type EffectScope } from 'vue'
+import { api } from '@/api/endpoints'
+import { ApiError } from '@/api/problem'
+import type { ClassOffer, Journey, NewOrder, NewPassenger, OrderCard, Settings } from '@/api/types'
+import { useDraftStore } from '@/stores/draft'
+import { useSessionStore } from '@/stores/session'
+import { useSettingsStore } from '@/stores/settings'
+import { sampleExtra, sampleFares, sampleLeg, sampleOrder, samplePass, yuan } from '@/test-samples'
+import { useCheckout } from './useCheckout'
+
+const seat: ClassOffer = { class: 'second', name: '', name_en: '', available: 9, price: yuan(100), products: sampleFares }
+const journeyOf = (departure_id: string, offer = seat): Journey => ({
+  legs: [sampleLeg({ departure_id })], classes: [offer], duration_minutes: 325, fares_assumed: false, formation_assumed: false,
+})
+const person = (name: string): NewPassenger => ({ name, document_type: 'passport', document_number: '', type: 'adult' })
+let scope: EffectScope
+let passes: OrderCard[]
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('EventSource', class {
+    addEventListener() {}
+    close() {}
+  })
+  passes = []
+  vi.stubGlobal('fetch', async (url: string) => {
+    const orders = passes.map((card, index) => sampleOrder({ order_id: `pass${index}`, card }))
+    const body = { extras: url.includes('/no-bikes/') ? [] : [sampleExtra()], orders, products: [] }
+    return { ok: true, status: 200, headers: new Headers(), json: async () => body }
+  })
+  sessionStorage.clear()
+  localStorage.clear()
+  setActivePinia(createPinia())
+  scope = effectScope()
+  vi.spyOn(api, 'signIn').mockResolvedValue({ token: 't', expires_at: '2099-01-01T00:00:00Z' })
+  vi.spyOn(api, 'quoteOrder').mockResolvedValue({ quote: 'q', total: yuan(1), tickets: [], valid_until: '' })
+  vi.spyOn(api, 'createOrder').mockResolvedValue(sampleOrder())
+  await useSessionStore().signIn({ username: 'demo', password: 'demo-password' })
+  useSettingsStore().settings = { documents_required: false, passengers_max: 5, product_kinds: ['fare', 'extra'], waitlist: { cut_off_minutes: [] } } as unknown as Settings
+  useDraftStore().choose(journeyOf('1-20261231'), ['second'])
+})
+afterEach(() => {
+  scope.stop()
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+const settle = () => vi.advanceTimersByTimeAsync(1000)
+const quoted = async (): Promise<NewOrder> => settle().then(() => vi.mocked(api.quoteOrder).mock.lastCall![0])
+
+async function open(...passengers: NewPassenger[]) {
+  if (passengers.length) useDraftStore().passengers = passengers
+  const checkout = scope.run(() => useCheckout(() => undefined))!
+  await settle()
+  return checkout
+}
+
+it('orders the lowest fare that is left for the party', async () => {
+  await open(person('A'), person('B'))
+  expect((await quoted()).legs[0]?.product).toBe('saver')
+  useDraftStore().passengers.push(person('C'))
+  expect((await quoted()).legs[0]?.product).toBe('standard')
+})
+
+it('says at the fares that one has sold out, and does not move to a dearer one', async () => {
+  const checkout = await open(person('A'))
+  vi.mocked(api.createOrder).mockRejectedValue(new ApiError({ code: 'product_sold_out', status: 409, text: undefined, field: 'legs[0].product' }))
+  vi.spyOn(api, 'journeys').mockResolvedValue([journeyOf('1-20261231', { ...seat, products: sampleFares.map((fare) => (fare.available ? { ...fare, available: 0 } : fare)) })])
+  await checkout.submit()
+  await settle()
+  expect(checkout.problemAt('fare 0')?.code).toBe('product_sold_out')
+  expect(checkout.products.faresOn(checkout.legs.value[0]!).chosen).toMatchObject({ code: 'saver', available: 0 })
+})
+
+it('sends extras for the legs of their direction, and none that a train lacks', async () => {
+  useDraftStore().chooseInbound(journeyOf('2-20261231'), ['second'])
+  await open({ ...person('A'), extraCounts: { 1: { bicycle: 1 } } })
+  expect((await quoted()).passengers).toEqual([{ ...person('A'), extras: [{ code: 'bicycle', quantity: 1, legs: [1] }] }])
+  useDraftStore().chooseInbound(journeyOf('no-bikes'), ['second'])
+  expect((await quoted()).passengers).toEqual([person('A')])
+})
+
+it('fills in the holder of a valid pass, who can decline it', async () => {
+  passes = [samplePass({ last_day: '2026-12-30' }), samplePass({ rides_used: 10 }), samplePass()]
+  const { products } = await open()
+  expect(await quoted()).toMatchObject({ passengers: [{ name: 'Li Hua', pass_id: 'pass2' }] })
+  expect((await quoted()).legs[0]).not.toHaveProperty('product')
+  products.passes.setUsed(products.passes.usable.value[0]!, false)
+  expect((await quoted()).passengers[0]).not.toHaveProperty('pass_id')
+})
+
+it('joins the waitlist with a fare that has no contingent, and a promo code', async () => {
+  const join = vi.spyOn(api, 'joinWaitlist').mockResolvedValue(sampleOrder())
+  useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])
+  const checkout = await open({ ...person('A'), extraCounts: { 0: { bicycle: 1 } } })
+  checkout.promoCode.value = 'SPRING'
+  await checkout.submit()
+  expect(join.mock.lastCall?.[0]).toMatchObject({ product: 'standard', promo_code: 'SPRING' })
+  expect(join.mock.lastCall?.[0].passengers).toEqual([person('A')])
+})

@@ -1,0 +1,29 @@
+// Where, when and for whom a pass is valid. The server has the last word.
+import type { Leg, NewPassenger, OrderCard } from '@/api/types'
+import { normalNumber } from '@/features/passenger/passengerRules'
+import { dayOf } from '@/i18n/format'
+
+const wildcards: Record<string, string> = { '*': '.*', '?': '.', '#': '\\d' }
+
+function fitsAny(patterns: readonly string[], text: string): boolean {
+  const asRegExp = (pattern: string): RegExp => new RegExp(`^${pattern.replace(/\*+/g, '*').replace(/[\\^$.*+?()[\]{}|#]/g, (sign) => wildcards[sign] ?? `\\${sign}`)}$`, 'i')
+  return !patterns.length || patterns.some((pattern) => asRegExp(pattern).test(text))
+}
+
+export function isValidOn({ scope, first_day = '', last_day = '' }: OrderCard, leg: Leg, classCode: string): boolean {
+  const day = dayOf(leg.departs_at)
+  if (!scope || day < first_day || day > last_day) return false
+  const hasStation = ({ code }: Leg['from']): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code)
+  const hasClass = !scope.classes.length || scope.classes.includes(classCode)
+  return hasClass && hasStation(leg.from) && hasStation(leg.to) && fitsAny(scope.kinds, leg.kind) && leg.numbers.some((number) => fitsAny(scope.numbers, number))
+}
+
+export const ridesLeft = ({ rides, rides_used = 0 }: OrderCard): number => (rides ? Math.max(rides - rides_used, 0) : Infinity)
+
+// The holder's document number is masked.
+export function isHolder({ holder }: OrderCard, who: Pick<NewPassenger, 'name' | 'document_number' | 'type'>): boolean {
+  if (holder?.name !== who.name.trim()) return false
+  const [masked, number] = [holder.document_number, normalNumber(who.document_number)]
+  if (!masked) return !number && holder.type === who.type
+  return masked.length === number.length && [...masked].every((sign, index) => sign === '*' || sign === number[index])
+}

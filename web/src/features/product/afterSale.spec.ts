@@ -1,0 +1,68 @@
+import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it, vi } from 'vitest'
+import { api } from '@/api/endpoints'
+import type { Order, Quote, Settings } from '@/api/types'
+import { endedOrderText } from '@/features/order/endedOrderText'
+import PassengerForm from '@/features/passenger/PassengerForm.vue'
+import RefundDialog from '@/features/ticket/RefundDialog.vue'
+import TicketCard from '@/features/ticket/TicketCard.vue'
+import TripCard from '@/features/trip/TripCard.vue'
+import { useSettingsStore } from '@/stores/settings'
+import { sampleBooking, sampleExtra, sampleOrder, samplePass, sampleTicket, yuan } from '@/test-samples'
+
+const global = { stubs: { RouterLink: RouterLinkStub, TicketCode: true } }
+const senior = { code: 'senior', name: '长者', name_en: 'Senior' }
+
+beforeEach(() => void setActivePinia(createPinia()))
+
+it('offers the operator’s passenger types, with who may have them', () => {
+  const type = { percent: 100, needs_companion: false, needs_document: false, trips_per_year: 0 }
+  const passenger_types = [{ ...type, code: 'adult', name: '成人', name_en: 'Adult' }, { ...type, ...senior, age_min: 65, proof: '身份证', proof_en: 'ID card', needs_document: true }]
+  useSettingsStore().settings = { documents_required: false, passenger_types } as Settings
+  const form = mount(PassengerForm, { props: { n: 1, allowsInfants: true, modelValue: { name: '', document_type: 'passport', document_number: '', type: 'senior' } } })
+  expect(form.get('select').findAll('option').map((option) => option.text())).toEqual(['Adult', 'Senior'])
+  expect(form.text()).toContain('Ages 65 and over · Bring: ID card')
+  expect(form.text()).toContain('This passenger type needs an ID number')
+})
+
+it('shows on a ticket what it was sold as', () => {
+  const ticket = sampleTicket(1, {
+    passenger_type_name: senior, product: { code: 'flex', name: '', name_en: 'Flex' }, extras: [sampleExtra(), sampleExtra()], discounts: [{ kind: 'return', amount: yuan(5) }],
+  })
+  const card = mount(TicketCard, { props: { ticket }, global })
+  expect(card.text()).toContain('Senior')
+  expect(card.findAll('li').map((line) => line.text())).toEqual(['Flex', '2 × Bicycle · ¥18', 'Return discount · −¥5'])
+  expect(mount(TicketCard, { props: { ticket: sampleTicket(1) }, global }).find('ul').exists()).toBe(false)
+})
+
+it('explains a refund’s fee, and refunds as credit at the quote for that', async () => {
+  useSettingsStore().settings = { vouchers: true } as Settings
+  const cost = { fee: yuan(30), lost_discount: yuan(10), to_return: yuan(70) }
+  vi.spyOn(api, 'refundQuote').mockImplementation(async (_id, _tickets, asCredit) => ({ ...cost, quote: asCredit ? 'credit' : 'money' }) as Quote)
+  const refund = vi.spyOn(api, 'refund').mockResolvedValue(sampleOrder())
+  const dialog = mount(RefundDialog, { props: { bookingId: 'abc', tickets: [sampleTicket(1, { non_refundable: yuan(20) })], preselected: ['abc-1'] } })
+  await flushPromises()
+  expect(dialog.text()).toContain('¥10 of the fee is the return, group or transfer discount')
+  expect(dialog.text()).toContain('at least ¥20 is not paid back')
+  await dialog.findAll('input').at(-1)!.setValue(true)
+  await flushPromises()
+  expect(dialog.text()).toContain('You’ll get a voucher for ¥70')
+  await dialog.findAll('button').at(-1)!.trigger('click')
+  expect(refund).toHaveBeenCalledWith('abc', ['abc-1'], 'credit', expect.any(String), true)
+})
+
+it('does not call other extras a change of trains', () => {
+  const replaces = { order_id: 'abc', ticket_ids: ['abc-1'], extras_only: true } as Order['replaces']
+  const withExtras = (changes: Partial<Order>) => sampleBooking({ orders: [sampleOrder(), sampleOrder({ order_id: 'def', replaces, ...changes })] })
+  const booking = withExtras({ status: 'RESERVED', due: yuan(9), hold_expires_at: '2026-12-17T18:10:00+08:00' })
+  expect(mount(TripCard, { props: { booking, upcoming: true }, global }).text()).toContain('Pay ¥9 by 18:10 to add your extras')
+  expect(endedOrderText(withExtras({ status: 'EXPIRED' }))).toContain('extras weren’t paid for')
+})
+
+it('lists an order without tickets by its pass', () => {
+  const booking = sampleBooking({ orders: [sampleOrder({ tickets: [], legs: [], card: samplePass({ rides_used: 3 }) })], journeys: [] })
+  const text = mount(TripCard, { props: { booking, upcoming: true }, global }).text()
+  expect(text).toContain('Ten-trip cardLi Hua · 7 of 10 rides left')
+  expect(text).toContain('Confirmed')
+})

@@ -1,0 +1,19 @@
+import { computed, shallowRef } from 'vue'
+import { defineStore } from 'pinia'
+import { get } from '@/api/client'
+import type { Product, Schemas } from '@/api/types'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+
+// The operator's products on sale in the shop.
+export const useProductStore = defineStore('products', () => {
+  const catalog = shallowRef<Schemas['Products']>()
+  const { run: load, problem } = useAsyncAction(async () => {
+    catalog.value = await get('/products')
+  })
+  const products = computed(() => catalog.value?.products ?? [])
+  const find = (code: string): Product | undefined => products.value.find((product) => product.code === code)
+
+  return { catalog, products, problem, load, find }
+})
+
+export const isForType = ({ passenger_types }: Pick<Product, 'passenger_types'>, type: string): boolean => !passenger_types.length || passenger_types.includes(type)

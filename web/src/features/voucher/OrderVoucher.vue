@@ -1,0 +1,49 @@
+<script setup lang="ts">
+// The code and balance of a gift card, or of an order's refunds as credit. The code is never stored in the browser.
+import { watch } from 'vue'
+import { useClipboard } from '@vueuse/core'
+import { get, getBlob } from '@/api/client'
+import type { Order } from '@/api/types'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useLoad } from '@/composables/useLoad'
+import { saveFile } from '@/features/order/saveFile'
+import { productText as pt } from '@/features/product/productText'
+import { locale } from '@/i18n'
+import { money } from '@/i18n/format'
+import { useSettingsStore } from '@/stores/settings'
+import UiButton from '@/ui/UiButton.vue'
+import UiLoading from '@/ui/UiLoading.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+
+const { order } = defineProps<{ order: Order }>()
+
+const store = useSettingsStore()
+const { copy, copied } = useClipboard({ legacy: true })
+const { data: voucher, problem, load } = useLoad((signal) => get('/orders/{id}/voucher', { path: { id: order.order_id }, signal }))
+watch(() => order.refunded_as_credit?.amount, load, { immediate: true })
+// This may be the operator's first voucher, and the payment page has to offer it.
+if (store.settings && !store.settings.vouchers) void store.load()
+
+const pdf = useAsyncAction(async () =>
+  saveFile(await getBlob('/orders/{id}/voucher.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),
+)
+</script>
+
+<template>
+  <section class="card space-y-2 border-rail/40 p-5">
+    <h2 class="text-lg font-semibold">{{ pt(order.card?.kind === 'gift_card' ? 'card.giftCode' : 'voucher.credit') }}</h2>
+    <UiProblem v-if="problem" :problem="problem" :retry="load" />
+    <UiLoading v-else-if="!voucher" :label="$t('common.loading')" :rows="1" />
+    <template v-else>
+      <p v-if="voucher.test" class="text-sm font-semibold text-warn">{{ pt('card.test') }}</p>
+      <p data-voucher-code class="font-mono text-lg font-semibold wrap-anywhere select-all sm:text-2xl">{{ voucher.code }}</p>
+      <p class="font-semibold">{{ pt('card.balance', { amount: money(voucher.balance) }) }}</p>
+      <p class="text-sm text-muted">{{ pt('card.giftHint') }} {{ pt('voucher.secret') }}</p>
+      <div class="flex flex-wrap gap-3">
+        <UiButton @click="copy(voucher.code)">{{ pt(copied ? 'voucher.copied' : 'voucher.copy') }}</UiButton>
+        <UiButton :pending="pdf.pending.value" @click="pdf.run()">{{ $t('order.pdf') }}</UiButton>
+      </div>
+      <UiProblem :problem="pdf.problem.value" />
+    </template>
+  </section>
+</template>
