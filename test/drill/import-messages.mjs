@@ -42,7 +42,7 @@ const reported = {
   'a class that replaces none': [{ 'formations.toml': 'extends = "built-in"\n[[class]]\ncode = "Second"\nzh = "二等"\nen = "Second"\n' }, 2, /formations.toml:2: unknown_class: .*did you mean "second"/],
   'a workbook beside its table': [{ 'stations.xlsx': '' }, 2, /stations.xlsx:0: unknown_file/],
   'a text that is named like a fare table': [{ 'rates.txt': 'Ask the office\n' }, 2, /missing_column: rates.txt/],
-  'an unknown passenger type': [{ 'passengers.csv': 'type,percent\nsenior,50\n' }, 2, /passengers.csv:2: unknown_passenger_type/],
+  'a passenger type that is no code': [{ 'passengers.csv': 'type,percent\nover 65,50\n' }, 2, /passengers.csv:2: unknown_passenger_type/],
   'an amount that spills into its parts': [{ 'bands.csv': 'class,km_from,km_to,amount,seat,fast\nfirst,1,999,55,300\nsecond,1,999,4000\n' }, 2, /bands.csv:2: bad_amount: amount is 55/],
   'too many days in ranges': [{ 'services.csv': line['services.csv'] + Array.from({ length: 210 }, (_, i) => `L${i},L${i},K,,+2026-01-01..2053-01-01\n`).join('') }, 2, /bad_days: .*2,000,000/],
   'a row of totals': [{ 'stops.csv': `${line['stops.csv']}Total,9,,,,400\n` }, 2, /stops.csv:7: orphan_stop/],

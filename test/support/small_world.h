@@ -101,7 +101,8 @@ class small_world {
             .prices = prices,
             .limits = limits,
             .policy = policy,
-            .after_sale = after_sale ? &*after_sale : nullptr};
+            .after_sale = after_sale ? &*after_sale : nullptr,
+            .products = &products};
   }
 
   service const& service_called(std::string const& number) const {
@@ -127,6 +128,7 @@ class small_world {
   sale_limits limits;
   std::map<std::string, std::int64_t> rates;  // minor units per 1000 km, by class; else one yuan/km
   std::optional<rulebook> after_sale;
+  product_book products;
 
  private:
   station_id station_named(std::string const& name) {

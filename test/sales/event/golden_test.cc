@@ -9,6 +9,7 @@
 
 #include "sales/event/record.h"
 #include "test/sales/event/every_kind.h"
+#include "test/sales/event/product_events.h"
 
 namespace chepiao {
 namespace {
@@ -69,6 +70,11 @@ TEST(golden_journal, changes_across_orders_decode_for_ever) {
 TEST(golden_journal, archived_payments_decode_for_ever) {
   EXPECT_EQ(decode(golden("journal-v1-archive")), test::archive_events());
   EXPECT_EQ(encode(test::archive_events()), golden("journal-v1-archive"));
+}
+
+TEST(golden_journal, products_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-products")), test::product_events());
+  EXPECT_EQ(encode(test::product_events()), golden("journal-v1-products"));
 }
 
 }  // namespace

@@ -90,6 +90,74 @@ Domain from_wire_or_first(Wire value, Domain last) {
   return static_cast<Domain>(number);
 }
 
+bool take_flag(std::uint32_t value) {
+  require(value <= 1, "event: neither yes nor no");
+  return value == 1;
+}
+
+template <typename Domain>
+Domain take_enum(std::uint32_t value, Domain last) {
+  require(value <= std::to_underlying(last), "event: an enumerator that this release does not know");
+  return static_cast<Domain>(value);
+}
+
+coded_name take(wire::CodedName const& in) {
+  known(in);
+  return {in.code(), in.name_zh(), in.name_en()};
+}
+
+shared_offer take(wire::TicketOffer const& in) {
+  known(in);
+  auto out = ticket_offer{.passenger = take(in.passenger()),
+                          .counts_trips = take_flag(in.counts_trips()),
+                          .product = take(in.product()),
+                          .is_outside_contingent = take_flag(in.outside_contingent()),
+                          .forfeit = minor_units{in.forfeit()}};
+  for (auto const& unit : in.extras()) {
+    out.extras.push_back({take(known(unit).name()),
+                          take_enum(unit.category(), extra_category::seat_choice),
+                          minor_units{unit.price()}});
+  }
+  for (auto const& each : in.discounts()) {
+    out.discounts.push_back({take_enum(known(each).kind(), discount_kind::group),
+                             minor_units{each.amount()}, narrow<std::uint16_t>(each.bundle()),
+                             narrow<std::uint8_t>(each.part()),
+                             narrow<std::uint8_t>(each.parts_min())});
+  }
+  if (auto const& use = known(in.pass()); in.has_pass()) {
+    out.pass = pass_use{take(use.has_pass(), use.pass()), take(use.name()), minor_units{use.fare()},
+                        take_flag(use.takes_ride()), take_flag(use.test())};
+  }
+  return shared_offer{out};
+}
+
+card_terms take(wire::CardTerms const& in) {
+  auto const texts = [](auto const& list) {
+    auto out = std::vector<std::string>{};
+    for (auto const& each : list) {
+      out.push_back(known(each).text());
+    }
+    return out;
+  };
+  require(known(in).has_scope(), "event: a card without its scope");
+  auto const& scope = known(in.scope());
+  return {.kind = from_wire(in.kind(), product_kind::gift_card),
+          .name = take(in.name()),
+          .price = minor_units{in.price()},
+          .refundable_until = from_ms(in.refundable_until_ms()),
+          .closes_at = from_ms(in.closes_at_ms()),
+          .holder = passenger_id{in.holder()},
+          .document = document_hash{in.document()},
+          .first_day = service_day{in.first_day()},
+          .last_day = service_day{in.last_day()},
+          .rides = narrow<std::uint16_t>(in.rides()),
+          .scope = {texts(scope.kinds()), texts(scope.numbers()), texts(scope.classes()),
+                    texts(scope.stations())},
+          .refund_fee_percent = narrow<std::uint8_t>(in.refund_fee_percent()),
+          .holder_type = from_wire(in.holder_type(), passenger_type::disabled),
+          .holder_category = take(in.holder_category())};
+}
+
 held_ticket take(wire::HeldTicket const& in) {
   known(in);
   auto const& terms = known(in.terms());
@@ -111,6 +179,7 @@ held_ticket take(wire::HeldTicket const& in) {
       .public_price = minor_units{terms.public_price()},
       .rules = narrow_id<rule_set_id>(terms.rules()),
       .marks = narrow<std::uint8_t>(terms.marks()),
+      .offer = take(in.offer()),
   };
 }
 
@@ -248,7 +317,8 @@ order_reserved take(wire::OrderReserved const& in) {
                             .fee = minor_units{old.fee()},
                             .difference_fee = minor_units{old.difference_fee()},
                             .others = take(old.others()),
-                            .rebooks = take(old.rebooks())};
+                            .rebooks = take(old.rebooks()),
+                            .keeps_places = take_flag(old.keeps_places())};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
   if (in.has_promo()) {
@@ -313,6 +383,7 @@ waiting_wish take(wire::WaitingWish const& in) {
       .public_price = minor_units{in.public_price()},
       .berths = {},
       .leg = take_leg(in.has_leg(), in.leg()),
+      .discount = minor_units{in.discount()},
   };
   for (auto const& price : in.prices()) {
     out.prices.push_back(minor_units{known(price).minor()});
@@ -346,7 +417,11 @@ order_waitlisted take(wire::OrderWaitlisted const& in) {
     known(who);
     out.passengers.push_back({.passenger = passenger_id{who.passenger()},
                               .document = document_hash{who.document()},
-                              .type = from_wire(who.type(), passenger_type::disabled)});
+                              .type = from_wire(who.type(), passenger_type::disabled),
+                              .offer = take(who.offer())});
+  }
+  if (in.has_promo()) {
+    out.promo = promo_use{known(in.promo()).code(), minor_units{in.promo().discount()}};
   }
   for (auto const& wish : in.wishes()) {
     out.wishes.push_back(take(wish));
@@ -365,7 +440,8 @@ order_granted take(wire::OrderGranted const& in) {
   known(in);
   auto out = order_granted{.order = take(in.has_order(), in.order()),
                            .tickets = {},
-                           .returned = minor_units{in.returned()}};
+                           .returned = minor_units{in.returned()},
+                           .discount = minor_units{in.discount()}};
   for (auto const& ticket : in.tickets()) {
     out.tickets.push_back(take(ticket));
   }
@@ -686,7 +762,7 @@ payment_captured take(wire::PaymentCaptured const& in) {
   known(in);
   return {
       .order = take(in.has_order(), in.order()),
-      .method = from_wire(in.method(), payment_method::balance),
+      .method = from_wire(in.method(), payment_method::voucher),
       .amount = minor_units{in.amount()},
   };
 }
@@ -701,7 +777,49 @@ tickets_refunded take(wire::TicketsRefunded const& in) {
       .cause = from_wire_or_first(in.cause(), refund_cause::disruption),
       .staff = account_id{in.staff()},
       .reason = from_wire_or_first(in.reason(), waiver_reason::other),
+      .voucher = voucher_id{in.voucher()},
+      .reclaimed = minor_units{in.reclaimed()},
   };
+}
+
+event take(wire::CardChanged const& in) {
+  switch (known(in).what_case()) {
+    case wire::CardChanged::kOrdered: {
+      auto const& e = known(in.ordered());
+      require(e.has_card(), "event: an order without its card");
+      return card_ordered{take(e.has_order(), e.order()), account_id{e.account()},
+                          take_currency(e.currency()), from_ms(e.expires_at_ms()),
+                          from_wire_or_first(e.channel(), sales_channel::agency), take(e.card())};
+    }
+    case wire::CardChanged::kIssued: {
+      auto const& e = known(in.issued());
+      return card_issued{take(e.has_order(), e.order()), voucher_id{e.voucher()}};
+    }
+    case wire::CardChanged::kRefunded: {
+      auto const& e = known(in.refunded());
+      return card_refunded{take(e.has_order(), e.order()), minor_units{e.amount()},
+                           minor_units{e.fee()}, from_wire_or_first(e.cause(), refund_cause::disruption),
+                           account_id{e.staff()}, from_wire_or_first(e.reason(), waiver_reason::other),
+                           voucher_id{e.voucher()}};
+    }
+    case wire::CardChanged::kClosed:
+      return card_closed{take(true, in.closed())};
+    case wire::CardChanged::kVoucherRedeemed: {
+      auto const& e = known(in.voucher_redeemed());
+      auto const payment = take(e.has_payment(), e.payment());
+      return voucher_redeemed{take(e.has_order(), e.order()), voucher_id{e.voucher()},
+                              {payment.high, payment.low}, take_currency(e.currency()),
+                              minor_units{e.amount()}};
+    }
+    case wire::CardChanged::kVoucherAdjusted: {
+      auto const& e = known(in.voucher_adjusted());
+      return voucher_adjusted{voucher_id{e.voucher()}, take_currency(e.currency()),
+                              minor_units{e.amount()}, account_id{e.staff()}};
+    }
+    case wire::CardChanged::WHAT_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
 }
 
 departure_closed take(wire::DepartureClosed const& in) {
@@ -768,6 +886,8 @@ event take(wire::Event const& in) {
       return take(in.order_affected());
     case wire::Event::kPromoCodeDefined:
       return take(in.promo_code_defined());
+    case wire::Event::kCardChanged:
+      return take(in.card_changed());
     case wire::Event::kStudentTripsForgotten:
       return student_trips_forgotten{service_day{known(in.student_trips_forgotten()).before()}};
     case wire::Event::KIND_NOT_SET:

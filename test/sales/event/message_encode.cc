@@ -40,6 +40,67 @@ void put(wire::Result* out, recorded_result const& in) {
   out->set_refunded(in.refunded);
 }
 
+void put(wire::CodedName* out, coded_name const& in) {
+  out->set_code(in.code);
+  out->set_name_zh(in.name_zh);
+  out->set_name_en(in.name_en);
+}
+
+void put(wire::TicketOffer* out, ticket_offer const& in) {
+  if (!in.passenger.code.empty()) put(out->mutable_passenger(), in.passenger);
+  if (!in.product.code.empty()) put(out->mutable_product(), in.product);
+  out->set_counts_trips(in.counts_trips ? 1 : 0);
+  out->set_outside_contingent(in.is_outside_contingent ? 1 : 0);
+  out->set_forfeit(count(in.forfeit));
+  for (auto const& unit : in.extras) {
+    auto* const to = out->add_extras();
+    put(to->mutable_name(), unit.name);
+    to->set_category(std::to_underlying(unit.category));
+    to->set_price(count(unit.price));
+  }
+  for (auto const& discount : in.discounts) {
+    auto* const to = out->add_discounts();
+    to->set_kind(std::to_underlying(discount.kind));
+    to->set_amount(count(discount.amount));
+    to->set_bundle(discount.bundle);
+    to->set_part(discount.part);
+    to->set_parts_min(discount.parts_min);
+  }
+  if (in.pass) {
+    auto* const to = out->mutable_pass();
+    put(to->mutable_pass(), in.pass->pass);
+    put(to->mutable_name(), in.pass->name);
+    to->set_fare(count(in.pass->fare));
+    to->set_takes_ride(in.pass->takes_ride ? 1 : 0);
+    to->set_test(in.pass->is_test ? 1 : 0);
+  }
+}
+
+void put(wire::CardTerms* out, card_terms const& in) {
+  auto const put_texts = [](auto* list, std::vector<std::string> const& texts) {
+    for (auto const& text : texts) {
+      list->Add()->set_text(text);
+    }
+  };
+  out->set_kind(std::to_underlying(in.kind) + 1U);
+  put(out->mutable_name(), in.name);
+  out->set_price(count(in.price));
+  out->set_refundable_until_ms(in.refundable_until.time_since_epoch().count());
+  out->set_closes_at_ms(in.closes_at.time_since_epoch().count());
+  out->set_holder(std::to_underlying(in.holder));
+  out->set_document(std::to_underlying(in.document));
+  out->set_first_day(in.first_day.days);
+  out->set_last_day(in.last_day.days);
+  out->set_rides(in.rides);
+  put_texts(out->mutable_scope()->mutable_kinds(), in.scope.kinds);
+  put_texts(out->mutable_scope()->mutable_numbers(), in.scope.numbers);
+  put_texts(out->mutable_scope()->mutable_classes(), in.scope.classes);
+  put_texts(out->mutable_scope()->mutable_stations(), in.scope.stations);
+  out->set_refund_fee_percent(in.refund_fee_percent);
+  out->set_holder_type(to_wire<wire::PassengerType>(in.holder_type));
+  if (!in.holder_category.code.empty()) put(out->mutable_holder_category(), in.holder_category);
+}
+
 void put(wire::HeldTicket* out, held_ticket const& in) {
   out->set_passenger(std::to_underlying(in.passenger));
   out->set_document(std::to_underlying(in.document));
@@ -53,6 +114,7 @@ void put(wire::HeldTicket* out, held_ticket const& in) {
   out->set_price(count(in.price));
   out->set_coach(in.coach);
   out->set_label(in.label);
+  if (!in.offer.empty()) put(out->mutable_offer(), *in.offer);
   auto const plain = held_ticket{};
   if (in.place != plain.place || in.boards_after != plain.boards_after ||
       in.public_price != plain.public_price || in.rules != plain.rules || in.marks != plain.marks) {
@@ -149,6 +211,7 @@ void put(wire::WaitingWish* out, waiting_wish const& in) {
   out->set_boards_after(in.boards_after);
   out->set_rules(std::to_underlying(in.rules));
   out->set_public_price(count(in.public_price));
+  out->set_discount(count(in.discount));
   for (auto const& berth : in.berths) {
     auto* const part = out->add_berths();
     part->set_level(std::to_underlying(berth.level));
@@ -287,6 +350,7 @@ struct put_event {
       old->set_tickets(in.replaces->tickets.data(), in.replaces->tickets.size());
       old->set_fee(count(in.replaces->fee));
       old->set_difference_fee(count(in.replaces->difference_fee));
+      old->set_keeps_places(in.replaces->keeps_places ? 1 : 0);
       put(old->mutable_others(), in.replaces->others);
       put(old->mutable_rebooks(), in.replaces->rebooks);
     }
@@ -354,6 +418,8 @@ struct put_event {
     to->set_cause(static_cast<wire::RefundCause>(in.cause));
     to->set_staff(std::to_underlying(in.staff));
     to->set_reason(static_cast<wire::WaiverReason>(in.reason));
+    to->set_voucher(std::to_underlying(in.voucher));
+    to->set_reclaimed(count(in.reclaimed));
   }
   void operator()(tickets_changed const& in) const {
     auto* const to = out->mutable_tickets_changed();
@@ -372,11 +438,16 @@ struct put_event {
     to->set_pay_by_ms(in.pay_by.time_since_epoch().count());
     to->set_ends_at_ms(in.ends_at.time_since_epoch().count());
     to->set_deposit(count(in.deposit));
+    if (in.promo) {
+      to->mutable_promo()->set_code(in.promo->code);
+      to->mutable_promo()->set_discount(count(in.promo->discount));
+    }
     for (auto const& who : in.passengers) {
       auto* const part = to->add_passengers();
       part->set_passenger(std::to_underlying(who.passenger));
       part->set_document(std::to_underlying(who.document));
       part->set_type(to_wire<wire::PassengerType>(who.type));
+      if (!who.offer.empty()) put(part->mutable_offer(), *who.offer);
     }
     for (auto const& wish : in.wishes) {
       put(to->add_wishes(), wish);
@@ -406,6 +477,7 @@ struct put_event {
       put(to->add_tickets(), ticket);
     }
     to->set_returned(count(in.returned));
+    to->set_discount(count(in.discount));
   }
   void operator()(departure_cancelled const& in) const {
     auto* const to = out->mutable_departure_changed();
@@ -537,6 +609,48 @@ struct put_event {
   }
   void operator()(payment_restored const& in) const {
     put_archived(out->mutable_money_moved()->mutable_restored(), in.what);
+  }
+  void operator()(card_ordered const& in) const {
+    auto* const to = out->mutable_card_changed()->mutable_ordered();
+    put(to->mutable_order(), in.order);
+    to->set_account(std::to_underlying(in.account));
+    to->set_currency(std::string{in.money.text()});
+    to->set_expires_at_ms(in.expires_at.time_since_epoch().count());
+    to->set_channel(static_cast<wire::SalesChannel>(in.channel));
+    put(to->mutable_card(), in.card);
+  }
+  void operator()(card_issued const& in) const {
+    auto* const to = out->mutable_card_changed()->mutable_issued();
+    put(to->mutable_order(), in.order);
+    to->set_voucher(std::to_underlying(in.voucher));
+  }
+  void operator()(card_refunded const& in) const {
+    auto* const to = out->mutable_card_changed()->mutable_refunded();
+    put(to->mutable_order(), in.order);
+    to->set_amount(count(in.amount));
+    to->set_fee(count(in.fee));
+    to->set_cause(static_cast<wire::RefundCause>(in.cause));
+    to->set_staff(std::to_underlying(in.staff));
+    to->set_reason(static_cast<wire::WaiverReason>(in.reason));
+    to->set_voucher(std::to_underlying(in.voucher));
+  }
+  void operator()(card_closed const& in) const {
+    put(out->mutable_card_changed()->mutable_closed(), in.order);
+  }
+  void operator()(voucher_redeemed const& in) const {
+    auto* const to = out->mutable_card_changed()->mutable_voucher_redeemed();
+    put(to->mutable_order(), in.order);
+    to->set_voucher(std::to_underlying(in.voucher));
+    put(to->mutable_payment(), order_id{in.payment.high, in.payment.low});
+    to->set_currency(std::string{in.money.text()});
+    to->set_amount(count(in.amount));
+  }
+  void operator()(voucher_adjusted const& in) const {
+    auto* const to = out->mutable_card_changed()->mutable_voucher_adjusted();
+    to->set_voucher(std::to_underlying(in.voucher));
+    to->set_currency(std::string{in.money.text()});
+    to->set_amount(count(in.amount));
+    to->set_staff(std::to_underlying(in.staff));
   }
   void operator()(student_trips_forgotten const& in) const {
     out->mutable_student_trips_forgotten()->set_before(in.before.days);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sales/event/record.h"
+#include "test/sales/event/product_events.h"
 #include "test/support/seeded_rng.h"
 
 namespace chepiao::test {
@@ -397,6 +398,15 @@ class random_events {
         return payment_restored{archived()};
       case 40:
         return student_trips_forgotten{service_day{static_cast<std::int32_t>(number())}};
+      case 41:
+      case 42:
+      case 43:
+      case 44:
+      case 45:
+      case 46: {
+        auto const all = product_events().front().events;
+        return all[chance_.below(all.size())];
+      }
       default:
         return keys_forgotten{moment()};
     }

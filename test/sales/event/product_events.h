@@ -1,0 +1,73 @@
+#pragma once
+
+#include <vector>
+
+#include "sales/event/record.h"
+
+namespace chepiao::test {
+
+// Every event and field that products have added.
+inline std::vector<record> product_events() {
+  auto const at = [](int ms) { return instant{milliseconds{ms}}; };
+  auto const euro = currency{{'E', 'U', 'R'}};
+  auto const senior = coded_name{"senior", "老年", "Senior"};
+  auto const ten_trips = coded_name{"ten", "十次卡", "Ten trips"};
+  auto const offer = shared_offer{
+      {.passenger = senior,
+       .counts_trips = true,
+       .product = {"saver", "特惠", "Saver"},
+       .is_outside_contingent = true,
+       .extras = {{{"bike", "自行车", "Bicycle"}, extra_category::bicycle, minor_units{900}}},
+       .discounts = {{discount_kind::group, minor_units{150}, 300, 4, 6}},
+       .pass = pass_use{{1, 2}, ten_trips, minor_units{1800}, true, true},
+       .forfeit = minor_units{70}}};
+  auto const ticket = held_ticket{
+      .departure = {service_id{3}, service_day{4}}, .coach = "1", .label = "2A", .offer = offer};
+  auto const card = card_terms{.name = ten_trips,
+                               .price = minor_units{12'000},
+                               .refundable_until = at(7),
+                               .closes_at = at(8),
+                               .holder = passenger_id{9},
+                               .document = document_hash{10},
+                               .first_day = service_day{11},
+                               .last_day = service_day{12},
+                               .rides = 10,
+                               .scope = {{"bus"}, {"1*"}, {"seat"}, {"ALD", "CED"}},
+                               .refund_fee_percent = 5,
+                               .holder_type = passenger_type::child,
+                               .holder_category = senior};
+  auto const voucher = voucher_id{0xABCDEF02};
+  return {record{
+      .at = at(5),
+      .identity = {},
+      .result = {},
+      .events = {
+          order_reserved{
+              .order = {3, 4},
+              .money = euro,
+              .tickets = {ticket},
+              .replaces = exchange{.order = {5, 6}, .tickets = {0}, .keeps_places = true}},
+          payment_captured{.order = {3, 4}, .method = payment_method::voucher},
+          tickets_refunded{
+              .order = {3, 4}, .tickets = {0}, .voucher = voucher, .reclaimed = minor_units{2}},
+          order_waitlisted{
+              .order = {7, 8},
+              .money = euro,
+              .passengers = {{.offer = offer}},
+              .wishes = {{.departure = ticket.departure, .prices = {}, .discount = minor_units{3}}},
+              .promo = promo_use{"TEN", minor_units{3}}},
+          order_granted{.order = {7, 8}, .tickets = {ticket}, .discount = minor_units{3}},
+          card_ordered{{1, 2}, account_id{7}, euro, at(6), sales_channel::counter, card},
+          card_issued{{1, 2}, voucher},
+          card_refunded{{1, 2},
+                        minor_units{90},
+                        minor_units{10},
+                        refund_cause::waived,
+                        account_id{8},
+                        waiver_reason::strike,
+                        voucher},
+          card_closed{{1, 2}}, voucher_redeemed{{3, 4}, voucher, {9, 9}, euro, minor_units{40}},
+          voucher_adjusted{voucher, euro, minor_units{-50}, account_id{8}}}}};
+}
+
+}  // namespace chepiao::test
