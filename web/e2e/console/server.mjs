@@ -27,7 +27,7 @@ async function serveLivePages(viteUrl, port) {
 }
 
 // `empty` starts it as a newcomer does. Otherwise it has the demo accounts, and the timetable in the folder `feed`.
-export async function startServer({ empty = false, flags = [], feed = fileURLToPath(new URL(`../../../${feed}`, import.meta.url)) } = {}) {
+export async function startServer({ empty = false, flags = [], feed = fileURLToPath(new URL('../../../demo', import.meta.url)) } = {}) {
   const folder = newFolder('console')
   const data = join(folder, 'data')
   const server = new Server(data)
