@@ -77,7 +77,7 @@ operations:
       - name: sort
         in: query
         required: false
-        description: The sort order; ties go to the earlier departure. Price is that of the cheapest class with seats on each leg, and journeys
+        description: The sort order; ties go to the earlier departure. Price is that of the cheapest class and fare left on each leg, and journeys
           without one come last.
         schema: {type: string, enum: [departure, arrival, duration, price, changes], default: departure}
         example: arrival
@@ -91,8 +91,13 @@ operations:
         in: query
         required: false
         description: The number of passengers without lap infants, up to the limit for one order.
-        schema: {type: integer, minimum: 1, maximum: 16, default: 1}
+        schema: {type: integer, minimum: 1, maximum: 64, default: 1}
         example: 2
+      - name: channel
+        in: query
+        required: false
+        description: Who sells. Some fares are not sold through every channel.
+        schema: {type: string, enum: [web, counter, agency], default: web}
       - name: child_prices
         in: query
         required: false
@@ -181,7 +186,7 @@ operations:
     route: GET /api/v1/lowest-fares
     tag: search
     summary: Get the lowest fare on each day of a range
-    description: "The current price for one adult, from the journeys that `/journeys` finds with the same parameters: every direct train, and
+    description: "The current price of the cheapest fare that is left, for one adult, from the journeys that `/journeys` finds with the same parameters: every direct train, and
       with `changes` the journeys found with `only_available`. A class counts if it has room for all `passengers`; on a direct train that
       includes standing places. The first day and the places are refused as by `/journeys`. Later days beyond the presale window are
       `not_on_sale_yet`."
@@ -204,6 +209,11 @@ operations:
         required: true
         description: "The first day: a local date of departure, or of arrival with `arrive_by`."
         schema: {type: string, format: date}
+      - name: channel
+        in: query
+        required: false
+        description: Who sells. Some fares are not sold through every channel.
+        schema: {type: string, enum: [web, counter, agency], default: web}
       - name: days
         in: query
         required: false
@@ -220,7 +230,7 @@ operations:
         in: query
         required: false
         description: The number of passengers, up to the limit for one order.
-        schema: {type: integer, minimum: 1, maximum: 16, default: 1}
+        schema: {type: integer, minimum: 1, maximum: 64, default: 1}
         example: 2
       - name: depart_after
         in: query
@@ -291,6 +301,16 @@ operations:
         required: false
         description: Up to 64 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets.
         schema: {type: string}
+      - name: non_refundable
+        in: query
+        required: false
+        description: The `non_refundable` amounts of sold tickets, in the order of `prices`. No ticket's fee is less.
+        schema: {type: string}
+      - name: product
+        in: query
+        required: false
+        description: "The code of a fare or a pass. Default: the default fare. For a sold ticket, that of its `product` or `pass`, or else `standard`."
+        schema: {type: string, x-max-bytes: 64}
       - name: sold_at
         in: query
         required: false
@@ -543,6 +563,7 @@ schemas:
       price: {$ref: Money}
       child_price: {$ref: Money, description: As in ClassOffer.}
       classes: {type: array, items: {type: string}, description: "The class of each leg, in order of travel.", minItems: 1}
+      products: {type: array, items: {type: string}, description: "The fare of each leg, if the operator sells more than one."}
 
   Journey:
     type: object
@@ -560,8 +581,8 @@ schemas:
       classes:
         type: array
         items: {$ref: ClassOffer}
-        description: "Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats and the sum of the prices; may
-          be none."
+        description: "Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats, the fares that all of them
+          have, and the sum of the prices less what transfer fares take off; may be none. Return and group discounts are only in an order's quote."
       fares_assumed: {type: boolean, description: "The feed had no fares: prices come from a table of ours."}
       formation_assumed: {type: boolean, description: "The feed named no coaches: they were chosen by the kind of service."}
 
@@ -824,7 +845,7 @@ schemas:
         type: array
         items: {$ref: ProductKind}
         description: The kinds of product in `/products` beyond the default fare. Empty for an operator with one fare.
-      vouchers: {type: boolean, description: "Whether the shop should offer to pay with a voucher: gift cards are on sale, or vouchers have a balance."}
+      vouchers: {type: boolean, description: "Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or a gift card is on sale."}
 
   Translation:
     type: object
@@ -954,3 +975,4 @@ schemas:
         description: "The first of these that applies to a journey of the day. `not_bookable`: sales are closed or there is no fare. `no_service`:
           nothing runs, or everything has left or is cancelled."
       price: {oneOf: [{$ref: Money}, {type: "null"}], description: For one adult. Null unless `status` is `available`.}
+      product: {type: string, description: "The fare with this price, if the operator sells more than one and all legs have the same."}

@@ -1,5 +1,6 @@
 #include "catalog/fare/after_sale_periods.h"
 
+#include <algorithm>
 #include <chrono>
 #include <set>
 
@@ -8,15 +9,18 @@
 namespace chepiao {
 namespace {
 
-// The last millisecond of each stretch of time in which no rule changes its answer. Moments that
-// turn out to change nothing are merged away by the caller.
-std::set<instant> possible_deadlines(after_sale_rules const& rules, ticket_terms const& ticket) {
+// Visits the last millisecond of each stretch of time in which no rule changes its answer, in any
+// order. Some of these moments turn out to change nothing.
+template <typename Visit>
+void visit_deadlines(after_sale_rules const& rules, ticket_terms const& ticket, Visit visit) {
   constexpr auto kTick = milliseconds{1};
-  auto out = std::set<instant>{ticket.departs - kTick, ticket.travel_day_ends - kTick};
+  visit(ticket.departs - kTick);
+  visit(ticket.travel_day_ends - kTick);
   auto const add_lead_time = [&](lead_time const& lead) {
     auto const days = std::chrono::days{lead.days};
-    out.insert({ticket.departs - days - lead.time, ticket.departs - lead.time,
-                ticket.travel_day_ends - days - kTick});
+    visit(ticket.departs - days - lead.time);
+    visit(ticket.departs - lead.time);
+    visit(ticket.travel_day_ends - days - kTick);
   };
   for (auto const& tier : rules.refund.tiers) {
     add_lead_time(tier.at_least);
@@ -26,12 +30,11 @@ std::set<instant> possible_deadlines(after_sale_rules const& rules, ticket_terms
   }
   add_lead_time(rules.change.destination_at_least);
   for (auto const* const last : {&rules.refund.until, &rules.change.until}) {
-    out.insert(ticket.departs - last->before);
+    visit(ticket.departs - last->before);
     for (auto const& exception : last->exceptions) {
-      out.insert(ticket.departs - exception.before);
+      visit(ticket.departs - exception.before);
     }
   }
-  return out;
 }
 
 std::optional<std::int32_t> refund_percent_at(after_sale_rules const& rules,
@@ -51,6 +54,11 @@ std::optional<change_fee_rate> change_rate_at(after_sale_rules const& rules,
   return tier->percent == 0 ? change_fee_rate{} : change_fee_rate{tier->percent, tier->base};
 }
 
+after_sale_cost cost_of_rate(std::optional<change_fee_rate> const& rate) {
+  if (!rate) return after_sale_cost::impossible;
+  return rate->percent == 0 ? after_sale_cost::free : after_sale_cost::fee;
+}
+
 }  // namespace
 
 after_sale_periods periods_of(after_sale_rules const& rules,
@@ -61,8 +69,11 @@ after_sale_periods periods_of(after_sale_rules const& rules,
   auto elsewhere = ticket;
   elsewhere.to = ticket.from;
 
+  auto deadlines = std::set<instant>{};
+  visit_deadlines(rules, ticket, [&](instant at) { deadlines.insert(at); });
+
   auto out = after_sale_periods{};
-  for (auto const at : possible_deadlines(rules, ticket)) {
+  for (auto const at : deadlines) {
     if (at < now) continue;
     if (auto const percent = refund_percent_at(rules, ticket, at)) {
       if (!out.refunds.empty() && out.refunds.back().percent == *percent) {
@@ -86,6 +97,24 @@ after_sale_periods periods_of(after_sale_rules const& rules,
   if (!out.changes.empty() && !out.changes.back().not_later && !out.changes.back().later) {
     out.changes.pop_back();
   }
+  return out;
+}
+
+after_sale_summary summary_of(after_sale_rules const& rules,
+                              ticket_terms const& ticket,
+                              instant now) {
+  auto const percent = refund_percent_at(rules, ticket, now).value_or(100);
+  auto out = after_sale_summary{.refund = percent == 0    ? after_sale_cost::free
+                                          : percent < 100 ? after_sale_cost::fee
+                                                          : after_sale_cost::impossible,
+                                .change = cost_of_rate(change_rate_at(rules, ticket, ticket, now))};
+  if (out.change != after_sale_cost::free) {
+    auto next_day = ticket;
+    next_day.travel_day = ticket.travel_day + 1;
+    out.change = std::min(out.change, cost_of_rate(change_rate_at(rules, ticket, next_day, now)));
+  }
+  visit_deadlines(rules, ticket,
+                  [&](instant at) { out.until = at < now ? out.until : std::min(out.until, at); });
   return out;
 }
 

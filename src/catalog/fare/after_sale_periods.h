@@ -39,4 +39,15 @@ struct after_sale_periods {
 
 after_sale_periods periods_of(after_sale_rules const&, ticket_terms const&, instant now);
 
+enum class after_sale_cost : std::uint8_t { free, fee, impossible };
+
+// What a refund, and the cheaper of the two kinds of change, cost at one moment.
+struct after_sale_summary {
+  after_sale_cost refund{};
+  after_sale_cost change{};
+  instant until = instant::max();  // inclusive: it is the same at least until then
+};
+
+after_sale_summary summary_of(after_sale_rules const&, ticket_terms const&, instant now);
+
 }  // namespace chepiao

@@ -98,11 +98,9 @@ void note_routes_without_fare(area_tables const& made, gtfs_fare_job const& job)
 }
 
 void note_transfer_fares(gtfs_input const& input) {
-  for (auto const* const table : {"fare_leg_join_rules.txt", "fare_transfer_rules.txt"}) {
-    if (has_rows(input, table)) {
-      input.report().note({input.file_of(table), 0, "transfer_fares_not_applied",
-                           "each leg of a journey is charged its own fare"});
-    }
+  if (has_rows(input, "fare_leg_join_rules.txt")) {
+    input.report().note({input.file_of("fare_leg_join_rules.txt"), 0, "transfer_fares_not_applied",
+                         "legs are not joined into one, so each is charged its own fare"});
   }
 }
 

@@ -1,8 +1,10 @@
+#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "catalog/fare/gtfs_fare_tables.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
@@ -60,6 +62,7 @@ class v1_reader {
     gtfs_price price;
     std::optional<std::uint32_t> agency;  // none: any
     std::uint32_t line = 0;
+    std::optional<transfer_fare> transfer{};          // without its groups; none: no transfers
     bool ruled = false;                               // also by rules that were rejected
     std::map<scope, std::set<std::int32_t>> rules{};  // with their contains_id zones
     bool lost_zone = false;                           // a rule with a contains_id was rejected
@@ -76,6 +79,8 @@ class v1_reader {
     auto const at = gtfs_price_columns{table.required("fare_id"), table.required("price"),
                                        table.optional("currency_type")};
     auto const agency = table.optional("agency_id");
+    auto const transfers = table.optional("transfers");
+    auto const duration = table.optional("transfer_duration");
     auto const leave_out = std::function<void()>{[&] { left_out_.emplace(table[at.id]); }};
     // With one agency, every fare is its own.
     auto const by_agency = feed_.agencies.size() > 1;
@@ -92,10 +97,44 @@ class v1_reader {
         table.reject("orphan_agency", table.problem(agency, "is not in agency.txt"));
         leave_out();
       } else {
-        table.add_row(fares_, at.id, fare{std::string{table[at.id]}, *price, owner, table.line()},
+        table.add_row(fares_, at.id,
+                      fare{std::string{table[at.id]}, *price, owner, table.line(),
+                           transfer_in(table, transfers, duration)},
                       "duplicate_fare");
       }
     }
+  }
+
+  // An empty value means any number of transfers. Without the column, or with a value that cannot
+  // be read, the fare still sells, but for one leg.
+  static std::optional<transfer_fare> transfer_in(gtfs_table const& table,
+                                                  gtfs_table::column transfers,
+                                                  gtfs_table::column duration) {
+    auto const limit_in = [&](gtfs_table::column column) {
+      return table[column].empty()
+                 ? -1
+                 : std::max(parse_integer<std::int32_t>(table[column]).value_or(0), 0);
+    };
+    auto const made = transfer_fare{.count_max = limit_in(transfers),
+                                    .duration_max_s = limit_in(duration),
+                                    .measured = transfer_fare::clock::departure_to_departure};
+    auto const is_allowed = transfers && made.count_max != 0 && made.duration_max_s != 0;
+    return is_allowed ? std::optional{made} : std::nullopt;
+  }
+
+  // The leg group of a fare that covers further legs at the same fare, or -1. One that leads from
+  // zone to zone says nothing about a journey that goes on to a third.
+  std::int32_t add_transfer(fare const& each) {
+    auto const leaves_zone = [](auto const& rule) {
+      return rule.first.from != rule.first.to || !rule.second.empty();
+    };
+    if (!each.transfer || std::ranges::any_of(each.rules, leaves_zone)) {
+      return -1;
+    }
+    auto& made = job_.made.transfers.emplace_back(*each.transfer);
+    made.from_group = made.to_group = static_cast<std::int32_t>(job_.made.leg_groups.size());
+    job_.made.leg_groups.push_back(each.id);
+    return made.from_group;
   }
 
   void read_rules(gtfs_table& table) {
@@ -179,6 +218,7 @@ class v1_reader {
         }
       }
     }
+    auto const leg_group = add_transfer(each);
     auto of_any_agency = false;
     for (auto const& [rule, zones] : rules) {
       if (restricting.contains(rule)) {
@@ -190,6 +230,7 @@ class v1_reader {
       made.network = network_of(rule.route, each.agency);
       made.place_class = each.price.place_class;
       made.passenger = each.price.passenger;
+      made.leg_group = leg_group;
       made.amount = each.price.amount;
       made.through.assign(zones.begin(), zones.end());
       of_any_agency = of_any_agency || made.network == kAnyArea;

@@ -1,6 +1,7 @@
 #include "catalog/fare/rulebook.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -13,7 +14,7 @@
 namespace chepiao {
 namespace {
 
-bool fits_one(std::vector<std::string> const& patterns, std::vector<std::string> const& texts) {
+bool fits_one(std::vector<std::string> const& patterns, std::span<std::string const> texts) {
   return patterns.empty() || std::ranges::any_of(patterns, [&](std::string const& pattern) {
            return std::ranges::any_of(
                texts, [&](std::string const& text) { return fits_pattern(pattern, text); });
@@ -69,7 +70,7 @@ after_sale_rules const& rulebook::choose(service const& s,
   auto const fits = [&](after_sale_rules const& set) {
     auto const& wanted = set.selector;
     return covers(set.sold, sale_day) && (wanted.channel.empty() || wanted.channel == channel) &&
-           fits_one(wanted.kinds, {s.kind}) && fits_one(wanted.numbers, s.numbers) &&
+           fits_one(wanted.kinds, {&s.kind, 1}) && fits_one(wanted.numbers, s.numbers) &&
            fits_stations(wanted, from, to);
   };
   for (auto const& set : sets) {

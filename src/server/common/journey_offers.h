@@ -5,7 +5,6 @@
 #include <optional>
 #include <vector>
 
-#include "catalog/fare/tariff.h"
 #include "catalog/routing/planner.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/money.h"
@@ -21,22 +20,23 @@ struct leg_offer {
   live_status status{};
   std::vector<class_offer> classes;     // as the formation has them
   std::optional<std::size_t> cheapest;  // of those with a fare and seats for the party
+  product const* cheapest_fare = nullptr;  // in that class
 };
 
-// A journey with what it costs now.
+// A journey with what it costs now. Its own prices are after transfer fares, those of its legs
+// before.
 struct journey_offer {
   planned_journey way;
   std::vector<leg_offer> legs;
-  // Of one adult who takes the cheapest class of each leg; none when a leg has no class left.
+  // Of one adult who takes the cheapest class and fare of each leg; none when a leg has no class left.
   std::optional<minor_units> price;
   std::optional<minor_units> child_price{};  // in the same classes; only on request
-
-  // What can be taken on all legs: the fewest seats, and the sum of the prices.
-  std::vector<class_offer> through_classes() const;
+  // What can be taken on all legs: the fewest seats, and the prices together.
+  std::vector<class_offer> classes{};
 };
 
 std::vector<journey_offer> offers_of(live_places const&,
-                                     tariff const&,
+                                     fare_lister const&,
                                      availability const&,
                                      std::vector<planned_journey>,
                                      std::uint16_t passengers,

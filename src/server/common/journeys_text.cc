@@ -12,13 +12,14 @@
 #include "sales/availability/live_fare.h"
 #include "sales/availability/live_places.h"
 #include "server/common/dated_answer.h"
+#include "server/common/fare_offers.h"
 #include "server/common/leg_text.h"
 #include "server/common/place_counts_text.h"
 
 namespace chepiao::api {
 namespace {
 
-constexpr std::size_t kBytesPerJourney = 960;
+constexpr std::size_t kBytesPerJourney = 1'280;
 
 // One journey with what its pieces need, so that each is looked up once.
 struct offer {
@@ -32,9 +33,14 @@ struct offer {
 struct repeated {
   local_offsets offsets;
   sale_start start;
-  instant now{};
+  live_places places;
+  fare_lister fares;
   service_day day{};
   std::string day_text = to_compact_text(day);
+  instant terms_until = instant::max();  // inclusive
+  // Kept only for their memory.
+  std::vector<fare_offer> fares_of_ride{};
+  std::vector<fare_offer> fares_of_class{};
 
   std::string_view text_of(service_day other) {
     if (other != day) {
@@ -45,20 +51,29 @@ struct repeated {
   }
 };
 
-void append_classes(std::string& out, journeys_text const& with, offer const& o, instant now) {
+void append_classes(std::string& out, journeys_text const& with, offer const& o, repeated& shared) {
+  auto const& schedule = with.catalog.schedule();
   auto first = true;
-  auto const places = live_places{with.schedule, with.limits, with.quotas, now}.of(
-      o.run, o.way.departure, o.counts);
+  auto const places = shared.places.of(o.run, o.way.departure, o.counts);
+  shared.fares.of_ride(o.run, o.way, o.counts, shared.fares_of_ride);
+  for (auto const& each : shared.fares_of_ride) {
+    shared.terms_until = std::min(shared.terms_until, each.terms.until);
+  }
   for (auto const& each : o.coaches.classes) {
     out += first ? "{" : ",{";
     first = false;
     out += with.names.place_class(each.place_class);
     out += ',';
-    auto const fare = live_fare(with.prices, with.schedule, o.run, o.way, each, o.counts, now);
+    auto const fare =
+        live_fare(with.catalog.prices(), schedule, o.run, o.way, each, o.counts, shared.places.now);
     append_places(out, places, o.run, each, o.way.from, o.way.to);
     out += ",\"price\":";
     if (fare) {
-      append_money(out, fare->to_pay, with.schedule.money);
+      append_money(out, shared.fares.default_price(fare->to_pay), schedule.money);
+      shared.fares.of_class(shared.fares_of_ride,
+                            {schedule, o.run, o.way.from, o.way.to, each.place_class}, fare->to_pay,
+                            std::nullopt, shared.fares_of_class);
+      append_fares(out, shared.fares_of_class, schedule.money);
     } else {
       out += "null";
     }
@@ -73,9 +88,9 @@ void append_journey(std::string& out, journeys_text const& with, offer const& o,
   out += "}],\"duration_minutes\":";
   append_number(out, minutes_between(o.way.departs, o.way.arrives));
   out += ",\"classes\":[";
-  append_classes(out, with, o, shared.now);
+  append_classes(out, with, o, shared);
   out += "],\"fares_assumed\":";
-  out += json_bool(with.prices.assumed);
+  out += json_bool(with.catalog.prices().assumed);
   out += ",\"formation_assumed\":";
   out += json_bool(o.coaches.assumed);
   out += '}';
@@ -87,13 +102,17 @@ search_answer append_journeys(std::string& out,
                               std::vector<direct_journey> const& ways,
                               service_day date,
                               instant now) {
-  auto shared = repeated{.offsets = local_offsets{with.schedule},
-                         .start = sale_start{with.schedule, with.limits, now},
-                         .now = now,
+  auto const& schedule = with.catalog.schedule();
+  auto const& limits = with.catalog.limits;
+  auto const* const quotas = with.catalog.quotas.get();
+  auto shared = repeated{.offsets = local_offsets{schedule},
+                         .start = sale_start{schedule, limits, now},
+                         .places = {schedule, limits, quotas, now},
+                         .fares = fare_lister{with.catalog, now},
                          .day = date};
   auto spans = std::vector<search_answer::journey_span>{};
   spans.reserve(ways.size());
-  auto answer = dated_answer{with.schedule, with.limits, with.seats, with.quotas, now}.over(
+  auto answer = dated_answer{schedule, limits, with.seats, quotas, now}.over(
       ways,
       [&](direct_journey const& way, service const& run, free_counts const* counts, auto const&) {
         out += spans.empty() ? "" : ",";
@@ -102,13 +121,16 @@ search_answer append_journeys(std::string& out,
                        {.way = way,
                         .run = run,
                         .counts = counts,
-                        .coaches = coaches_run(with.schedule, run, counts)},
+                        .coaches = coaches_run(schedule, run, counts)},
                        shared);
         spans.push_back({.way = way,
                          .begin = static_cast<std::uint32_t>(begin),
                          .size = static_cast<std::uint32_t>(out.size() - begin)});
       });
   answer.journeys = std::move(spans);
+  if (shared.terms_until < answer.until) {
+    answer.until = shared.terms_until + milliseconds{1};
+  }
   return answer;
 }
 

@@ -2,14 +2,11 @@
 
 #include <vector>
 
-#include "catalog/fare/tariff.h"
 #include "catalog/timetable/search.h"
-#include "catalog/timetable/timetable.h"
 #include "platform/base/instant.h"
 #include "platform/base/service_day.h"
-#include "sales/command/sale_limits.h"
 #include "sales/inventory/availability.h"
-#include "sales/quota/quota_policies.h"
+#include "sales/live_catalog/catalog_snapshot.h"
 #include "server/common/search_answers.h"
 #include "server/common/wire_names.h"
 
@@ -17,12 +14,9 @@ namespace chepiao::api {
 
 // What the answer to a search is made from.
 struct journeys_text {
-  timetable const& schedule;
-  tariff const& prices;
-  sale_limits const& limits;
+  catalog_snapshot const& catalog;
   wire_names const& names;
   availability const& seats;
-  quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
 
   // {"date":...,"journeys":[...]}: those of the ways, which are in order of departure, that have
   // not left, with what it takes to know how long that is so.

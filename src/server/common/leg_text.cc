@@ -8,6 +8,16 @@
 
 namespace chepiao::api {
 
+fare_offer const* class_offer::cheapest_fare(int adults) const {
+  auto const* best = static_cast<fare_offer const*>(nullptr);
+  for (auto const& each : fares) {
+    if (each.is_left_for(adults) && (best == nullptr || each.price < best->price)) {
+      best = &each;
+    }
+  }
+  return best;
+}
+
 class_offer offer_of(tariff const& prices,
                      service const& run,
                      direct_journey const& way,
@@ -42,6 +52,7 @@ void append_offer(std::string& out,
     out += "null";
   }
   append_child_price(out, offer.child_price, money);
+  append_fares(out, offer.fares, money);
   out += '}';
 }
 

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/local_offsets.h"
@@ -14,6 +15,7 @@
 #include "sales/availability/live_status.h"
 #include "sales/availability/place_counts.h"
 #include "sales/availability/sale_start.h"
+#include "server/common/fare_offers.h"
 #include "server/common/wire_names.h"
 
 // What answers to searches say about one leg.
@@ -27,12 +29,17 @@ struct class_offer {
   std::optional<minor_units> price;  // none: no fare, so that it cannot be bought
   std::optional<std::uint16_t> standing = std::nullopt;  // none: the class lets nobody stand
   std::optional<minor_units> child_price = std::nullopt;  // only on request
+  std::vector<fare_offer> fares = {};
+
+  // The cheapest fare that is left for so many adults; null if there is none.
+  fare_offer const* cheapest_fare(int adults) const;
 };
 
 inline std::int64_t minutes_between(instant from, instant to) {
   return std::chrono::duration_cast<std::chrono::minutes>(to - from).count();
 }
 
+// At the standard fare, and without `fares`.
 class_offer offer_of(tariff const&,
                      service const&,
                      direct_journey const&,

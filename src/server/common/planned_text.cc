@@ -10,7 +10,7 @@
 namespace chepiao::api {
 namespace {
 
-constexpr std::size_t kBytesPerPlan = 3'000;
+constexpr std::size_t kBytesPerPlan = 4'000;
 
 struct writer {
   planned_text const& with;
@@ -85,6 +85,13 @@ struct writer {
       auto const of = leg.classes[*leg.cheapest].place_class;
       append_quoted(out, with.schedule.place_classes[std::to_underlying(of)].code);
     }
+    if (with.has_fare_choice) {
+      out += "],\"products\":[";
+      for (auto const& leg : j.legs) {
+        comma();
+        append_quoted(out, leg.cheapest_fare->name.code);
+      }
+    }
     out += "]}";
   }
 
@@ -96,7 +103,7 @@ struct writer {
     changes(j);
     cheapest(j);
     out += ",\"classes\":";
-    classes(j.through_classes());
+    classes(j.classes);
     out += ",\"fares_assumed\":";
     out += json_bool(with.fares_assumed);
     out += ",\"formation_assumed\":";

@@ -17,6 +17,7 @@ struct planned_text {
   wire_names const& names;
   sale_start const& start;
   bool fares_assumed = false;
+  bool has_fare_choice = false;
 
   // {"date":...,"journeys":[...],"more":false}: the offers in their order; `more` when there are
   // others.

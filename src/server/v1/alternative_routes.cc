@@ -121,7 +121,7 @@ class alternative_search {
         std::chrono::floor<std::chrono::days>(local.time_since_epoch()).count())};
     for (auto later = 0; later < (criteria_.date ? 1 : 2); ++later) {
       question.date = criteria_.date.value_or(own_day) + later;
-      for (auto const& offer : offers_of(places_, c.catalog.prices(), c.inventory.seats(),
+      for (auto const& offer : offers_of(places_, fare_lister{c.catalog, now_}, c.inventory.seats(),
                                          ways_for(question), seats_)) {
         add(leg, offer);
       }

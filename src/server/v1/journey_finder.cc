@@ -37,6 +37,7 @@ journey_finder::journey_finder(public_context const& c, journey_wish const& crit
       live_{c.schedule, c.catalog.limits, c.inventory.seats()},
       start_{c.schedule, c.catalog.limits, now},
       places_{c.schedule, c.catalog.limits, c.catalog.quotas.get(), now},
+      fares_{c.catalog, now, criteria.channel},
       filter_{leg_filter_of(c, criteria, start_, places_)},
       offsets_{c.schedule} {}
 
@@ -76,8 +77,8 @@ std::vector<direct_journey> journey_finder::direct_trains_seen() const {
 }
 
 std::vector<journey_offer> journey_finder::offers(std::vector<planned_journey> journeys) const {
-  return offers_of(places_, context_.catalog.prices(), context_.inventory.seats(),
-                   std::move(journeys), criteria_.passengers, criteria_.child_prices);
+  return offers_of(places_, fares_, context_.inventory.seats(), std::move(journeys),
+                   criteria_.passengers, criteria_.child_prices);
 }
 
 std::vector<planned_journey> journey_finder::gather(service_day day,

@@ -34,6 +34,7 @@ class journey_finder {
   // The journeys with their current prices and counts.
   std::vector<journey_offer> offers(std::vector<planned_journey>) const;
   sale_start const& start() const { return start_; }
+  fare_lister const& fares() const { return fares_; }
 
  private:
   using journeys_by_day = std::map<service_day, std::vector<planned_journey>>;
@@ -54,6 +55,7 @@ class journey_finder {
   live_timetable live_;
   sale_start start_;
   live_places places_;
+  fare_lister fares_;
   leg_filter filter_;  // refers to start_ and places_
   local_offsets offsets_;
   journeys_by_day direct_;

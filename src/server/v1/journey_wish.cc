@@ -23,6 +23,9 @@ constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order
     {"changes", journey_order::changes},
 });
 
+constexpr auto kSearchChannels = std::to_array<std::pair<std::string_view, std::string_view>>(
+    {{"web", "web"}, {"counter", "counter"}, {"agency", "agency"}});
+
 constexpr auto kYesNo =
     std::to_array<std::pair<std::string_view, bool>>({{"true", true}, {"false", false}});
 
@@ -97,6 +100,7 @@ result<journey_wish> read_wish(public_context const& c, instant now) {
   out.order = TRY(one_of(c.request, "sort", kOrders, journey_order::departure));
   out.only_available = TRY(one_of(c.request, "only_available", kYesNo, false));
   out.child_prices = TRY(one_of(c.request, "child_prices", kYesNo, false));
+  out.channel = TRY(one_of(c.request, "channel", kSearchChannels, out.channel));
   auto const most =
       static_cast<std::size_t>(std::max(c.catalog.limits.passengers_per_order_max, 1));
   out.passengers = static_cast<std::uint16_t>(
@@ -118,7 +122,7 @@ api_error search_error(public_context const& c, refusal const& why) {
 bool wishes_more(http::request const& request) {
   return std::ranges::any_of(
       std::array{"changes", "sort", "only_available", "passengers", "depart_after", "arrive_by",
-                 "not_before", "child_prices"},
+                 "not_before", "child_prices", "channel"},
       [&](char const* name) { return request.query_value(name).has_value(); });
 }
 

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -36,6 +37,7 @@ struct journey_wish {
   std::optional<std::chrono::minutes> arrive_by;
   instant not_before{};
   bool child_prices = false;
+  std::string_view channel = "web";  // whose fares are listed
 };
 
 // Most that anybody may ask for.

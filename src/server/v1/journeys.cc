@@ -71,8 +71,7 @@ result<http::response> direct_search_response(public_context const& c) {
   auto const now = c.time.now();
   auto const accepts_gzip = http::accepts_gzip(c.request);
   auto question = question_of(c.request, accepts_gzip);
-  auto const text = journeys_text{c.schedule,      c.catalog.prices(),  c.catalog.limits,
-                                  c.version.names, c.inventory.seats(), c.catalog.quotas.get()};
+  auto const text = journeys_text{c.catalog, c.version.names, c.inventory.seats()};
   auto found = answers.find_unchecked(question, now);
   if (!found || !found->has_current_delays(c.inventory.seats())) {
     auto const places = TRY(read_journey_places(c, now));
@@ -135,7 +134,8 @@ result<http::response> planned_search_response(public_context const& c, journey_
   auto const text = planned_text{.schedule = c.schedule,
                                  .names = c.version.names,
                                  .start = finder.start(),
-                                 .fares_assumed = c.catalog.prices().assumed};
+                                 .fares_assumed = c.catalog.prices().assumed,
+                                 .has_fare_choice = finder.fares().has_choice()};
   return private_json(200, text(shown, day, more));
 }
 

@@ -46,11 +46,13 @@ constexpr auto kFareStatusNames = std::to_array<std::string_view>(
 struct lowest_fare {
   fare_status status = fare_status::no_service;
   std::optional<minor_units> price = std::nullopt;  // when available
+  product const* fare = nullptr;                    // of that price, if all its legs have one fare
 
   void merge(lowest_fare const& other) {
     status = std::max(status, other.status);
     if (other.price && (!price || count(*other.price) < count(*price))) {
       price = other.price;
+      fare = other.fare;
     }
   }
 };
@@ -59,8 +61,9 @@ struct lowest_fare {
 lowest_fare lowest_fare_of_train(leg_offer const& train, std::uint16_t passengers) {
   auto out = lowest_fare{.status = fare_status::sold_out};
   for (auto const& each : train.classes) {
-    if (each.price && each.available + each.standing.value_or(0) >= passengers) {
-      out.merge({.status = fare_status::available, .price = each.price});
+    auto const* const fare = each.cheapest_fare(passengers);
+    if (fare != nullptr && each.available + each.standing.value_or(0) >= passengers) {
+      out.merge({.status = fare_status::available, .price = fare->price, .fare = fare->fare});
     }
   }
   return out;
@@ -89,8 +92,12 @@ lowest_fare lowest_fare_of(journey_offer const& offer,
   if (offer.legs.size() == 1) {
     return lowest_fare_of_train(offer.legs.front(), passengers);
   }
+  auto const* const fare = offer.legs.front().cheapest_fare;
+  auto const is_one_fare = std::ranges::all_of(
+      offer.legs, [fare](leg_offer const& leg) { return leg.cheapest_fare == fare; });
   return {.status = offer.price ? fare_status::available : fare_status::sold_out,
-          .price = offer.price};
+          .price = offer.price,
+          .fare = is_one_fare ? fare : nullptr};
 }
 
 journey_wish with_only_available(journey_wish criteria, bool only_available) {
@@ -108,6 +115,7 @@ class fare_search {
         bookable_{c, bookable_criteria_, now} {}
 
   journey_places const& places() const { return any_criteria_.places; }
+  bool has_fare_choice() const { return any_.fares().has_choice(); }
 
   // All that can affect these days: a new delay may bring one within `arrive_by`.
   std::vector<direct_journey> direct_trains(service_day first, int days) {
@@ -165,6 +173,10 @@ std::string lowest_fares_text(fare_search& search,
     } else {
       out += "null";
     }
+    if (fare.fare != nullptr && search.has_fare_choice()) {
+      out += R"(,"product":)";
+      append_quoted(out, fare.fare->name.code);
+    }
     out += '}';
   }
   out += "]}";
@@ -178,10 +190,10 @@ std::optional<std::string> fares_cache_key(journey_wish const& criteria, int day
     return std::nullopt;
   }
   auto const unset = std::chrono::minutes{-1};
-  auto key = fmt::format("fares/{}/{}/{}/{}/{}/{}", to_text(criteria.places.day), days,
-                         criteria.passengers, criteria.depart_after.value_or(unset).count(),
-                         criteria.arrive_by.value_or(unset).count(),
-                         criteria.not_before.time_since_epoch().count());
+  auto key = fmt::format(
+      "fares/{}/{}/{}/{}/{}/{}/{}", criteria.channel, to_text(criteria.places.day), days,
+      criteria.passengers, criteria.depart_after.value_or(unset).count(),
+      criteria.arrive_by.value_or(unset).count(), criteria.not_before.time_since_epoch().count());
   for (auto const* const stations : {&criteria.places.from, &criteria.places.to}) {
     key += '/';
     for (auto const station : *stations) {

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "catalog/fare/passenger_types.h"
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/place_index.h"
@@ -11,11 +12,13 @@
 #include "identity/accounts/document.h"
 #include "platform/base/currency_digits.h"
 #include "retail/payment/payment_counter.h"
+#include "server/common/fare_offers.h"
 #include "server/common/payment_names.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
 #include "server/endpoint/place_suggestions.h"
 #include "server/v1/endpoints.h"
+#include "server/v1/traveller_body.h"
 
 // The public settings and the stations.
 
@@ -37,6 +40,56 @@ contract::SettingsWaitlist waitlist_settings_json(waitlist_limits const& limits)
 
 contract::PlaceClass settings_class_json(place_class const& each) {
   return {.class_ = each.code, .name = each.name_zh, .name_en = each.name_en};
+}
+
+// With what the selling settings and the built-in rules decide where the operator has not.
+contract::PassengerTypeOffer passenger_type_json(catalog_snapshot const& catalog,
+                                                 passenger_category const& type) {
+  auto const& code = type.name.code;
+  auto const is_child = code == "child";
+  auto const is_accompanied = catalog.limits.children == sale_limits::child_rule::accompanied;
+  auto const student_trips = code == "student" ? catalog.limits.student_trips_per_year : 0;
+  return {.code = code,
+          .name = type.name.name_zh,
+          .name_en = type.name.name_en,
+          .percent = type.percent,
+          .age_min = type.age_min,
+          .age_max = is_child ? type.age_max.value_or(kChildAgeLimit - 1) : type.age_max,
+          .proof = contract::unless_empty(type.proof_zh),
+          .proof_en = contract::unless_empty(type.proof_en),
+          .needs_companion = type.needs_companion.value_or(is_child && is_accompanied),
+          .needs_document = needs_document(catalog, code),
+          .trips_per_year = type.trips_per_year.value_or(student_trips)};
+}
+
+void add_passenger_types(contract::Settings& out, catalog_snapshot const& catalog) {
+  auto& types = out.passenger_types.emplace();
+  for (auto const& each : offered_passenger_types(catalog.prices())) {
+    auto const& type = types.emplace_back(passenger_type_json(catalog, each));
+    if (each.name.code == "child") {
+      out.children_need_adult = type.needs_companion;
+      out.child_age_limit = each.age_max.value_or(kChildAgeLimit - 1) + 1;
+    }
+  }
+}
+
+void add_product_kinds(contract::Settings& out,
+                       catalog_snapshot const& catalog,
+                       service_day today) {
+  auto const& all = catalog.products;
+  auto const sells = [&](product_kind kind, std::string_view channel) {
+    return std::ranges::any_of(all.products, [&](product const& each) {
+      return each.kind == kind && &each != &all.default_fare() &&
+             is_on_sale_today(each, today, channel);
+    });
+  };
+  auto& kinds = out.product_kinds.emplace();
+  for (auto const kind :
+       {product_kind::fare, product_kind::extra, product_kind::pass, product_kind::gift_card}) {
+    if (sells(kind, "web")) kinds.emplace_back(kind_name(kind));
+  }
+  out.vouchers = catalog.limits.vouchers == sale_limits::voucher_rule::on ||
+                 sells(product_kind::gift_card, "web") || sells(product_kind::gift_card, "counter");
 }
 
 result<contract::Settings> get_settings(public_context const& c) {
@@ -75,6 +128,8 @@ result<contract::Settings> get_settings(public_context const& c) {
       .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
       .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && facts.has_mail,
       .demo_accounts = {}};
+  add_passenger_types(out, c.catalog);
+  add_product_kinds(out, c.catalog, today);
   if (facts.demo) {
     for (auto const& each : facts.demo_accounts) {
       out.demo_accounts.push_back({.username = each.username, .password = each.password});

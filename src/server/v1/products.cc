@@ -9,6 +9,7 @@
 #include "catalog/timetable/boarding_day.h"
 #include "contract/products.h"
 #include "sales/command/refusals.h"
+#include "server/common/fare_offers.h"
 #include "server/common/product_json.h"
 #include "server/common/stretch.h"
 #include "server/contract/money.h"
@@ -59,9 +60,7 @@ result<contract::Products> list_products(public_context const& c,
   auto out = contract::Products{
       .products = {}, .return_percent = all.return_percent, .group_discounts = {}};
   for (auto const& each : all.products) {
-    // The first day of travel that could be bought today.
-    auto const day = std::max(today + each.conditions.days_ahead_min, each.conditions.travel.from);
-    if (is_on_sale(each, {.sold_on = today, .travel_day = day, .channel = query.channel})) {
+    if (is_on_sale_today(each, today, query.channel)) {
       out.products.push_back(product_json(c, each));
     }
   }

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -7,11 +8,10 @@
 #include <vector>
 
 #include "catalog/fare/after_sale_periods.h"
-#include "catalog/fare/rulebook.h"
-#include "catalog/timetable/boarding_day.h"
-#include "catalog/timetable/end_of_day.h"
 #include "contract/search.h"
 #include "platform/text/scan.h"
+#include "sales/command/product_refusals.h"
+#include "server/common/fare_offers.h"
 #include "server/common/stretch.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -23,27 +23,33 @@ namespace {
 constexpr auto kTermsPricesMax = std::size_t{64};  // the tickets of one order
 constexpr auto kTermsPriceMax = std::int64_t{1'000'000'000'000};
 
-result<std::vector<minor_units>> read_terms_prices(std::string_view rest) {
+result<std::vector<minor_units>> read_terms_prices(std::string_view rest, char const* field) {
   auto out = std::vector<minor_units>{};
   while (!rest.empty()) {
     auto const price = parse_integer<std::int64_t>(take_field(rest, ','));
     if (!price || *price < 0 || *price > kTermsPriceMax || out.size() == kTermsPricesMax) {
-      return refuse(refusal_code::invalid_field, "prices");
+      return refuse(refusal_code::invalid_field, field);
     }
     out.push_back(minor_units{*price});
   }
   return out;
 }
 
-// What the engine does with a ticket that has no rule set.
-after_sale_rules const& terms_without_rules() {
-  static auto const rules = [] {
-    auto out = after_sale_rules{};
-    out.refund.tiers.emplace_back();
-    out.change.times = ticket_change_rules::count::never;
-    return out;
-  }();
-  return rules;
+// A sold ticket's fare or pass may have left the catalog, but its rule set never does.
+result<std::string_view> product_of_terms(product_book const& products,
+                                          contract::GetTermsQuery const& query) {
+  auto const code = query.product ? std::string_view{*query.product} : std::string_view{};
+  if (query.sold_at && !code.empty()) {
+    auto const is_standard =
+        code == kStandardFare && products.find(code, product_kind::fare) == nullptr;
+    return is_standard ? std::string_view{} : code;
+  }
+  if (products.find(code, product_kind::pass) != nullptr) return code;
+  auto const* const fare = code.empty() || code == kStandardFare
+                               ? &products.default_fare()
+                               : products.find(code, product_kind::fare);
+  if (fare == nullptr) return refuse(refusal_code::unknown_product, "product");
+  return code_in_rules(products, *fare);
 }
 
 contract::ChangeFeeRate change_rate_json(change_fee_rate const& rate) {
@@ -58,6 +64,7 @@ struct terms_renderer {
   after_sale_rules const& rules;
   ticket_terms ticket;
   std::vector<minor_units> prices;
+  std::vector<minor_units> forfeits;  // one for each price
 
   // 23:59:59.999 reads as "before 24:00".
   contract::timestamp deadline(instant last) const {
@@ -68,9 +75,9 @@ struct terms_renderer {
   minor_units total_refund_fee(instant at) const {
     auto total = minor_units{};
     auto priced = ticket;
-    for (auto const price : prices) {
-      priced.price = price;
-      total += refund_fee(rules, priced, at).value_or(price);
+    for (auto i = std::size_t{0}; i < prices.size(); ++i) {
+      priced.price = prices[i];
+      total += std::max(refund_fee(rules, priced, at).value_or(prices[i]), forfeits[i]);
     }
     return total;
   }
@@ -114,27 +121,26 @@ struct terms_renderer {
 result<contract::TicketTerms> get_terms(public_context const& c,
                                         contract::GetTermsQuery const& query) {
   auto const& schedule = c.schedule;
-  auto const& catalog = c.catalog.content;
   auto const now = c.time.now();
   auto const departure = TRY(departure_of(schedule, c.path(), "id"));
   auto const& run = *departure.run;
   auto const stops = TRY(stretch_between(schedule, run, query.from, query.to, ""));
-  auto prices = TRY(read_terms_prices(query.prices.value_or("")));
+  auto prices = TRY(read_terms_prices(query.prices.value_or(""), "prices"));
   auto const sold_at = query.sold_at ? parse_rfc3339(*query.sold_at) : now;
   if (!sold_at) return refuse(refusal_code::invalid_field, "sold_at");
-  auto const from = run.calls[std::to_underlying(stops.from)].at;
-  auto const travel_day = boarding_day(run, departure.id, stops.from);
+  auto forfeits = TRY(read_terms_prices(query.non_refundable.value_or(""), "non_refundable"));
+  if (forfeits.size() > prices.size()) return refuse(refusal_code::invalid_field, "non_refundable");
+  forfeits.resize(prices.size());
   auto const ticket =
-      ticket_terms{.departs = schedule.departs_at(run, departure.id.day, stops.from),
-                   .travel_day_ends = end_of_day(schedule, from, travel_day),
-                   .travel_day = travel_day,
-                   .from = from,
-                   .to = run.calls[std::to_underlying(stops.to)].at,
-                   .marks = {}};
-  auto const& rules = catalog.rules ? catalog.rules->choose(run, ticket.from, ticket.to,
-                                                            schedule.today(*sold_at), schedule)
-                                    : terms_without_rules();
-  return terms_renderer{schedule, rules, ticket, std::move(prices)}.json(now);
+      new_ticket_terms(schedule, run,
+                       {.departure = departure.id,
+                        .from = stops.from,
+                        .to = stops.to,
+                        .departs = schedule.departs_at(run, departure.id.day, stops.from),
+                        .arrives = {}});
+  auto const product = TRY(product_of_terms(c.catalog.products, query));
+  auto const& rules = rules_of_sale(c.catalog, run, ticket, schedule.today(*sold_at), product);
+  return terms_renderer{schedule, rules, ticket, std::move(prices), std::move(forfeits)}.json(now);
 }
 
 }  // namespace

@@ -99,6 +99,20 @@ class feed_of {
   std::optional<tariff> prices_;
 };
 
+TEST(fares_v1, are_charged_once_within_their_transfers) {
+  auto const price_with = [](std::string const& columns, std::string const& values) {
+    auto const feed = feed_of{"# fare_attributes.txt\nfare_id,price,currency_type" + columns +
+                              "\nflat,2.00,USD" + values + "\n"};
+    auto const legs = std::vector{feed.ask("1", 0, 1), feed.ask("1", 1, 2), feed.ask("2", 1, 2)};
+    return count(fare_of_journey(*feed.prices_, feed.schedule_, legs).value());
+  };
+  EXPECT_EQ(price_with(",transfers", ","), 200);
+  EXPECT_EQ(price_with(",transfers", ",1"), 400);
+  EXPECT_EQ(price_with(",transfers", ",0"), 600);
+  EXPECT_EQ(price_with(",transfers,transfer_duration", ",,1800"), 400);
+  EXPECT_EQ(price_with("", ""), 600);
+}
+
 TEST(fares_v1, go_by_zone_and_route_and_hold_the_way_back) {
   auto const feed = feed_of{R"(# fare_attributes.txt
 fare_id,price,currency_type,payment_method,transfers
@@ -435,7 +449,7 @@ TEST(leg_rules, go_by_network_area_and_time) {
   EXPECT_EQ(feed.report_.reasons,
             (counts{{"bad_transfer", 1}, {"unknown_network", 1}, {"unknown_product", 1}}));
   EXPECT_EQ(feed.report_.ignored_reasons, (counts{{"stop_not_served", 1}, {"unknown_rider", 2}}));
-  EXPECT_THAT(feed.notes(), testing::ElementsAre("transfer_fares_not_applied"));
+  EXPECT_THAT(feed.notes(), testing::IsEmpty());
 }
 
 TEST(leg_rules, have_prices_for_riders) {

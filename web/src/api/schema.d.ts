@@ -1992,6 +1992,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/card-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Order a pass or a gift card at the counter
+         * @description Take the money as for any counter sale. Then `GET /api/v1/admin/counter/orders/{id}/voucher` has a gift card's code. Refused for the caller's own account: `own_order`.
+         */
+        post: operations["createCounterCardOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/order-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote a counter sale
+         * @description Takes the body of a sale, and holds nothing. The quote is valid only for the caller.
+         */
+        post: operations["quoteCounterOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/counter/orders": {
         parameters: {
             query?: never;
@@ -2089,6 +2129,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/orders/{id}/extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add or remove extras of tickets of any order
+         * @description The tickets keep their seats and are reissued in a new order. Money and errors are as in a change of any order.
+         */
+        post: operations["changeAnyExtras"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/extras-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote other extras for tickets of any order
+         * @description The quote is valid only for the caller. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["quoteAnyExtras"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/counter/orders/{id}/payouts": {
         parameters: {
             query?: never;
@@ -2140,7 +2220,7 @@ export interface paths {
         put?: never;
         /**
          * Refund tickets of any order, with the fee of its rules
-         * @description Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`.
+         * @description Also refunds a pass or a gift card. Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`.
          */
         post: operations["refundAnyOrder"];
         delete?: never;
@@ -2163,6 +2243,46 @@ export interface paths {
         get: operations["printTickets"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/voucher": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the voucher of a gift card or of a refund as credit, to hand it over
+         * @description The code is as good as money. So it is only for staff who sold the gift card or refunded the order, and for those with the permission `voidVoucher`. The audit log records the access, and never the code.
+         */
+        get: operations["getAnyOrderVoucher"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/vouchers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take a voucher for any unpaid order
+         * @description Takes what is due, or all that the voucher has. Then less is `due`, to be paid in cash or with another voucher. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["redeemAnyVoucher"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3367,6 +3487,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/reports/products": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report sales by product or passenger type
+         * @description `totals` has tickets, revenue and gift_cards. A row is a fare, an extra, a pass, the rides with a pass, or a gift card. Each request is written to the audit log.
+         */
+        get: operations["getProductsReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/reports/refunds": {
         parameters: {
             query?: never;
@@ -3479,6 +3619,26 @@ export interface paths {
          * @description Passengers count on the day their deposit was paid, under their first choice. `totals` has unmet, requested, served, waiting, expired and withdrawn; with a station filter only unmet, requested and waiting. Searches and sold-out refusals are not counted. Each request is written to the audit log.
          */
         get: operations["getUnmetDemandReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/vouchers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report the movements and the outstanding balance of vouchers
+         * @description `totals` has gift_cards, goodwill, credited, returned, redeemed, voided and outstanding. Each request is written to the audit log.
+         */
+        get: operations["getVouchersReport"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4824,7 +4984,7 @@ export interface paths {
         put?: never;
         /**
          * Check in a ticket
-         * @description Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's last arrival. Such a ticket is not refunded or changed any more.
+         * @description Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's last arrival. Such a ticket is not refunded or changed any more. A pass's barcode checks in its holder's reservation: the one on `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`.
          */
         post: operations["checkIn"];
         delete?: never;
@@ -5235,7 +5395,7 @@ export interface paths {
         };
         /**
          * Get the lowest fare on each day of a range
-         * @description The current price for one adult, from the journeys that `/journeys` finds with the same parameters: every direct train, and with `changes` the journeys found with `only_available`. A class counts if it has room for all `passengers`; on a direct train that includes standing places. The first day and the places are refused as by `/journeys`. Later days beyond the presale window are `not_on_sale_yet`.
+         * @description The current price of the cheapest fare that is left, for one adult, from the journeys that `/journeys` finds with the same parameters: every direct train, and with `changes` the journeys found with `only_available`. A class counts if it has room for all `passengers`; on a direct train that includes standing places. The first day and the places are refused as by `/journeys`. Later days beyond the presale window are `not_on_sale_yet`.
          */
         get: operations["getLowestFares"];
         put?: never;
@@ -5756,6 +5916,77 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{id}/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the text of a pass's signed barcode
+         * @description Refused with `unknown_ticket` unless the order is a pass that is paid for and not refunded.
+         */
+        get: operations["getPass"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/pass.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a pass as a PDF */
+        get: operations["getPassPdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/pass/aztec.svg": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a pass's signed barcode as an Aztec code */
+        get: operations["getPassAztec"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/pass/qr.svg": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a pass's signed barcode as a QR code */
+        get: operations["getPassQr"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{id}/payments": {
         parameters: {
             query?: never;
@@ -5876,6 +6107,23 @@ export interface paths {
         };
         /** Get the voucher of a gift card, or of an order's refunds as credit */
         get: operations["getOrderVoucher"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/voucher.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a gift card, or an order's refund credit, as a PDF */
+        get: operations["getVoucherPdf"];
         put?: never;
         post?: never;
         delete?: never;
@@ -8385,7 +8633,9 @@ export interface components {
             name_en: string;
             /** @description The pass that reserved it. Its barcode opens the gate as the ticket's does. */
             pass_id?: string;
-            /** @description Reduced tickets are looked at with a document. */
+            /** @description With `pass_id`. */
+            pass_name?: components["schemas"]["ProductName"];
+            /** @description Its code. Reduced tickets are looked at with a document. */
             passenger_type: string;
             /** @description If the operator has defined the type. */
             passenger_type_name?: components["schemas"]["ProductName"];
@@ -8396,6 +8646,10 @@ export interface components {
             place: "seat" | "standing" | "lap" | "none";
             /** @description Absent for the standard fare. */
             product?: components["schemas"]["ProductName"];
+            /** @description What that type must carry, in Chinese. Absent like `proof_en` if the operator names nothing. */
+            proof?: string;
+            /** @description In English. */
+            proof_en?: string;
             /** @description Seat label. */
             seat: string;
             /** @description Train number as shown. */
@@ -8786,16 +9040,21 @@ export interface components {
             /** @description The first 1,000. */
             items: {
                 amount_after?: number;
-                /** @description Of a fare between two stations, in minor units. */
+                /** @description Of a fare between two stations or a product, in minor units. */
                 amount_before?: number;
                 /** @enum {string} */
                 change: "added" | "removed" | "changed";
                 /** @description What changed, such as `times`, `stops` or `days`. */
                 fields: string[];
-                /** @description A station's code, a service's key, a rule set's id. */
+                /** @description A station's code, a service's key, a rule set's id. Of a discount, `return` or the size of a group. */
                 key: string;
                 /** @description A station's name, a train's numbers, a fare's stations and class. */
                 name: string;
+                /** @description Of a product or a passenger type, whose `name` is the Chinese one. */
+                name_en?: string;
+                percent_after?: number;
+                /** @description Of a product, a passenger type or a discount. */
+                percent_before?: number;
             }[];
             removed: number;
         };
@@ -8857,10 +9116,13 @@ export interface components {
             }[];
         };
         CatalogDifference: {
+            discounts: components["schemas"]["CatalogChanges"];
             fares: components["schemas"]["CatalogChanges"];
             formations: components["schemas"]["CatalogChanges"];
             /** @description Those of `name`, `url`, `currency`, `zone`, `classes`, `calendars` and `transfers` that differ. */
             network: string[];
+            passenger_types: components["schemas"]["CatalogChanges"];
+            products: components["schemas"]["CatalogChanges"];
             rules: components["schemas"]["CatalogChanges"];
             services: components["schemas"]["CatalogChanges"];
             stations: components["schemas"]["CatalogChanges"];
@@ -8987,15 +9249,25 @@ export interface components {
             class: string;
             /** @description Empty without a seat. */
             coach: string;
+            /** @description If there are any. */
+            discounts?: components["schemas"]["TicketDiscount"][];
+            /** @description One for each unit, if there are any. */
+            extras?: components["schemas"]["TicketExtra"][];
             /** @description Index into `stops`. */
             from: number;
             /** @description The departure no longer carries it. It is about to be moved or refunded. */
             lost: boolean;
             order_id: string;
+            /** @description The pass that pays the fare. */
+            pass?: components["schemas"]["TicketPass"];
             /** @description The code of a passenger type. */
             passenger_type: string;
+            /** @description If the operator has defined the type. */
+            passenger_type_name?: components["schemas"]["ProductName"];
             /** @enum {string} */
             place: "seat" | "standing" | "lap" | "none";
+            /** @description The fare. Absent for the standard fare and with a pass. */
+            product?: components["schemas"]["ProductName"];
             /** @description The order's short reference. */
             reference: string;
             seat: string;
@@ -9013,6 +9285,8 @@ export interface components {
             /** @description The class of each leg, in order of travel. */
             classes: string[];
             price: components["schemas"]["Money"];
+            /** @description The fare of each leg, if the operator sells more than one. */
+            products?: string[];
         };
         CheckIn: {
             /** @description What the code says: `CP1...`; of a `U2` code its bytes in base64url. */
@@ -9024,6 +9298,8 @@ export interface components {
              * @description When the gate saw the ticket, if it could not tell at once.
              */
             seen_at?: string;
+            /** @description Only with a pass: the reservation that the gate admitted offline. */
+            ticket_id?: string;
         };
         ClassOffer: {
             /** @description Seats available for the whole journey. */
@@ -9061,7 +9337,7 @@ export interface components {
             days: {
                 books: {
                     /** @enum {string} */
-                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals";
+                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill";
                     balance: components["schemas"]["Money"];
                     change: components["schemas"]["Money"];
                 }[];
@@ -9739,7 +10015,7 @@ export interface components {
             type?: string;
         };
         /** @enum {string} */
-        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules";
+        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules" | "passenger-types" | "products" | "product-order" | "order-discounts";
         /** @description `departures/{departure_id}` or `departures/{service},{date}`. What is left out is as in the service. */
         DraftDeparture: {
             /** Format: date */
@@ -9888,8 +10164,83 @@ export interface components {
         DraftNetwork: {
             currency: string;
             name: string;
+            /**
+             * @description What a new installation starts with. It is ignored once there is a timetable. The default is `china-railway` for CNY, and otherwise `rail`.
+             * @enum {string}
+             */
+            preset?: "china-railway" | "coach" | "rail";
             url?: string | null;
             zone: string;
+        };
+        /** @description `order-discounts`, with the keys of `[discounts]` in products.toml. */
+        DraftOrderDiscounts: {
+            group?: {
+                passengers_min: number;
+                percent: number;
+            }[];
+            return_percent?: number;
+        };
+        /** @description `passenger-types/{type}`, with the columns of passengers.csv. */
+        DraftPassengerType: {
+            /** @description Included. */
+            age_max?: number | null;
+            age_min?: number | null;
+            name_en?: string | null;
+            name_zh?: string | null;
+            /** @description Null for `child`: the selling settings decide. */
+            needs_companion?: boolean | null;
+            /** @description Of the adult price. */
+            percent: number;
+            proof_en?: string | null;
+            proof_zh?: string | null;
+            /** @description 0: any. Null for `student`: the selling settings decide. */
+            trips_per_year?: number | null;
+            type?: string;
+        };
+        /** @description `products/{code}`, with the keys of a product in products.toml. */
+        DraftProduct: {
+            /** @description In minor units. */
+            amount?: number;
+            areas?: string[];
+            capacity?: number;
+            /** @enum {string} */
+            category?: "other" | "luggage" | "bicycle" | "pet" | "wheelchair" | "seat_choice";
+            channels?: string[];
+            classes?: string[];
+            code?: string;
+            days_ahead_min?: number;
+            /** @description Setting it also edits the fare that was the default. */
+            default?: boolean;
+            description_en?: string;
+            description_zh?: string;
+            discounts?: boolean;
+            /** @enum {string} */
+            kind?: "fare" | "extra" | "pass" | "gift_card";
+            kinds?: string[];
+            name_en?: string;
+            name_zh?: string;
+            numbers?: string[];
+            on_sale?: boolean;
+            passenger_types?: string[];
+            per_ticket_max?: number;
+            percent?: number;
+            refund_fee_percent?: number;
+            rides?: number;
+            /** Format: date */
+            sold_from?: string;
+            /** Format: date */
+            sold_until?: string;
+            stations?: string[];
+            /** Format: date */
+            travel_from?: string;
+            /** Format: date */
+            travel_until?: string;
+            valid_days?: number;
+        };
+        /** @description `product-order` */
+        DraftProductOrder: {
+            /** @description Products that are not listed follow. Unknown codes are ignored. */
+            codes: string[];
         };
         /** @description `quotas`, with the keys of quotas.toml. */
         DraftQuotas: {
@@ -9981,6 +10332,8 @@ export interface components {
             }[];
             /** @description Sets with a lower one are tried first. */
             readonly position?: number;
+            /** @description The codes of fares and passes. */
+            products?: string[];
             /** @description Absent: no refunds. */
             refund?: {
                 /** @enum {string} */
@@ -10078,7 +10431,7 @@ export interface components {
             to?: string;
         };
         /** @description The fields of an entity, by collection. Those of its key may be left out. */
-        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"];
+        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"] | components["schemas"]["DraftPassengerType"] | components["schemas"]["DraftProduct"] | components["schemas"]["DraftProductOrder"] | components["schemas"]["DraftOrderDiscounts"];
         EmailWish: {
             /** @description Another address. */
             email?: string;
@@ -10589,7 +10942,7 @@ export interface components {
             changes?: components["schemas"]["Change"][];
             /** @description The lowest price of the journey with seats for all passengers; null when a leg has no class left. Only with `changes`. */
             cheapest?: components["schemas"]["CheapestClasses"] | null;
-            /** @description Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats and the sum of the prices; may be none. */
+            /** @description Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats, the fares that all of them have, and the sum of the prices less what transfer fares take off; may be none. Return and group discounts are only in an order's quote. */
             classes: components["schemas"]["ClassOffer"][];
             /** @description From the first departure to the last arrival. */
             duration_minutes: number;
@@ -10807,6 +11160,8 @@ export interface components {
             date: string;
             /** @description For one adult. Null unless `status` is `available`. */
             price: components["schemas"]["Money"] | null;
+            /** @description The fare with this price, if the operator sells more than one and all legs have the same. */
+            product?: string;
             /**
              * @description The first of these that applies to a journey of the day. `not_bookable`: sales are closed or there is no fare. `no_service`: nothing runs, or everything has left or is cancelled.
              * @enum {string}
@@ -10974,6 +11329,19 @@ export interface components {
             /** @description Station code (a name is understood, too). */
             to: string;
         };
+        NewCounterCardOrder: {
+            card: components["schemas"]["NewCardOrder"];
+            /** @description Of a walk-in, like the next two. Receives the emails about the order. */
+            email?: string;
+            /**
+             * @description Of the emails; `zh` if absent.
+             * @enum {string}
+             */
+            language?: "zh" | "en";
+            phone?: string;
+            /** @description Sells it to this customer's account, so that a pass also reserves in the shop. Left out: to a walk-in. */
+            username?: string;
+        };
         NewCounterOrder: {
             /** @description Receives the emails about the order. */
             email?: string;
@@ -10986,6 +11354,10 @@ export interface components {
             legs: components["schemas"]["NewLeg"][];
             passengers: components["schemas"]["NewPassenger"][];
             phone?: string;
+            /** @description A code with a limit per account is not for walk-ins. */
+            promo_code?: string;
+            /** @description The quote for the same body: it is sold at that price, or refused. */
+            quote?: string;
         };
         NewExtra: {
             code: string;
@@ -11286,10 +11658,14 @@ export interface components {
             not_services?: string[];
             /** @description Notify when seats are available, but do not order. */
             only_tell?: boolean;
-            /** @description Lap children are not allowed. */
+            /** @description Without `on_lap` and `pass_id`. Their `extras` are for all legs. */
             passengers: components["schemas"]["NewPassenger"][];
-            /** @description Of an adult's ticket, in the currency's minor unit */
+            /** @description Of an adult's ticket without extras and discounts, in the currency's minor unit */
             price_max?: number;
+            /** @description The code of a fare. The job takes no other. Left out: the default fare. */
+            product?: string;
+            /** @description It must exist. If it is refused when there are seats, the job orders without it, and `news` has the reason. */
+            promo_code?: string;
             /** @description Where no seat is free all the way, seats may be changed once on the train. */
             relay?: boolean;
             /** @description Seat or berth preference, in the syntax of `wish` in an order's leg: `window`, `lower=2`, `1A 1B strictly`. */
@@ -11298,7 +11674,7 @@ export interface components {
             services?: string[];
             /** @description Accept standing tickets for passengers without a seat. */
             standing?: boolean;
-            /** @description If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the job orders nothing else. Ignored with `only_tell` or `dry`. */
+            /** @description If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the job orders nothing else. Ignored with `only_tell` or `dry`. Not with extras, or a fare with a contingent. */
             waitlist?: boolean;
             /** @description Any of them. */
             ways: {
@@ -11679,7 +12055,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -11698,6 +12074,12 @@ export interface components {
             staff: components["schemas"]["StaffMember"] | null;
             ticket_ids?: string[];
         };
+        PassBarcode: {
+            /** @description `CP1...`, see docs/reference/barcode-format.md. */
+            barcode: string;
+            /** @description The order that bought it. */
+            pass_id: string;
+        };
         Passenger: {
             /** @description With all but its ends masked; empty without a document, or when it was erased. */
             document_number: string;
@@ -11712,6 +12094,7 @@ export interface components {
                 document_type: components["schemas"]["DocumentType"] | null;
                 /** @description Empty when erased. */
                 name: string;
+                /** @description For the holder of a pass, the order's id. */
                 ticket_id: string;
             }[];
         };
@@ -11890,10 +12273,15 @@ export interface components {
                 name: string | null;
                 permille: number;
             }[];
+            /** @description Of a product, in Chinese. */
+            name?: string;
+            name_en?: string;
             percent?: number;
             rounding_step?: number;
             /** @enum {string} */
-            step: "fare" | "area" | "band" | "rate" | "public_multipliers" | "multipliers" | "floor" | "cap" | "passenger_area" | "passenger_rule" | "discount";
+            step: "fare" | "area" | "band" | "rate" | "public_multipliers" | "multipliers" | "floor" | "cap" | "passenger_area" | "passenger_rule" | "discount" | "product";
+            /** @description What a product adds to its percentage of the fare. */
+            surcharge?: number;
             to_area?: string | null;
         };
         PriceTest: {
@@ -11907,7 +12295,7 @@ export interface components {
             currency: string;
             /** @description The decimals of the amounts, which are in minor units. */
             exponent: number;
-            /** @description Why there is no ticket: `unknown_service`, `not_served`, `no_class` or `no_fare`. */
+            /** @description Why there is no ticket: `unknown_service`, `not_served`, `no_class`, `no_fare`, `unknown_passenger_type`, `unknown_product` or `product_not_offered`. */
             refusal: string | null;
             ticket: {
                 adult_price: number;
@@ -12273,7 +12661,7 @@ export interface components {
         };
         Report: {
             /** @enum {string} */
-            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure";
+            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure" | "product" | "passenger_type";
             /** @description The fields of each row, in the order of the exported file. */
             columns: string[];
             /** @description The currencies that were sold or refunded in the range. */
@@ -12309,10 +12697,12 @@ export interface components {
             change_difference?: components["schemas"]["Money"];
             /** @description What changes kept. */
             change_fees?: components["schemas"]["Money"];
-            /** @description Tickets given back in changes, also when the operator moved them. */
+            /** @description Tickets given back in changes, also when the operator moved them, but not for other extras. */
             changed_tickets?: number;
             channel?: components["schemas"]["ReportLabel"];
             class?: components["schemas"]["ReportLabel"];
+            /** @description Refunds given as credit. */
+            credited?: components["schemas"]["Money"];
             /** Format: date */
             date?: string;
             departure_id?: string;
@@ -12325,10 +12715,16 @@ export interface components {
             fees?: components["schemas"]["Money"];
             /** Format: date */
             from?: string;
-            /** @description The prices of sold_tickets. */
+            /** @description Gift cards sold, less those refunded. Not revenue. */
+            gift_cards?: components["schemas"]["Money"];
+            /** @description Vouchers that staff issued. */
+            goodwill?: components["schemas"]["Money"];
+            /** @description The prices of sold_tickets, with their extras, and of passes. */
             gross?: components["schemas"]["Money"];
             /** @description revenue + fees. */
             income?: components["schemas"]["Money"];
+            /** @description `fare`, `extra`, `pass`, `pass_ride` or `gift_card`. */
+            kind?: components["schemas"]["ReportLabel"];
             /** @description Payments that arrived after their order had ended, and go back in full. Never revenue. */
             late_payments?: components["schemas"]["Money"];
             /** @description Passenger segments, of seat segments. In thousandths; null without seats. */
@@ -12338,13 +12734,19 @@ export interface components {
             net?: components["schemas"]["Money"];
             /** @description Tickets issued in changes, less changed_tickets. A change adds tickets if it has more legs than it replaces, or rebooks a leg that was cancelled and refunded. */
             net_change_tickets?: number;
-            /** @description Orders that were ticketed, without those of changes. */
+            /** @description Orders that were ticketed, without those of changes and gift cards. */
             orders?: number;
             origin?: components["schemas"]["ReportLabel"] | null;
+            /** @description What all vouchers are worth at the end of `until`: the balance of the ledger account `vouchers`. */
+            outstanding?: components["schemas"]["Money"];
+            passenger_type?: components["schemas"]["ReportLabel"];
             /** @description Seated and standing passengers on the segment. */
             passengers?: number;
             /** @description Passengers on the busiest segment, of seats. In thousandths; null without seats. */
             peak_permille?: number | null;
+            product?: components["schemas"]["ReportLabel"];
+            /** @description What vouchers paid. */
+            redeemed?: components["schemas"]["Money"];
             /** @description What refunds kept. */
             refund_fees?: components["schemas"]["Money"];
             /** @description What refunds gave back to buyers. */
@@ -12353,6 +12755,8 @@ export interface components {
             refunded_tickets?: number;
             /** @description Passengers who joined the waitlist. */
             requested?: number;
+            /** @description What went back to the vouchers that had paid it. */
+            returned?: components["schemas"]["Money"];
             /** @description gross + change_difference - refunded - refund_fees: the movement of the ledger account `revenue`. */
             revenue?: components["schemas"]["Money"];
             /** @description Lost to disputes and to refunds made at the provider: the movement of the ledger account `reversals`, negated. Not taken off revenue. */
@@ -12372,10 +12776,14 @@ export interface components {
             /** @description sold_tickets - refunded_tickets + net_change_tickets. For load: the valid tickets of the departures. */
             tickets?: number;
             train?: string;
+            /** @description Units of a product that were sold, less those given back. */
+            units?: number;
             /** @description requested - served. */
             unmet?: number;
             /** Format: date */
             until?: string;
+            /** @description Balances that staff voided. */
+            voided?: components["schemas"]["Money"];
             /** @description Those who still wait. */
             waiting?: number;
             /** @description Those who cancelled. */
@@ -12388,7 +12796,7 @@ export interface components {
             name_en: string;
         };
         /** @enum {string} */
-        ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax";
+        ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax" | "products" | "vouchers";
         ReportResultRequest: {
             error_message?: string | null;
             /** @description A decimal amount in CNY. */
@@ -12716,7 +13124,7 @@ export interface components {
             today: string;
             /** @description Version of the program. */
             version: string;
-            /** @description Whether the shop should offer to pay with a voucher: gift cards are on sale, or vouchers have a balance. */
+            /** @description Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or a gift card is on sale. */
             vouchers?: boolean;
             waitlist: {
                 /** @description How long before getting on a request may end. */
@@ -12749,6 +13157,8 @@ export interface components {
             /** Format: date */
             from: string;
             permille: number;
+            /** @description Codes of the fares, extras and passes that it is for. Absent: the general rate. */
+            products?: string[];
         }[] | null;
         Shift: {
             /** @description The server opened it for cash taken outside a shift. Nothing is paid out of it. Opening a shift takes it over. */
@@ -13338,6 +13748,12 @@ export interface components {
             /** @description More than 100 accounts are flagged. */
             more?: boolean;
         };
+        WatchedExtra: {
+            code: string;
+            /** @description Position in the job's passengers. */
+            passenger: number;
+            quantity: number;
+        };
         WatchJob: {
             /** Format: date-time */
             created_at: string;
@@ -13387,6 +13803,8 @@ export interface components {
                 dry: boolean;
                 /** @description 0: any */
                 duration_max_minutes: number;
+                /** @description Absent without any. */
+                extras?: components["schemas"]["WatchedExtra"][];
                 /** @description 0: only for all */
                 fewest: number;
                 /** @description Empty: of none. */
@@ -13402,6 +13820,10 @@ export interface components {
                 passengers: number;
                 /** @description Of an adult's ticket, in the currency's minor unit; 0: any */
                 price_max: number;
+                /** @description Absent for the default fare. */
+                product?: string;
+                /** @description Absent without one. */
+                promo_code?: string;
                 relay: boolean;
                 /** @description Empty: any. */
                 seats: string;
@@ -13613,7 +14035,7 @@ export interface components {
         ReportLanguage: "zh" | "en";
         /** @description The most rows on a page. */
         ReportLimit: number;
-        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
         ReportMethod: string;
         /** @description A station or city, by code or name. With it, `series` is empty. */
         ReportOrigin: string;
@@ -17673,6 +18095,8 @@ export interface operations {
                 load_permille?: number;
                 /** @description When the ticket is refunded or changed, in minutes before departure. Default: now. */
                 minutes_before?: number;
+                /** @description The code of a fare. Default: the default fare. */
+                product?: string;
                 /** @description A service's key, or a train number. */
                 service: string;
                 /** @description The day of sale. Default: today. */
@@ -18149,6 +18573,8 @@ export interface operations {
                             forecasts: string;
                             formations: string;
                             invoice_terms: string;
+                            preset?: string;
+                            products: string;
                             quotas: string;
                             sale_times: string;
                             settings: string;
@@ -18430,6 +18856,75 @@ export interface operations {
             403: components["responses"]["Forbidden"];
         };
     };
+    createCounterCardOrder: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCounterCardOrder"];
+            };
+        };
+        responses: {
+            /** @description It is to be paid by `hold_expires_at`. The holder's name is masked. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteCounterOrder: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCounterOrder"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderQuote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     createCounterOrder: {
         parameters: {
             query?: never;
@@ -18630,6 +19125,84 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    changeAnyExtras: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
+                pay_out?: boolean;
+            };
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExtrasChange"];
+            };
+        };
+        responses: {
+            /** @description The new order, and the cash to hand over. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteAnyExtras: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExtrasChange"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     payOutCash: {
         parameters: {
             query?: never;
@@ -18786,6 +19359,72 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getAnyOrderVoucher: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The voucher. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    redeemAnyVoucher: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VoucherCode"];
+            };
+        };
+        responses: {
+            /** @description The order: paid, or with less `due`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -20852,7 +21491,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -20937,6 +21576,59 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getProductsReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "product" | "passenger_type";
+                /** @description A comma-separated list of `web`, `counter` and `agency`. */
+                channel?: components["parameters"]["ReportChannel"];
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getRefundsReport: {
         parameters: {
             query?: {
@@ -20958,7 +21650,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21013,7 +21705,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21068,7 +21760,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21170,7 +21862,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21226,6 +21918,53 @@ export interface operations {
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
                 /** @description For pairs `unmet` (the default, descending), `requested` or `waiting`; otherwise any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getVouchersReport: {
+        parameters: {
+            query?: {
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
                 sort?: string;
                 /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
                 until?: components["parameters"]["ReportUntil"];
@@ -24087,8 +24826,12 @@ export interface operations {
             query?: {
                 /** @description Station code or name. Default: the first stop. */
                 from?: string;
+                /** @description The `non_refundable` amounts of sold tickets, in the order of `prices`. No ticket's fee is less. */
+                non_refundable?: string;
                 /** @description Up to 64 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets. */
                 prices?: string;
+                /** @description The code of a fare or a pass. Default: the default fare. For a sold ticket, that of its `product` or `pass`, or else `standard`. */
+                product?: string;
                 /** @description The `created_at` of an existing order, whose rules are those of that day. Default: now. */
                 sold_at?: string;
                 /** @description Station code or name. Default: the last stop. */
@@ -24571,6 +25314,8 @@ export interface operations {
                  * @example 2
                  */
                 changes?: number;
+                /** @description Who sells. Some fares are not sold through every channel. */
+                channel?: "web" | "counter" | "agency";
                 /** @description Adds `child_price` beside each price. */
                 child_prices?: boolean;
                 /** @description Local date of departure at `from`; with `arrive_by`, of arrival at `to`. */
@@ -24595,7 +25340,7 @@ export interface operations {
                  */
                 passengers?: number;
                 /**
-                 * @description The sort order; ties go to the earlier departure. Price is that of the cheapest class with seats on each leg, and journeys without one come last.
+                 * @description The sort order; ties go to the earlier departure. Price is that of the cheapest class and fare left on each leg, and journeys without one come last.
                  * @example arrival
                  */
                 sort?: "departure" | "arrival" | "duration" | "price" | "changes";
@@ -24643,6 +25388,8 @@ export interface operations {
                  * @example 2
                  */
                 changes?: number;
+                /** @description Who sells. Some fares are not sold through every channel. */
+                channel?: "web" | "counter" | "agency";
                 /** @description The first day: a local date of departure, or of arrival with `arrive_by`. */
                 date: string;
                 /**
@@ -25146,7 +25893,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Saved. The same person is not added twice. `on_lap` is ignored. */
+            /** @description Saved. The same person is not added twice. `on_lap` is ignored, and `extras` and `pass_id` are refused. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -25710,6 +26457,114 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getPass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The barcode. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassBarcode"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getPassPdf: {
+        parameters: {
+            query?: {
+                /** @description Language of the page. */
+                lang?: "zh" | "en";
+            };
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4, with its barcode. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getPassAztec: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What a gate reads, see docs/reference/barcode-format.md: the pass's id, and nothing about its holder. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/svg+xml": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getPassQr: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What a gate reads, see docs/reference/barcode-format.md: the pass's id, and nothing about its holder. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/svg+xml": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     payOrder: {
         parameters: {
             query?: never;
@@ -25958,6 +26813,36 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getVoucherPdf: {
+        parameters: {
+            query?: {
+                /** @description Language of the page. */
+                lang?: "zh" | "en";
+            };
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4, with the secret code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

@@ -1,0 +1,81 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "catalog/fare/after_sale_periods.h"
+#include "catalog/fare/products.h"
+#include "catalog/timetable/search.h"
+#include "sales/inventory/availability.h"
+#include "sales/live_catalog/catalog_snapshot.h"
+
+// The fare products that a search lists for each class.
+
+namespace chepiao::api {
+
+struct fare_offer {
+  product const* fare = nullptr;
+  after_sale_summary terms{};
+  std::optional<int> left{};  // of its contingent
+  minor_units price{};
+  std::optional<minor_units> child_price{};  // only on request
+
+  // Whether so many adults can buy it, if the class has seats for them.
+  bool is_left_for(int adults) const;
+  // Makes it the offer for this leg and the other one together.
+  void add_leg(fare_offer const&);
+};
+
+// The fares of one catalog version at one moment, through one channel. Its arguments outlive it.
+class fare_lister {
+ public:
+  fare_lister(catalog_snapshot const&, instant now, std::string_view channel = "web");
+
+  // Replaces `out` by the fares on sale for a ride, in any class and without prices. `counts` are
+  // null where nobody ever held from the departure.
+  void of_ride(service const&,
+               direct_journey const&,
+               free_counts const* counts,
+               std::vector<fare_offer>& out) const;
+  // Replaces `out` by those of a ride's fares that a class has, at their prices.
+  void of_class(std::span<fare_offer const> of_ride,
+                product_ride const&,
+                minor_units standard_fare,
+                std::optional<minor_units> standard_child_fare,
+                std::vector<fare_offer>& out) const;
+
+  // What an order that names no fare pays.
+  minor_units default_price(minor_units standard_fare) const;
+  bool has_choice() const { return fares_.size() > 1; }
+  catalog_snapshot const& catalog() const { return catalog_; }
+
+ private:
+  catalog_snapshot const& catalog_;
+  instant now_;
+  service_day today_;
+  std::string_view channel_;
+  std::vector<product const*> fares_;
+};
+
+// The rules of a ticket that is sold on this day. `product` is a fare's or a pass's code.
+after_sale_rules const& rules_of_sale(catalog_snapshot const&,
+                                      service const&,
+                                      ticket_terms const&,
+                                      service_day sold_on,
+                                      std::string_view product);
+// The code by which rule sets know a fare: none for the standard fare.
+std::string_view code_in_rules(product_book const&, product const& fare);
+// A new ticket from this stop to that one, as after-sale rules see it.
+ticket_terms new_ticket_terms(timetable const&, service const&, direct_journey const&);
+
+// Whether it can be bought today for some day of travel.
+bool is_on_sale_today(product const&, service_day today, std::string_view channel);
+
+// ,"products":[...] if there are any.
+void append_fares(std::string&, std::span<fare_offer const>, currency const&);
+
+}  // namespace chepiao::api
