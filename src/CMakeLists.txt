@@ -52,7 +52,7 @@ chepiao_library(catalog/fare
   PRIVATE catalog/import platform/crypto
   EXTERNAL proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
-chepiao_library(catalog/bundle PUBLIC catalog/fare)
+chepiao_library(catalog/bundle PUBLIC catalog/fare EXTERNAL tomlplusplus::tomlplusplus)
 chepiao_library(catalog/bundle_import PUBLIC catalog/bundle catalog/import)
 chepiao_library(catalog/export
   PUBLIC catalog/bundle
@@ -238,7 +238,7 @@ chepiao_library(server/ops
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/event_schema
   PUBLIC catalog/timetable platform/journal
-  PRIVATE server/common
+  PRIVATE platform/crypto server/common
   EXTERNAL Boost::json)
 chepiao_library(server/event_relay
   PUBLIC platform/http_client platform/runtime back_office/reporting server/event_schema

@@ -75,7 +75,7 @@ operations:
               x-unchecked: [properties]
               type: object
               description: Each in the format of its file; empty means the default.
-              required: [formations, quotas, forecasts, transfer_times, sale_times, invoice_terms, settings]
+              required: [formations, quotas, forecasts, transfer_times, sale_times, invoice_terms, settings, products]
               additionalProperties: false
               properties:
                 formations: {type: string}
@@ -83,8 +83,10 @@ operations:
                 forecasts: {type: string}
                 transfer_times: {type: string}
                 sale_times: {type: string}
+                preset: {type: string}
                 invoice_terms: {type: string}
                 settings: {type: string}
+                products: {type: string}
     errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
 
   compareCatalogVersions:
@@ -222,15 +224,18 @@ schemas:
           properties:
             change: {type: string, enum: [added, removed, changed]}
             name: {type: string, description: "A station's name, a train's numbers, a fare's stations and class."}
-            key: {type: string, description: "A station's code, a service's key, a rule set's id."}
+            key: {type: string, description: "A station's code, a service's key, a rule set's id. Of a discount, `return` or the size of a group."}
             fields: {type: array, description: "What changed, such as `times`, `stops` or `days`.", items: {type: string}}
-            amount_before: {type: integer, description: "Of a fare between two stations, in minor units."}
+            amount_before: {type: integer, description: "Of a fare between two stations or a product, in minor units."}
             amount_after: {type: integer}
+            name_en: {type: string, description: "Of a product or a passenger type, whose `name` is the Chinese one."}
+            percent_before: {type: integer, description: "Of a product, a passenger type or a discount."}
+            percent_after: {type: integer}
 
   CatalogDifference:
     x-unchecked: [properties]
     type: object
-    required: [network, stations, services, formations, fares, rules, texts]
+    required: [network, stations, services, formations, fares, rules, products, discounts, passenger_types, texts]
     additionalProperties: false
     properties:
       network:
@@ -242,6 +247,9 @@ schemas:
       formations: {$ref: CatalogChanges}
       fares: {$ref: CatalogChanges}
       rules: {$ref: CatalogChanges}
+      products: {$ref: CatalogChanges}
+      discounts: {$ref: CatalogChanges}
+      passenger_types: {$ref: CatalogChanges}
       texts: {type: array, description: "The texts that differ, such as `quotas` or `settings`.", items: {type: string}}
 
   CatalogRollback:

@@ -639,6 +639,10 @@ schemas:
       - {$ref: DraftFareRules}
       - {$ref: DraftRuleSet}
       - {$ref: DraftQuotas}
+      - {$ref: DraftPassengerType}
+      - {$ref: DraftProduct}
+      - {$ref: DraftProductOrder}
+      - {$ref: DraftOrderDiscounts}
 
   DraftEntity:
     allOf:
@@ -683,6 +687,11 @@ schemas:
       currency: {type: string}
       zone: {type: string}
       url: {type: [string, "null"]}
+      preset:
+        type: string
+        description: What a new installation starts with. It is ignored once there is a timetable. The default is `china-railway` for
+          CNY, and otherwise `rail`.
+        enum: [china-railway, coach, rail]
 
   DraftStation:
     type: object
@@ -1088,6 +1097,7 @@ schemas:
           properties:
             ends: {type: array, items: {type: string}}
       channel: {type: string}
+      products: {type: array, description: The codes of fares and passes., items: {type: string}}
       refund:
         type: object
         properties:
@@ -1153,6 +1163,77 @@ schemas:
       position: {type: integer, readOnly: true, description: Sets with a lower one are tried first.}
       locked: {type: boolean, readOnly: true, description: "It has been in force, so only `valid_until` can change."}
     description: "`rule-sets/{id}`, with the keys of a set in rules.toml."
+
+  DraftPassengerType:
+    type: object
+    description: "`passenger-types/{type}`, with the columns of passengers.csv."
+    required: [percent]
+    properties:
+      type: {type: string}
+      name_zh: {type: [string, "null"]}
+      name_en: {type: [string, "null"]}
+      percent: {type: integer, description: Of the adult price.}
+      age_min: {type: [integer, "null"]}
+      age_max: {type: [integer, "null"], description: Included.}
+      proof_zh: {type: [string, "null"]}
+      proof_en: {type: [string, "null"]}
+      needs_companion: {type: [boolean, "null"], description: "Null for `child`: the selling settings decide."}
+      trips_per_year: {type: [integer, "null"], description: "0: any. Null for `student`: the selling settings decide."}
+
+  DraftProduct:
+    type: object
+    description: "`products/{code}`, with the keys of a product in products.toml."
+    properties:
+      code: {type: string}
+      kind: {type: string, enum: [fare, extra, pass, gift_card]}
+      name_zh: {type: string}
+      name_en: {type: string}
+      description_zh: {type: string}
+      description_en: {type: string}
+      on_sale: {type: boolean}
+      default: {type: boolean, description: Setting it also edits the fare that was the default.}
+      percent: {type: integer}
+      amount: {type: integer, description: In minor units.}
+      capacity: {type: integer}
+      discounts: {type: boolean}
+      category: {type: string, enum: [other, luggage, bicycle, pet, wheelchair, seat_choice]}
+      per_ticket_max: {type: integer}
+      rides: {type: integer}
+      valid_days: {type: integer}
+      refund_fee_percent: {type: integer}
+      kinds: {type: array, items: {type: string}}
+      numbers: {type: array, items: {type: string}}
+      classes: {type: array, items: {type: string}}
+      stations: {type: array, items: {type: string}}
+      areas: {type: array, items: {type: string}}
+      passenger_types: {type: array, items: {type: string}}
+      channels: {type: array, items: {type: string}}
+      days_ahead_min: {type: integer}
+      sold_from: {type: string, format: date}
+      sold_until: {type: string, format: date}
+      travel_from: {type: string, format: date}
+      travel_until: {type: string, format: date}
+
+  DraftProductOrder:
+    type: object
+    description: "`product-order`"
+    required: [codes]
+    properties:
+      codes: {type: array, description: Products that are not listed follow. Unknown codes are ignored., items: {type: string}}
+
+  DraftOrderDiscounts:
+    type: object
+    description: "`order-discounts`, with the keys of `[discounts]` in products.toml."
+    properties:
+      return_percent: {type: integer}
+      group:
+        type: array
+        items:
+          type: object
+          required: [passengers_min, percent]
+          properties:
+            passengers_min: {type: integer}
+            percent: {type: integer}
 
   DraftQuotas:
     type: object

@@ -32,10 +32,20 @@ json::value selling_value(selling_setting const& row,
                          : json::value(number);
 }
 
+json::object tax_rate_json(std::string const& from,
+                           std::int64_t permille,
+                           std::vector<std::string> const& products) {
+  auto out = json::object{{"from", from}, {"permille", permille}};
+  if (!products.empty()) {
+    out["products"] = texts_json(products);
+  }
+  return out;
+}
+
 json::object invoice_values(invoice_terms const& terms) {
   auto rates = json::array{};
   for (auto const& rate : terms.taxes) {
-    rates.emplace_back(json::object{{"from", rate.from}, {"permille", rate.permille}});
+    rates.emplace_back(tax_rate_json(rate.from, rate.permille, rate.products));
   }
   return {{"seller-name", text_or_null(terms.seller.name)},
           {"seller-tax-number", text_or_null(terms.seller.tax_number)},
@@ -65,7 +75,7 @@ json::object text_json(setting_text const& text) {
   return {{"en", text.en}, {"zh", text.zh}};
 }
 
-json::object description_of(general_setting const& row) {
+json::object description_of(general_setting const& row, selling_settings const&) {
   auto const defaults = invoice_values({});
   auto const* const usual = defaults.if_contains(row.name);
   auto out =
@@ -77,9 +87,12 @@ json::object description_of(general_setting const& row) {
   return out;
 }
 
-json::object description_of(selling_setting const& row) {
+json::object description_of(selling_setting const& row, selling_settings const& preset) {
+  auto sale = sale_limits{};
+  auto changes = change_rules{};
+  preset.apply_to(sale, changes);
   auto out = json::object{{"type", row.is_choice() ? "choice" : "integer"},
-                          {"default", selling_value(row, {}, {})}};
+                          {"default", selling_value(row, sale, changes)}};
   if (row.is_choice()) {
     auto& choices = out["choices"].emplace_array();
     for (auto const& choice : row.choices) {
@@ -97,18 +110,21 @@ json::object description_of(selling_setting const& row) {
 }
 
 draft_result<json::array> read_tax_rates(field_reader const& in) {
-  auto by_day = std::map<service_day, std::int64_t>{};
+  constexpr auto kProductsPerRateMax = std::size_t{200};
+  auto by_day = std::map<std::pair<service_day, std::vector<std::string>>, std::int64_t>{};
   for (auto const& rate : TRY(in.objects("tax-rates", 0, kTaxRatesMax))) {
-    TRY(rate.only({"from", "permille"}));
+    TRY(rate.only({"from", "permille", "products"}));
     auto const from = TRY(rate.day("from"));
     if (!from) return rate.fail("from", "is required", "不能为空");
-    if (!by_day.emplace(*from, TRY(rate.number("permille", 0, kTaxPermilleMax))).second) {
+    auto key = std::pair{*from, TRY(rate.texts("products", 0, kProductsPerRateMax))};
+    auto const permille = TRY(rate.number("permille", 0, kTaxPermilleMax));
+    if (!by_day.emplace(std::move(key), permille).second) {
       return rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
     }
   }
   auto out = json::array{};
-  for (auto const& [from, permille] : by_day) {
-    out.emplace_back(json::object{{"from", to_text(from)}, {"permille", permille}});
+  for (auto const& [key, permille] : by_day) {
+    out.emplace_back(tax_rate_json(to_text(key.first), permille, key.second));
   }
   return out;
 }
@@ -168,6 +184,7 @@ json::object setting_values(catalog_bundle const& content) {
   auto sale = sale_limits{};
   auto changes = change_rules{};
   auto problems = std::vector<catalog_problem>{};  // a stored version has none
+  selling_settings::of(read_preset(content.preset)).apply_to(sale, changes);
   selling_settings::parse(content.settings, problems).apply_to(sale, changes);
   return values_with(content, sale, changes);
 }
@@ -176,6 +193,7 @@ json::array describe_settings(catalog_bundle const& stored,
                               catalog_snapshot const& live,
                               std::vector<std::string> const& overridden) {
   auto const values = setting_values(stored);
+  auto const preset = selling_settings::of(read_preset(stored.preset));
   auto const effective = values_with(live.content, live.limits, live.changes);
   auto out = json::array{};
   auto const add = [&](auto const& row, std::string_view part, std::string const& source) {
@@ -189,7 +207,7 @@ json::array describe_settings(catalog_bundle const& stored,
     if (std::ranges::count(overridden, part) > 0) {
       item["overridden_by"] = source;
     }
-    auto const description = description_of(row);
+    auto const description = description_of(row, preset);
     item.insert(description.begin(), description.end());
     out.emplace_back(std::move(item));
   };
@@ -248,7 +266,8 @@ draft_result<catalog_bundle> with_settings(catalog_bundle const& content,
     }
   }
   TRY(put("selling-settings", std::move(selling)));
-  return view.build();
+  // A first currency brings its preset, which a view takes up only when it is made.
+  return draft_view{content, edits, now}.build();
 }
 
 json::array setting_changes(json::object const& before, json::object const& after) {

@@ -28,6 +28,7 @@ struct catalog_bundle {
   std::string invoice_terms{};   // invoices.toml
   std::string settings{};        // selling.toml: the selling flags of `chepiao serve`, by name
   std::string products{};        // products.toml
+  std::string preset{};          // preset.toml
 };
 
 }  // namespace chepiao

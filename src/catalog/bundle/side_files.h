@@ -24,6 +24,7 @@ inline constexpr auto kSideFiles = std::to_array<side_file>({
     {"invoices.toml", &catalog_bundle::invoice_terms, "bad_invoice_terms"},
     {"selling.toml", &catalog_bundle::settings, "bad_settings"},
     {"products.toml", &catalog_bundle::products, "bad_products"},
+    {"preset.toml", &catalog_bundle::preset, "bad_settings"},
 });
 
 // The file of one of the texts that rules.toml adds to, counted from 1.

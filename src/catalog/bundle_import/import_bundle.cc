@@ -1,6 +1,7 @@
 #include "catalog/bundle_import/import_bundle.h"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -9,12 +10,12 @@
 
 #include "catalog/bundle/carried_services.h"
 #include "catalog/bundle/departure_exceptions.h"
+#include "catalog/bundle/presets.h"
 #include "catalog/bundle/side_files.h"
 #include "catalog/bundle_import/kept_fares.h"
 #include "catalog/bundle_import/side_text.h"
 #include "catalog/bundle_import/station_map_file.h"
 #include "catalog/bundle_import/unpacked_archive.h"
-#include "catalog/fare/assumed_tariff.h"
 #include "catalog/fare/builtin_rules.toml.h"
 #include "catalog/fare/gtfs_fares.h"
 #include "catalog/fare/native_tariff.h"
@@ -87,7 +88,7 @@ void check_station_codes(catalog_bundle const& base, catalog_bundle const& next)
   auto kept = std::vector<std::pair<std::string_view, std::string_view>>{};
   for (auto const& side : kSideFiles) {
     if (side.text != &catalog_bundle::settings && side.text != &catalog_bundle::invoice_terms &&
-        base.*side.text == next.*side.text) {
+        side.text != &catalog_bundle::preset && base.*side.text == next.*side.text) {
       kept.emplace_back(side.name, base.*side.text);
     }
   }
@@ -112,12 +113,32 @@ void check_station_codes(catalog_bundle const& base, catalog_bundle const& next)
   }
 }
 
+// An export of release 0.1.0 has no preset.toml, but brings the built-in rules.
+catalog_preset const& suitable_preset(timetable const& schedule,
+                                      std::optional<rulebook> const& own_rules) {
+  auto const& by_currency = preset_for(schedule.money);
+  if (!is_neutral(by_currency) || (own_rules && own_rules->sources.back() == kBuiltinRules)) {
+    return china_railway_preset();
+  }
+  auto const is_bus = [&](service const& each) {
+    return each.calls.empty() || schedule.formation_of(each).coaches.size() == 1;
+  };
+  return std::ranges::all_of(schedule.services, is_bus) ? coach_preset() : by_currency;
+}
+
+// A feed that gets China Railway's trains, by name or by kind, keeps their definitions.
+std::string preset_formations_for(timetable const& schedule, catalog_preset const& preset) {
+  auto const defined = formation_catalog::parse(preset.formations, "formations.toml");
+  return uses_undefined_formation(schedule, defined) ? kBuiltinFormations : preset.formations;
+}
+
 class bundle_importer {
  public:
   // `folder` has the source's files, of a GTFS archive only those beside the feed; empty: none.
   bundle_importer(import_request const& request, catalog_bundle const* base, fs::path folder)
       : request_{request},
         base_{base},
+        is_first_{base == nullptr || is_new_installation(*base)},
         keeps_setup_{has_setup(base) && !request.replaces_all},
         today_{today_for(base, request.now)},
         folder_{std::move(folder)},
@@ -130,7 +151,8 @@ class bundle_importer {
   imported_bundle run(import_progress const& progress) && {
     auto const rules_file =
         request_.rules || request_.keeps_terms ? request_.rules : find_loosely("rules.toml");
-    auto rules = read_rules(rules_file);
+    auto own_rules = rules_file ? std::optional{read_rules(*rules_file)} : std::nullopt;
+    auto const* const stated = stated_preset();
     auto const mapping = request_.mapping                         ? request_.mapping
                          : request_.format == feed_format::native ? find_loosely("formations.toml")
                                                                   : find("formations.toml");
@@ -138,7 +160,7 @@ class bundle_importer {
     auto const* const previous = plain              ? &*plain
                                  : base_ != nullptr ? base_->schedule.get()
                                                     : nullptr;
-    auto const options = options_with(mapping);
+    auto const options = options_with(mapping, stated);
     auto feed = read_feed(options, previous, progress);
     if (keeps_setup_) {
       keep_days_before_start(feed.schedule, *previous, feed.heirs, request_.now, feed.report);
@@ -147,7 +169,18 @@ class bundle_importer {
     if (base_ != nullptr) {
       keep_exceptions(feed.schedule, *base_->schedule, feed.heirs, today_, feed.report);
     }
-    auto prices = read_tariff(feed);
+    auto const& preset = stated != nullptr ? *stated : suitable_preset(feed.schedule, own_rules);
+    auto prices = read_tariff(feed, preset);
+    if (prices.categories.empty()) {
+      prices.categories = preset.categories;
+    }
+    auto rules = own_rules   ? *std::move(own_rules)
+                 : is_first_ ? rulebook::parse(preset.rules, "the built-in rules")
+                             : *base_->rules;
+    auto formations = mapping ? toml_side_text(*mapping, "bad_formations")
+                      : keeps_setup_ && !(is_first_ && is_neutral(preset))
+                          ? formations_in_force()
+                          : preset_formations_for(feed.schedule, preset);
     feed.report.fares_assumed = prices.assumed;
     // The built-in rules, which an export may bring, name stations that most networks lack.
     if (rules_file && rules.sources.back() != kBuiltinRules) {
@@ -158,15 +191,14 @@ class bundle_importer {
         catalog_bundle{.schedule = std::make_shared<timetable const>(std::move(feed.schedule)),
                        .prices = std::make_shared<tariff const>(std::move(prices)),
                        .rules = std::make_shared<rulebook const>(std::move(rules)),
-                       .formations = mapping        ? toml_side_text(*mapping, "bad_formations")
-                                     : keeps_setup_ ? formations_in_force()
-                                                    : kBuiltinFormations};
+                       .formations = std::move(formations)};
     if (uses_undefined_formation(*bundle.schedule, options.formations(mapping))) {
       bundle.formations = formations_text(*bundle.schedule);
     }
     for (auto const& side : kSideFiles) {
       bundle.*side.text = read_side_file(side, feed.report);
     }
+    bundle.preset = preset_text(preset);
     if (base_ != nullptr) {
       check_station_codes(*base_, bundle);
     }
@@ -195,6 +227,28 @@ class bundle_importer {
     return found ? std::optional{used_.emplace_back(folder_ / *found)} : std::nullopt;
   }
 
+  // Null if the feed's content decides.
+  catalog_preset const* stated_preset() {
+    if (auto const* const asked = find_preset(request_.preset)) {
+      return asked;
+    }
+    if (auto const file = request_.keeps_terms ? std::nullopt : find("preset.toml")) {
+      return &read_preset(toml_side_text(*file, "bad_settings"));
+    }
+    return is_first_ ? nullptr : &read_preset(base_->preset);
+  }
+
+  // Tickets were sold under the rules that an installation started with, so "built-in" means those.
+  rulebook extending_preset(rulebook read, fs::path const& file) const {
+    auto const started_with = base_ != nullptr ? read_preset(base_->preset).rules : kBuiltinRules;
+    if (read.sources.size() != 2 || started_with == kBuiltinRules ||
+        base_->rules->sources.front() != started_with) {
+      return read;
+    }
+    auto const texts = std::array<std::string_view, 2>{started_with, read.sources.back()};
+    return rulebook_reader{file.filename().string()}.read_again(texts);
+  }
+
   rulebook load_rules(fs::path const& file) {
     auto texts = std::vector<std::string>{};
     while (!request_.rules && texts.size() < kBaseRulesMax) {
@@ -205,23 +259,20 @@ class bundle_importer {
       texts.push_back(toml_side_text(*earlier, "bad_rules"));
     }
     if (texts.empty()) {
-      return rulebook::load(file);
+      return extending_preset(rulebook::load(file), file);
     }
     texts.push_back(toml_side_text(file, "bad_rules"));
     auto const views = std::vector<std::string_view>{texts.begin(), texts.end()};
     return rulebook_reader{file.filename().string()}.read_again(views);
   }
 
-  rulebook read_rules(std::optional<fs::path> const& file) {
-    if (!file) {
-      return base_ != nullptr ? *base_->rules : rulebook::built_in();
-    }
-    auto next = load_rules(*file);
+  rulebook read_rules(fs::path const& file) {
+    auto next = load_rules(file);
     // Nothing can have been sold under the rules of a network that has never had a train.
     if (base_ != nullptr && !base_->schedule->services.empty()) {
       auto const conflicts = rulebook_conflicts(*base_->rules, next, today_);
       if (!conflicts.empty()) {
-        throw unusable_feed{"rules_changed", fmt::format("{}: {}", file->filename().string(),
+        throw unusable_feed{"rules_changed", fmt::format("{}: {}", file.filename().string(),
                                                          fmt::join(conflicts, "; "))};
       }
     }
@@ -233,7 +284,8 @@ class bundle_importer {
     return base_->formations.empty() ? formations_text(*base_->schedule) : base_->formations;
   }
 
-  import_options options_with(std::optional<fs::path> const& mapping) {
+  import_options options_with(std::optional<fs::path> const& mapping,
+                              catalog_preset const* stated) {
     auto out = import_options{.mapping = mapping,
                               .stations = request_.stations,
                               .today = today_,
@@ -242,8 +294,15 @@ class bundle_importer {
     if (auto const file = request_.station_map ? request_.station_map : find(kStationMapFile)) {
       out.station_decisions = read_station_map(*file, request_.encoding);
     }
+    if (stated != nullptr && is_neutral(*stated) &&
+        (is_first_ || base_->formations != kBuiltinFormations)) {
+      out.preset_formations = formation_catalog::parse(stated->formations, "formations.toml");
+    }
     if (keeps_setup_) {
-      out.formations_in_force = formation_catalog::parse(formations_in_force(), "formations.toml");
+      out.formations_in_force =
+          is_first_ && out.preset_formations
+              ? out.preset_formations
+              : formation_catalog::parse(formations_in_force(), "formations.toml");
     }
     return out;
   }
@@ -262,23 +321,27 @@ class bundle_importer {
     std::unreachable();
   }
 
-  tariff read_tariff(imported& feed) {
+  tariff read_tariff(imported& feed, catalog_preset const& preset) {
     auto const keeps_fares = keeps_setup_ && can_keep_fares(*base_, feed.schedule);
     auto own = supplied_fares{};
     if (request_.format == feed_format::native) {
       own.tables = native_tariff(feed_, feed.schedule, feed.report, request_.encoding,
-                                 feed.defined_classes, keeps_fares);
+                                 feed.defined_classes, keeps_fares, preset.rounding_step);
       own.has_rules = find_loosely("fares.toml").has_value();
     } else if (request_.format == feed_format::gtfs) {
       auto const file = request_.fare_map ? request_.fare_map : find("fare_map.toml");
       auto const map = file ? gtfs_fare_map::load(*file) : gtfs_fare_map::built_in();
       own.tables = gtfs_fares(feed_, feed.schedule, map, feed.report, request_.encoding);
       own.has_all_prices = true;
+      if (own.tables) {
+        own.tables->rounding_step = preset.rounding_step;
+      }
     }
     if (keeps_fares) {
       return with_kept_fares(std::move(own), *base_, feed);
     }
-    return own.tables ? *std::move(own.tables) : assumed_tariff(feed.schedule);
+    auto next = own.tables ? *std::move(own.tables) : assumed_tariff(feed.schedule, preset);
+    return keeps_setup_ ? with_kept_passenger_types(std::move(next), *base_->prices) : next;
   }
 
   std::string read_side_file(side_file const& side, import_report& report) {
@@ -309,6 +372,7 @@ class bundle_importer {
 
   import_request const& request_;
   catalog_bundle const* base_;
+  bool is_first_;  // the installation has no preset yet
   bool keeps_setup_;
   service_day today_;
   fs::path folder_;

@@ -32,6 +32,7 @@ struct import_request {
   bool replaces_all = false;
   // Rules and side files stay those of the base, whatever the source has.
   bool keeps_terms = false;
+  std::string preset{};  // a preset's code; empty: the source's, the base's, or one that suits
 };
 
 struct imported_bundle {

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/fare/assumed_tariff.h"
 #include "catalog/fare/native_tariff.h"
 
@@ -73,11 +74,20 @@ bool can_keep_fares(catalog_bundle const& in_force, timetable const& next) {
   return has_prices(*in_force.prices) && next.money == in_force.schedule->money;
 }
 
+tariff with_kept_passenger_types(tariff next, tariff const& in_force) {
+  if (!in_force.categories.empty() && next.categories.empty() &&
+      (next.assumed || next.passengers.empty())) {
+    next.passengers = in_force.passengers;
+    next.categories = in_force.categories;
+  }
+  return next;
+}
+
 tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, imported& feed) {
   auto const& old = *in_force.prices;
   auto own = std::move(supplied.tables).value_or(tariff{});
   if (old.assumed && has_prices(own)) {
-    return own;
+    return with_kept_passenger_types(std::move(own), old);
   }
   if (!old.assumed &&
       (own.assumed || (lacks_conditions(own.areas) && !lacks_conditions(old.areas)))) {
@@ -100,7 +110,9 @@ tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, 
   // passengers.csv has both, so either replaces both.
   auto const has_types = !own.passengers.empty() || !own.categories.empty();
   take(&tariff::passengers, "discounts", has_types);
-  take(&tariff::categories, "passenger types", has_types);
+  // The preset's own types are not worth a note.
+  take(&tariff::categories, "passenger types",
+       has_types || old.categories == read_preset(in_force.preset).categories);
   take(&tariff::multipliers, "multipliers", supplied.has_rules);
   take(&tariff::rules, "passenger rules", supplied.has_rules);
   if (replaces_prices || !own.areas.fares.empty()) {

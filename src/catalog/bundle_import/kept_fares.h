@@ -22,4 +22,8 @@ bool can_keep_fares(catalog_bundle const& in_force, timetable const& next);
 // Requires can_keep_fares().
 tariff with_kept_fares(supplied_fares, catalog_bundle const& in_force, imported& feed);
 
+// Gives a tariff that replaces the whole one in force the operator's passenger types, unless it has
+// its own. Products name them, and they depend on neither prices nor the currency.
+tariff with_kept_passenger_types(tariff next, tariff const& in_force);
+
 }  // namespace chepiao

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/bundle/side_files.h"
 #include "catalog/export/csv_table.h"
 #include "catalog/export/native_fares_export.h"
@@ -176,7 +177,8 @@ export_files export_native(catalog_bundle const& bundle) {
       text.insert(0, kUtf8Mark);
     }
   }
-  if (auto text = fare_rules_text(*bundle.prices, schedule); !text.empty()) {
+  auto const usual_step = read_preset(bundle.preset).rounding_step;
+  if (auto text = fare_rules_text(*bundle.prices, schedule, usual_step); !text.empty()) {
     files.push_back({"fares.toml", std::move(text)});
   }
   files.push_back({"formations.toml",

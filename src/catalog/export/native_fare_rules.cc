@@ -138,12 +138,14 @@ std::string passenger_rule_text(passenger_rule const& r, timetable const& schedu
 
 }  // namespace
 
-std::string fare_rules_text(tariff const& prices, timetable const& schedule) {
+std::string fare_rules_text(tariff const& prices,
+                            timetable const& schedule,
+                            std::int32_t usual_step) {
   auto top = toml_lines{};
   if (prices.assumed || !has_prices(prices)) {
     top.put("assumed", prices.assumed ? "true" : "false");
   }
-  top.number("rounding_step", prices.rounding_step, tariff{}.rounding_step);
+  top.number("rounding_step", prices.rounding_step, usual_step);
   auto executed = toml_lines{};
   executed.limits(prices.executed.round, prices.executed.floor_percent,
                   prices.executed.cap_percent);

@@ -10,6 +10,8 @@ namespace chepiao {
 void export_fare_tables(tariff const&, timetable const&, export_files&);
 
 // The text of fares.toml; empty when everything in it would be the default.
-std::string fare_rules_text(tariff const&, timetable const&);
+std::string fare_rules_text(tariff const&,
+                            timetable const&,
+                            std::int32_t usual_step = tariff{}.rounding_step);
 
 }  // namespace chepiao

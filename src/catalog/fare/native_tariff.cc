@@ -200,9 +200,11 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     import_report& report,
                                     std::string const& encoding,
                                     std::span<std::string const> defined_classes,
-                                    bool has_other_prices) {
+                                    bool has_other_prices,
+                                    std::int32_t rounding_step) {
   auto const folder = table_folder{path, report, encoding};
   auto t = tariff{};
+  t.rounding_step = rounding_step;
   auto tables = fare_table_folder{folder, schedule, report, defined_classes};
   auto reader = native_fare_reader{tables, t};
   reader.read_rates();

@@ -19,12 +19,13 @@ bool has_prices(tariff const&);
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
 // holds no prices, unless fares.toml has `assumed`. Throws unusable_feed when a table cannot be
 // read. `defined_classes` are those of `imported`. With `has_other_prices`, discounts and rules are
-// returned even if there is no price.
+// returned even if there is no price. `rounding_step` applies unless fares.toml has one.
 std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     timetable const&,
                                     import_report&,
                                     std::string const& encoding = {},
                                     std::span<std::string const> defined_classes = {},
-                                    bool has_other_prices = false);
+                                    bool has_other_prices = false,
+                                    std::int32_t rounding_step = tariff{}.rounding_step);
 
 }  // namespace chepiao

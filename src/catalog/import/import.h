@@ -25,11 +25,13 @@ struct import_options {
   // The formations in force. If they are given, the import keeps the operator's set-up wherever the
   // source is silent; otherwise the source replaces everything.
   std::optional<formation_catalog> formations_in_force{};
+  std::optional<formation_catalog> preset_formations{};  // none: the built-in ones
 
   bool keeps_setup() const { return formations_in_force.has_value(); }
-  // Those of the file if there is one, else those in force, else the built-in ones.
+  // Those of the file if there is one, else those in force, else the preset's.
   formation_catalog formations(std::optional<std::filesystem::path> const& file) const {
-    return !file && formations_in_force ? *formations_in_force : formation_catalog::load(file);
+    auto const& given = formations_in_force ? formations_in_force : preset_formations;
+    return !file && given ? *given : formation_catalog::load(file);
   }
 };
 

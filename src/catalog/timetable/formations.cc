@@ -11,6 +11,7 @@
 #include "catalog/timetable/builtin_formations.toml.h"
 #include "catalog/timetable/formation_reader.h"
 #include "catalog/timetable/name_pattern.h"
+#include "catalog/timetable/neutral_formations.toml.h"
 #include "platform/base/check.h"
 
 namespace chepiao {
@@ -63,8 +64,11 @@ bool formation_catalog::has(std::string_view name) const {
 }
 
 bool formation_catalog::has_own_rules() const {
-  auto const usual = built_in();
-  return rules_ != usual.rules_ || default_ != usual.default_;
+  static auto const kUsual = std::array{built_in(), parse(coach_preset_formations(), "coach"),
+                                        parse(rail_preset_formations(), "rail")};
+  return std::ranges::none_of(kUsual, [this](formation_catalog const& usual) {
+    return rules_ == usual.rules_ && default_ == usual.default_;
+  });
 }
 
 std::vector<std::string> formation_catalog::spares(std::span<place_class const> in_use) const {

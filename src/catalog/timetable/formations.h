@@ -51,7 +51,7 @@ class formation_catalog {
   // What the first matching rule says; never empty.
   std::string const& choose(std::string_view kind, std::string_view number) const;
   bool has(std::string_view name) const;
-  // Whether its rules or its default differ from the built-in ones.
+  // Whether its rules or its default differ from those of every preset.
   bool has_own_rules() const;
   // The formations that a timetable holds for swapping in even if no service has them: all of the
   // operator's own, and those built-in ones that need no further class.

@@ -8,6 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/feed/finding_text.h"
 #include "catalog/feed/import_report.h"
 #include "catalog/feed/remedies.h"
@@ -49,6 +50,19 @@ void add_data(CLI::App& command, std::filesystem::path& data) {
 void add_json(CLI::App& command, import_arguments::output& print) {
   command.add_flag_callback(
       "--json", [&] { print = import_arguments::output::json; }, "print the result as JSON");
+}
+
+void add_preset(CLI::App& command, std::string& preset) {
+  auto codes = std::vector<std::string>{};
+  for (auto const& each : catalog_presets()) {
+    codes.emplace_back(each.code);
+  }
+  command
+      .add_option("--preset", preset,
+                  "limits, coach types and refund rules to start with; default: china-railway for "
+                  "CNY, otherwise a neutral one")
+      ->check(CLI::IsMember(codes))
+      ->excludes("--at");
 }
 
 void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
@@ -96,6 +110,7 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     command.add_option("--at", a.activation.at,
                        "schedule the import for '2027-01-05 04:00' in the operator's time zone, or "
                        "an RFC 3339 time");
+    add_preset(command, a.preset);
     add_data(command, a.data);
     add_json(command, a.print);
     command.callback([&a, &choice, format = f.format] {

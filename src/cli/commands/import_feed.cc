@@ -46,7 +46,8 @@ import_request request_of(import_arguments const& arguments, catalog_target cons
           .sold = target.sold(),
           .scratch = arguments.data / kScratchFolder,
           .station_map = arguments.station_map,
-          .replaces_all = arguments.replaces_all};
+          .replaces_all = arguments.replaces_all,
+          .preset = arguments.preset};
 }
 
 imported_bundle read_feed(import_request const& request, stored_version const& base) {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <span>
 
+#include "platform/base/presale.h"
 #include "platform/text/base64url.h"
 #include "platform/text/json_members.h"
 
@@ -25,7 +26,6 @@ or_trouble<json::value> accepted(or_trouble<json::value> answer) {
 }
 
 server_info server_info_in(json::value const& conf) {
-  constexpr auto kPresaleDaysMax = 366;
   auto const days = stringified_at(conf, "other_control");
   auto out = server_info{};
   std::from_chars(days.data(), days.data() + days.size(), out.presale_days);

@@ -25,8 +25,7 @@ constexpr auto kGuestTokenPrefix = std::string_view{"guest."};
 // The account, the order (zero for none) and the expiry. A link adds `sent_to`. The signature
 // follows.
 constexpr auto kGuestClaimBytes = std::size_t{32};
-// The longest presale period and the lifetime of a link.
-constexpr auto kGuestSessionLifetime = std::chrono::days{60} + kGuestLinkLifetime;
+constexpr auto kGuestSessionLifetimeMin = std::chrono::days{90};
 constexpr auto kLinkEmailsPerGuest =
     peer_limit::settings{.burst = 3, .interval = std::chrono::hours{4}};
 
@@ -52,15 +51,16 @@ guest_checkouts::guest_checkouts(identity_means const& with, guest_accounts cons
 
 void guest_checkouts::begin(guest_contact const& contact,
                             std::string peer,
+                            std::chrono::days presale,
                             std::move_only_function<void(result<guest_session>)> callback) {
   // A walk-in may have no address, but this guest has nothing else.
   if (auto email = normal_email(contact.email); !email) {
     return callback(std::unexpected{std::move(email).error()});
   }
   auto const now = with_.time.now();
-  auto const grant = guest_grant{.account = new_account_id(with_.random),
-                                 .order = {},
-                                 .expires_at = now + kGuestSessionLifetime};
+  auto const lifetime = std::max(kGuestSessionLifetimeMin, presale + kGuestLinkLifetime);
+  auto const grant = guest_grant{
+      .account = new_account_id(with_.random), .order = {}, .expires_at = now + lifetime};
   auto opened = guest_session{.account = grant.account,
                               .token = token_for(grant),
                               .ordering_ends_at = now + kGuestOrderingTime,

@@ -58,9 +58,11 @@ class guest_checkouts {
   void set_site(std::string site) { site_ = std::move(site); }
   std::string const& site() const { return site_; }
 
+  // The session outlasts a journey at the end of the `presale` period.
   // Refusals: invalid_field ("email"), overloaded, storage_full, stopping.
   void begin(guest_contact const&,
              std::string peer,
+             std::chrono::days presale,
              std::move_only_function<void(result<guest_session>)>);
 
   static bool is_token(std::string_view);

@@ -34,8 +34,9 @@ struct draft_feed {
   std::string encoding{};           // as in import_request
   catalog_version uploaded_onto{};  // the version in force at its first import
   boost::json::object report{};     // of its first import; empty before that
-  bool replaces_all = false;        // as in import_request, like the next
+  bool replaces_all = false;        // as in import_request, like the next two
   bool keeps_terms = false;
+  std::string preset{};
 };
 
 // When and how a draft is activated.

@@ -31,11 +31,14 @@ boost::json::value stored_feed(std::optional<draft_feed> const& feed) {
   if (!feed) {
     return nullptr;
   }
-  return boost::json::object{
-      {"folder", feed->folder},          {"format", name_of(feed->format)},
-      {"encoding", feed->encoding},      {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
-      {"report", feed->report},          {"replaces_all", feed->replaces_all},
-      {"keeps_terms", feed->keeps_terms}};
+  return boost::json::object{{"folder", feed->folder},
+                             {"format", name_of(feed->format)},
+                             {"encoding", feed->encoding},
+                             {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
+                             {"report", feed->report},
+                             {"replaces_all", feed->replaces_all},
+                             {"keeps_terms", feed->keeps_terms},
+                             {"preset", feed->preset}};
 }
 
 std::optional<draft_feed> feed_from(boost::json::value const& stored) {
@@ -50,7 +53,8 @@ std::optional<draft_feed> feed_from(boost::json::value const& stored) {
       .uploaded_onto = catalog_version{in.at("uploaded_onto").to_number<std::uint32_t>()},
       .report = in.at("report").as_object(),
       .replaces_all = in.contains("replaces_all") && in.at("replaces_all").as_bool(),
-      .keeps_terms = in.contains("keeps_terms") && in.at("keeps_terms").as_bool()};
+      .keeps_terms = in.contains("keeps_terms") && in.at("keeps_terms").as_bool(),
+      .preset = text_in(in, "preset")};
   // The folder is removed with the draft.
   if (out.folder.empty() || out.folder.find_first_not_of("0123456789abcdef") != std::string::npos) {
     throw std::runtime_error{"the folder of its feed has a wrong name"};

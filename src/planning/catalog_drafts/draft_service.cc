@@ -10,6 +10,7 @@
 
 #include "catalog/feed/cell_values.h"
 #include "planning/catalog_drafts/draft_failure.h"
+#include "planning/catalog_drafts/draft_preset.h"
 #include "planning/catalog_drafts/refusals.h"
 #include "planning/catalog_versions/catalog_json.h"
 #include "planning/catalog_versions/import_report_json.h"
@@ -203,6 +204,10 @@ draft_result<shared_draft> draft_service::upload(std::string const& id,
     feed.format = format ? *format : detect_format(store_.request_for(feed).source);
     feed.encoding = encoding;
     feed.replaces_all = replaces_all;
+    if (auto const* const preset = chosen_preset(changed.edits);
+        preset != nullptr && is_new_installation(versions_.in_force().content)) {
+      feed.preset = preset->code;
+    }
     changed.upload = feed;
     changed.failure = {};
     auto saved = TRY(store_.save(std::move(changed)));

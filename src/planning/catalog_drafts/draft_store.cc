@@ -250,7 +250,8 @@ import_request draft_store::request_for(draft_feed const& feed) const {
                             .source = folder / kFeedSource,
                             .encoding = feed.encoding,
                             .replaces_all = feed.replaces_all,
-                            .keeps_terms = feed.keeps_terms};
+                            .keeps_terms = feed.keeps_terms,
+                            .preset = feed.preset};
   for (auto const& option : kFeedOptionFiles) {
     if (exists(folder / option.name)) {
       out.*option.path = folder / option.name;

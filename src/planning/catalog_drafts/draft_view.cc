@@ -12,6 +12,7 @@
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/draft_error.h"
+#include "planning/catalog_drafts/draft_preset.h"
 #include "planning/catalog_drafts/entity_json.h"
 #include "planning/catalog_drafts/field_reader.h"
 #include "planning/catalog_drafts/refusals.h"
@@ -61,7 +62,10 @@ std::string entity_tag(entity_value const& value) {
 }
 
 draft_view::draft_view(catalog_bundle base, draft_edits const& edits, instant now)
-    : base_{std::move(base)}, edits_{edits}, today_{base_.schedule().today(now)} {}
+    : preset_{starting_preset(base, edits)},
+      base_{preset_ != nullptr ? with_preset(std::move(base), *preset_) : std::move(base)},
+      edits_{edits},
+      today_{base_.schedule().today(now)} {}
 
 draft_edit const* draft_view::edit_of(collection const& of, entity_key const& key) const {
   auto const found = edits_.find({std::string{of.is.name}, key});
@@ -189,7 +193,8 @@ bool draft_view::is_conflict(collection const& of,
                              entity_key const& key,
                              draft_edit const& edit) const {
   auto const now = json_text_of(of.read(base_, key));
-  return tag_of_json(now) != edit.base_tag && now != edit.value;
+  // An edit may have been made before the preset was chosen, which is nobody else's change.
+  return preset_ == nullptr && tag_of_json(now) != edit.base_tag && now != edit.value;
 }
 
 boost::json::object draft_view::show_edit(draft_edits::value_type const& entry) const {
@@ -400,8 +405,10 @@ draft_result<catalog_bundle> draft_view::build() const {
     return editor.finish();
   } catch (unusable_feed const& wrong) {
     // A rule over several entities, such as "one set must be for all sales".
-    return reject_field(wrong.code() == "bad_rules" ? "rule-sets" : "formations", wrong.what(),
-                        fmt::format("各项之间不一致（{}）", wrong.what()));
+    auto const* const field = wrong.code() == "bad_rules"      ? "rule-sets"
+                              : wrong.code() == "bad_products" ? "products"
+                                                               : "formations";
+    return reject_field(field, wrong.what(), fmt::format("各项之间不一致（{}）", wrong.what()));
   }
 }
 

@@ -16,6 +16,8 @@
 
 namespace chepiao {
 
+struct catalog_preset;
+
 // A catalog as it is with a draft's edits, entity by entity and without building it. For one
 // thread. The edits must outlive it.
 class draft_view {
@@ -68,6 +70,7 @@ class draft_view {
                                       boost::json::object&) const;
   draft_result<void> check_edits() const;
 
+  catalog_preset const* preset_;  // that the base was given; else null
   base_catalog base_;
   draft_edits const& edits_;
   service_day today_;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/feed/cell_values.h"
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/catalog_editor.h"
@@ -34,7 +35,7 @@ class network_document final : public collection {
   draft_result<boost::json::object> check(draft_view const& view,
                                           entity_key const&,
                                           field_reader const& in) const override {
-    TRY(in.only({"name", "currency", "zone", "url"}));
+    TRY(in.only({"name", "currency", "zone", "url", "preset"}));
     auto const name = TRY(in.required_text("name"));
     auto const code = upper_case(plain_code(TRY(in.required_text("currency"))));
     auto money = currency{};
@@ -51,10 +52,18 @@ class network_document final : public collection {
       return in.fail("url", "must be an address that starts with https:// or http://",
                      "应为以 https:// 或 http:// 开头的网址");
     }
-    return boost::json::object{{"name", name},
-                               {"currency", code},
-                               {"zone", TRY(in.zone("zone"))},
-                               {"url", text_or_null(url)}};
+    auto out = boost::json::object{{"name", name},
+                                   {"currency", code},
+                                   {"zone", TRY(in.zone("zone"))},
+                                   {"url", text_or_null(url)}};
+    // draft_view applies it, since the other edits are made on top of it.
+    if (auto const preset = TRY(in.text("preset")); find_preset(preset) != nullptr) {
+      out["preset"] = preset;
+    } else if (!preset.empty()) {
+      return in.fail("preset", "must be china-railway, coach or rail",
+                     "应为 china-railway、coach 或 rail");
+    }
+    return out;
   }
 
   draft_result<void> put(catalog_editor& out,

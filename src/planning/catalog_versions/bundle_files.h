@@ -31,6 +31,7 @@ inline constexpr auto kBundleTexts = std::to_array<bundle_text>({
     {"invoice_terms", "invoices.toml", &catalog_bundle::invoice_terms},
     {"settings", "selling.toml", &catalog_bundle::settings},
     {"products", "products.toml", &catalog_bundle::products},
+    {"preset", "preset.toml", &catalog_bundle::preset},
 });
 
 struct bundle_file {

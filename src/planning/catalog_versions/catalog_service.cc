@@ -23,6 +23,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/clock.h"
 #include "platform/base/failure.h"
+#include "platform/base/presale.h"
 #include "platform/runtime/interruptible_sleep.h"
 #include "platform/runtime/worker_pool.h"
 #include "platform/text/utf8.h"
@@ -341,11 +342,11 @@ std::vector<std::string> catalog_service::overridden() const {
 }
 
 sold_departures catalog_service::sold() const {
-  // The longest trains run for five days, and no more than 60 days are ever on sale.
+  // The longest trains run for five days.
   auto const catalog = impl_->live.current();
   auto const today = catalog->schedule().today(impl_->time.now());
   auto out = sold_departures{.departures = {}, .at_assumed_fares = catalog->prices().assumed};
-  for (auto ahead = -5; ahead <= 60; ++ahead) {
+  for (auto ahead = -5; ahead <= kPresaleDaysMax; ++ahead) {
     std::ranges::copy(impl_->sales.seats().published_on(today + ahead),
                       std::back_inserter(out.departures));
   }

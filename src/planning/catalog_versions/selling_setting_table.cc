@@ -3,6 +3,8 @@
 #include <chrono>
 #include <type_traits>
 
+#include "platform/base/presale.h"
+
 namespace chepiao {
 namespace {
 
@@ -57,7 +59,7 @@ constexpr auto kSellingSettings = std::to_array<selling_setting>({
      .flag = {flag_section::limits, 2, "number of days on sale, including today"},
      .field = kPlainField<&sale_limits::presale_days>,
      .min = 1,
-     .max = 60,
+     .max = kPresaleDaysMax,
      .unit = "days",
      .title = {"Days on sale", "预售期"},
      .help = {"How far ahead tickets are sold, counting today.", "可提前购票的天数，含当天。"}},
@@ -108,6 +110,23 @@ constexpr auto kSellingSettings = std::to_array<selling_setting>({
               "同行成人须乘坐同一席别，且行程覆盖儿童的行程。"},
      .choices = {{{"accompanied", {"Must travel with an adult", "须有成人同行"}},
                   {"alone", {"May travel alone", "可单独乘车"}}}}},
+    {.name = "student-trips-per-year",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::student_trips_per_year>,
+     .min = 0,
+     .max = 1000,
+     .title = {"Student trips per year", "学生票每年次数"},
+     .help = {"Trips at the student fare from October to September, unless the passenger type has "
+              "its own limit. 0 means no limit.",
+              "每年 10 月至次年 9 月可购学生票的次数，旅客类型另有设置的除外。0 表示不限。"}},
+    {.name = "vouchers",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::vouchers>,
+     .title = {"Vouchers", "代金券"},
+     .help = {"The shop takes vouchers and offers refunds as credit. It also does while a gift "
+              "card is on sale.",
+              "售票网站接受代金券，并可将退款转为代金券。有礼品卡在售时同样如此。"},
+     .choices = {{{"off", {"Off", "关闭"}}, {"on", {"On", "开启"}}}}},
 
     {.name = "guest-checkout",
      .group = "accounts",

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "planning/catalog_versions/selling_setting_table.h"
+#include "platform/base/check.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/toml_reader.h"
 #include "platform/text/utf8.h"
@@ -62,6 +63,13 @@ selling_settings selling_settings::parse(std::string_view toml,
                                                  node.source().begin.line, e.what())});
     }
   }
+  return out;
+}
+
+selling_settings selling_settings::of(catalog_preset const& preset) {
+  auto problems = std::vector<catalog_problem>{};
+  auto out = parse(preset.settings, problems);
+  CHECK(problems.empty());
   return out;
 }
 

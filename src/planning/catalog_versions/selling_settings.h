@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/routing/change_rules.h"
 #include "planning/catalog_versions/catalog_problem.h"
 #include "sales/command/sale_limits.h"
@@ -19,6 +20,8 @@ class selling_settings {
  public:
   // Adds a problem for each setting that is unknown or invalid, and for a syntax error.
   static selling_settings parse(std::string_view toml, std::vector<catalog_problem>& problems);
+  // The defaults that differ from those of sale_limits and change_rules.
+  static selling_settings of(catalog_preset const&);
 
   // Both throw std::invalid_argument for an unknown name or a value that is not allowed.
   void set(std::string_view name, std::int64_t number);

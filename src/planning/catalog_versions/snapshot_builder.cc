@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "catalog/routing/change_table.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/sale_times.h"
@@ -67,8 +69,27 @@ parsed_texts parse_texts(catalog_snapshot& out) {
     out.products = product_book::parse(content.products, "products.toml");
     out.products.bind(out.schedule(), out.prices());
   });
+  parse("preset", content.preset, [&] {
+    selling_settings::of(read_preset(content.preset)).apply_to(out.limits, out.changes);
+  });
   selling_settings::parse(content.settings, problems).apply_to(out.limits, out.changes);
   return parsed;
+}
+
+// Nobody could buy such a product.
+void check_passenger_types(catalog_snapshot const& catalog, std::vector<catalog_problem>& out) {
+  for (auto const& each : catalog.products.products) {
+    for (auto const& type : each.conditions.passenger_types) {
+      if (!passenger_by_name(type) && find_category(catalog.prices(), type) == nullptr) {
+        out.push_back({.part = "products",
+                       .field = each.name.code + ".passenger_types",
+                       .code = "bad_products",
+                       .message = "products.toml: passenger_types of " + each.name.code + " has " +
+                                  type + ", which passengers.csv does not define"});
+        break;
+      }
+    }
+  }
 }
 
 void override_texts(catalog_bundle& content, catalog_overrides const& overrides) {
@@ -107,8 +128,10 @@ void override_values(catalog_snapshot& out, catalog_overrides const& overrides) 
 }  // namespace
 
 std::vector<catalog_problem> text_problems(catalog_bundle const& content) {
-  auto unused = catalog_snapshot{.content = content};
-  return parse_texts(unused).problems;
+  auto parsed = catalog_snapshot{.content = content};
+  auto problems = parse_texts(parsed).problems;
+  check_passenger_types(parsed, problems);
+  return problems;
 }
 
 shared_catalog build_snapshot(catalog_bundle content,

@@ -5,13 +5,13 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/presale.h"
 #include "sales/availability/live_status.h"
 
 namespace chepiao::gtfs_rt {
 namespace {
 
 constexpr auto kAnnouncedDaysBack = 3;
-constexpr auto kAnnouncedDaysAhead = 60;
 
 instant last_arrival(timetable const& schedule, service const& run, service_day day) {
   return schedule.arrives_at(run, day, stop_index{run.segments()});
@@ -123,7 +123,7 @@ void feed_follower::adopt_announced(timetable const& schedule,
                                     availability const& seats,
                                     reading read) {
   auto const today = schedule.today(read.at);
-  for (auto ahead = -kAnnouncedDaysBack; ahead <= kAnnouncedDaysAhead; ++ahead) {
+  for (auto ahead = -kAnnouncedDaysBack; ahead <= kPresaleDaysMax; ++ahead) {
     for (auto const id : seats.published_on(today + ahead)) {
       auto const* const counts = seats.find(id);
       if (auto const status = counts != nullptr ? counts->status() : nullptr;

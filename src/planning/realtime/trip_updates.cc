@@ -9,6 +9,7 @@
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/route_of_service.h"
 #include "planning/realtime/added_trips.h"
+#include "platform/base/presale.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 #include "proto/gtfs_realtime.pb.h"
@@ -22,7 +23,6 @@ constexpr auto kUndatedDaysBack = 3;
 constexpr auto kOtherDayReach = std::chrono::hours{3};
 constexpr auto kEntryAgeMax = std::chrono::hours{48};
 constexpr auto kEntryLeadMax = std::chrono::minutes{10};
-constexpr auto kAddedDaysAheadMax = 60;
 constexpr auto kQuotedBytesMax = std::size_t{80};
 
 class trip_update_reader {
@@ -164,7 +164,7 @@ class trip_update_reader {
     auto const today = schedule_.today(now_);
     auto const is_known = std::ranges::any_of(
         known, [&](known_trip const& each) { return schedule_.runs({each.run->id, extra->day}); });
-    if (is_known || extra->day < today + -1 || extra->day - today >= kAddedDaysAheadMax) {
+    if (is_known || extra->day < today + -1 || extra->day - today >= kPresaleDaysMax) {
       ++out_.unmatched;
     } else if (added_.emplace(id, extra->day).second) {
       out_.added.push_back(*std::move(extra));

@@ -3,15 +3,10 @@
 #include <utility>
 
 #include "catalog/timetable/call_times.h"
+#include "platform/base/presale.h"
 #include "sales/booking/check_operation.h"
 
 namespace chepiao {
-namespace {
-
-// Readers' counts are kept in a ring of 64 days, so a later departure would displace a current one.
-constexpr auto kAnnouncedDaysMax = 60;
-
-}  // namespace
 
 result<announced_departure> check_announcement(book const& b,
                                                sale const& s,
@@ -19,7 +14,7 @@ result<announced_departure> check_announcement(book const& b,
                                                instant now) {
   auto there = TRY(check_operation(b, s, id, {}, now));
   auto const& schedule = s.rules.schedule;
-  if (id.day - schedule.today(now) >= kAnnouncedDaysMax) {
+  if (id.day - schedule.today(now) >= kPresaleDaysMax) {
     return refuse(refusal_code::not_on_sale, "departure_id");
   }
   auto const* const row = there.events.empty() ? b.find(id) : nullptr;

@@ -24,7 +24,7 @@ std::size_t day_position(service_day day) {
 struct availability::slot {
   std::atomic<free_counts const*> current{nullptr};
   std::shared_ptr<free_counts const> owner;
-  // For a day that is a multiple of kDays away, such as one that staff cancelled months ahead.
+  // For a day that is a multiple of kDays away, which a long presale period has.
   std::atomic<slot*> next{nullptr};
 
   bool holds(service_day day) const { return owner != nullptr && owner->day() == day; }

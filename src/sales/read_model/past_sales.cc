@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "platform/base/check.h"
+#include "platform/base/presale.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
@@ -16,8 +17,8 @@
 namespace chepiao {
 namespace {
 
-// The limit of --presale-days, and a margin for a ticket that was moved to a later service day.
-constexpr auto kSoldAheadMax = std::chrono::days{60 + 2};
+// With a margin for a ticket that was moved to a later service day.
+constexpr auto kSoldAheadMax = std::chrono::days{kPresaleDaysMax + 2};
 
 struct past_route {
   instant day_start{};

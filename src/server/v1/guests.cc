@@ -46,7 +46,8 @@ async_result<contract::GuestSession> begin_guest_checkout(request_context const&
     return refuse(refusal_code::too_many_attempts);
   }
   auto const begin = [&](auto done) {
-    c.accounts.checkouts().begin(contact, c.request.peer, std::move(done));
+    c.accounts.checkouts().begin(contact, c.request.peer,
+                                 std::chrono::days{c.catalog.limits.presale_days}, std::move(done));
   };
   return async_result<guest_session>::from(begin).then(
       [&c](guest_session const& opened) -> result<contract::GuestSession> {

@@ -15,7 +15,7 @@ namespace {
 guest_session begin_guest(people& with) {
   return people::answer_of<guest_session>([&](auto done) {
            with->checkouts().begin({.email = "ana@example.org", .phone = {}}, "192.0.2.1",
-                                   std::move(done));
+                                   std::chrono::days{15}, std::move(done));
          })
       .value();
 }

@@ -9,12 +9,14 @@
 
 #include <gtest/gtest.h>
 
+#include "catalog/fare/passenger_types.h"
 #include "catalog/timetable/transfer_table.h"
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_store.h"
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/entity_list.h"
 #include "planning/catalog_versions/bundle_files.h"
+#include "planning/catalog_versions/catalog_difference.h"
 #include "planning/catalog_versions/empty_bundle.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "test/support/seeded_rng.h"
@@ -33,7 +35,8 @@ struct sample {
 
 // An entity of each collection.
 constexpr auto kSamples = std::to_array<sample>({
-    {"network", "", R"({"name":"Coast \"line\"\\","currency":"EUR","zone":"Europe/Berlin"})"},
+    {"network", "", R"({"name":"Coast \"line\"\\","currency":"EUR","zone":"Europe/Berlin",
+       "preset":"china-railway"})"},
     {"stations", "A",
      R"({"name":"Aton","other_names":["阿顿"],"latitude":52.52513,"longitude":13.4})"},
     {"stations", "B~2F\"1~2C", R"({"name":"Bton","zone":"Europe/London"})"},
@@ -67,6 +70,14 @@ constexpr auto kSamples = std::to_array<sample>({
     {"area-fares", "outer,,,student", R"({"amount":300})"},
     {"bands", "deck,,lower", R"({"rows":[{"km_from":1,"km_to":5,"amount":50},
        {"km_from":6,"km_to":9,"parts":{"seat":60,"fees":5}}]})"},
+    {"passenger-types", "senior",
+     R"({"name_en":"Senior","percent":70,"age_min":65,"proof_en":"ID","needs_companion":false})"},
+    {"products", "saver", R"({"name_en":"Saver \"70\"","percent":70,"capacity":10,"kinds":[],
+       "passenger_types":["senior"],"sold_until":"2027-06-01"})"},
+    {"products", "ten", R"({"kind":"pass","amount":12000,"rides":10,"valid_days":180,
+       "classes":["deck"],"stations":["C","A"],"areas":["outer"]})"},
+    {"product-order", "", R"({"codes":["ten","saver"]})"},
+    {"order-discounts", "", R"({"return_percent":10,"group":[{"passengers_min":6,"percent":15}]})"},
     {"festivals", "regatta", R"({"periods":[{"from":"2027-06-01","until":"2027-06-03"}]})"},
     {"rule-sets", "10", R"({"name":"Flexible","valid_from":"2027-01-01","refund":{"tiers":[
        {"at_least":"1h","percent":3}]},"change":{"festival":"regatta","tiers":[{"percent":0}]}})"},
@@ -157,6 +168,126 @@ TEST_F(catalog_drafts, share_the_parts_that_they_do_not_change) {
   EXPECT_EQ(built.rules, base.rules);
   ASSERT_EQ(built.prices->pairs.size(), 1U);
   EXPECT_EQ(built.prices->pairs[0].amount, minor_units{1300});
+}
+
+TEST_F(catalog_drafts, refuse_a_contradictory_product_at_its_field_in_both_languages) {
+  struct wrong {
+    sample edit;
+    char const* field;
+  };
+  constexpr auto kWrong = std::to_array<wrong>({
+      {{"products", "x", R"({"default":true,"capacity":5})"}, "capacity"},
+      {{"products", "x", R"({"default":true,"on_sale":false})"}, "on_sale"},
+      {{"products", "x", R"({"kind":"pass","amount":5})"}, "valid_days"},
+      {{"products", "x", R"({"kind":"gift_card"})"}, "amount"},
+      {{"products", "x", R"({"kind":"extra","capacity":1,"per_ticket_max":2})"}, "per_ticket_max"},
+      {{"products", "x", R"({"rides":10})"}, "rides"},
+      {{"products", "x", R"({"stations":["A"]})"}, "stations"},
+      {{"products", "x", R"({"stations":["A","Z"]})"}, "stations[1]"},
+      {{"products", "x", R"({"passenger_types":["junior"]})"}, "passenger_types[0]"},
+      {{"products", "saver", R"({"sold_from":"2027-02-01","sold_until":"2027-01-01"})"},
+       "sold_until"},
+      {{"products", "Saver", "{}"}, "code"},
+      {{"products", "standard", "{}"}, "code"},
+      {{"order-discounts", "",
+        R"({"group":[{"passengers_min":4,"percent":9},{"passengers_min":6,"percent":8}]})"},
+       "group[1].percent"},
+      {{"passenger-types", "youth", R"({"percent":80,"age_min":26,"age_max":25})"}, "age_max"},
+      {{"passenger-types", "Youth", R"({"percent":80})"}, "type"},
+      {{"passenger-types", "child", R"({"percent":41})"}, "percent"},
+      {{"rule-sets", "11", R"({"name":"x","valid_from":"2027-01-01","products":["savr"]})"},
+       "products"},
+  });
+  auto const before = edits;
+  for (auto const& [edit, field] : kWrong) {
+    auto const outcome = try_write(edit.collection, edit.key, json::parse(edit.body).as_object());
+    ASSERT_EQ(code_of(outcome), "invalid_field") << edit.body;
+    EXPECT_EQ(outcome.error().why.field, field) << edit.body;
+    EXPECT_FALSE(outcome.error().cause_zh.starts_with("取值不正确")) << outcome.error().cause_zh;
+  }
+  EXPECT_EQ(edits, before);
+}
+
+TEST_F(catalog_drafts, refuse_the_thirteenth_fare) {
+  for (auto i = 1; i < 12; ++i) {
+    put("products", "f" + std::to_string(i), "{}");
+  }
+  auto const outcome = try_write("products", "a", json::object{});
+  ASSERT_FALSE(outcome);
+  EXPECT_EQ(outcome.error().why.field, "code");
+  put("products", "a", R"({"kind":"extra"})");
+}
+
+TEST_F(catalog_drafts, keep_what_products_use) {
+  for (auto const& [name, key] : {std::pair{"passenger-types", "senior"},
+                                  {"passenger-types", "adult"},
+                                  {"passenger-types", "student"}}) {
+    EXPECT_EQ(code_of(try_write(name, key, std::nullopt)), "entity_in_use") << key;
+  }
+  activate();
+  auto without_type = *base.prices;
+  without_type.categories.clear();
+  base.prices = std::make_shared<tariff const>(without_type);
+  auto const problems = text_problems(base);
+  ASSERT_EQ(problems.size(), 1U);
+  EXPECT_EQ(problems[0].field, "saver.passenger_types");
+}
+
+TEST_F(catalog_drafts, offer_the_passenger_types_that_they_list) {
+  auto const offered = [&] {
+    activate();
+    auto out = std::string{};
+    for (auto const& type : offered_passenger_types(*base.prices)) {
+      out += type.name.code + std::to_string(type.percent) + ' ';
+    }
+    return out;
+  };
+  edits.clear();
+  for (auto const* const type : {"child", "student", "disabled"}) {
+    put("passenger-types", type, R"({"percent":60})");
+  }
+  EXPECT_EQ(offered(), "adult100 child60 student60 disabled60 ");
+  EXPECT_TRUE(base.prices->categories.empty()) << "a percentage describes no type";
+  remove("passenger-types", "disabled");
+  EXPECT_EQ(offered(), "adult100 child60 student60 ");
+  put("passenger-types", "senior", R"({"percent":70})");
+  put("passenger-types", "child", R"({"percent":100})");
+  EXPECT_EQ(offered(), "adult100 child100 student60 senior70 ");
+  remove("passenger-types", "senior");
+  EXPECT_EQ(offered(), "adult100 child100 student60 ");
+}
+
+TEST_F(catalog_drafts, name_the_products_that_they_change) {
+  auto const listed = [](changed_items const& items) {
+    auto out = std::vector<std::string>{};
+    for (auto const& each : items.listed) {
+      out.push_back("+-~"[std::to_underlying(each.change)] + each.key);
+      for (auto const& field : each.fields) {
+        out.back() += ' ' + field;
+      }
+    }
+    return out;
+  };
+  using names = std::vector<std::string>;
+  activate();
+  put("products", "bike", R"({"kind":"extra","amount":900})");
+  put("products", "saver", R"({"name_en":"Saver \"70\"","percent":60,"capacity":10,
+      "sold_until":"2027-06-01"})");
+  remove("products", "ten");
+  put("order-discounts", "", R"({"return_percent":5})");
+  put("passenger-types", "senior",
+      R"({"name_en":"Senior","percent":70,"age_min":67,"proof_en":"ID","needs_companion":false})");
+  EXPECT_EQ(show("product-order", "").at("codes"), json::parse(R"(["saver","bike"])"));
+  auto const d = difference_of(base, view().build().value());
+  EXPECT_EQ(listed(d.products), (names{"-ten", "~saver price applies_to", "+bike"}));
+  EXPECT_EQ(listed(d.discounts), (names{"-6", "~return price"}));
+  EXPECT_EQ(listed(d.passenger_types), names{"~senior ages"});
+  EXPECT_TRUE(d.fares.empty());
+
+  remove("products", "bike");
+  remove("products", "saver");
+  put("order-discounts", "", "{}");
+  EXPECT_EQ(view().build().value().products, "");
 }
 
 TEST_F(catalog_drafts, keep_the_ids_of_what_they_delete) {

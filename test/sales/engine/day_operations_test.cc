@@ -99,7 +99,7 @@ TEST_F(day_operations, refuse_what_makes_no_sense) {
   EXPECT_EQ(code(set_platform{kFeeder, stop(kFeeder, 0), "7\n"}), refusal_code::invalid_field);
   EXPECT_EQ(code(block_seats{kFeeder, {{"09", ""}}}), refusal_code::unknown_seat);
   EXPECT_EQ(code(block_seats{kFeeder, {{"01", ""}}, stop(kFeeder, 2)}), refusal_code::not_served);
-  EXPECT_EQ(code(set_sales_closed{{kFeeder.service, test::kToday + 64}}),
+  EXPECT_EQ(code(set_sales_closed{{kFeeder.service, test::kToday + 366}}),
             refusal_code::not_on_sale);
   EXPECT_TRUE(d.history.empty());
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -10,7 +10,7 @@ import AsyncContent from '../../ui/AsyncContent.vue'
 import FormField from '../../ui/FormField.vue'
 import { useWorkingDraft } from '../catalog/workingDraft'
 import { currencyOptions } from './currencies'
-import { saveOperator, type DraftStep } from './setupDraft'
+import { saveOperator, type DraftStep, type Operator } from './setupDraft'
 import StepCard from './StepCard.vue'
 import { zoneOptions } from './zones'
 
@@ -20,12 +20,17 @@ const { t } = useI18n()
 const draft = useWorkingDraft()
 const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 
+const presets = ['coach', 'rail', 'china-railway'] as const
+// It follows the currency until somebody chooses one.
+const chosenPreset = ref<Operator['preset']>()
+const preset = computed((): Operator['preset'] => chosenPreset.value ?? (form.values.currency === 'CNY' ? 'china-railway' : 'coach'))
+
 const form = useForm(
   { name: '', currency: localZone === 'Asia/Shanghai' ? 'CNY' : '', zone: localZone },
   {
     validate: ({ name, currency }) => ({ name: !name.trim() && t('c.ui.required'), currency: !currency && t('c.ui.required') }),
     async submit(values) {
-      await saveOperator({ ...values, name: values.name.trim() })
+      await saveOperator({ ...values, name: values.name.trim(), preset: preset.value })
       emit('done', (await draft.list('services', { limit: 1 })).total > 0 ? 'review' : 'timetable')
     },
   },
@@ -34,6 +39,7 @@ const form = useForm(
 const saved = useResource(async (signal) => {
   const network = await draft.get('network', undefined, signal)
   if (network.edit !== null) form.reset({ name: network.name, currency: network.currency, zone: network.zone })
+  chosenPreset.value = network.preset
   return network
 })
 
@@ -50,6 +56,20 @@ const zones = computed(() => zoneOptions(form.values.zone))
           <UiSelect v-model="form.values.currency" :label="$t('c.setup.operator.currency')" :hint="$t('c.setup.operator.currencyHint')" :error="form.errors.currency" :options="currencies" class="min-w-0" />
           <UiSelect v-model="form.values.zone" :label="$t('c.setup.operator.zone')" :hint="$t('c.setup.operator.zoneHint')" :error="form.errors.zone" :options="zones" class="min-w-0" />
         </div>
+        <!-- An upload was read with the preset, which therefore stays. -->
+        <fieldset :disabled="Boolean(draft.current?.feed)">
+          <legend class="mb-1 text-sm text-muted">{{ $t('c.setup.preset.label') }}</legend>
+          <div class="grid gap-3 sm:grid-cols-3">
+            <label v-for="each in presets" :key="each" class="flex gap-3 rounded-[10px] border border-line-strong px-4 py-3 has-checked:border-rail has-checked:bg-rail-soft">
+              <input type="radio" name="preset" :value="each" :checked="preset === each" class="mt-1 size-4 shrink-0" @change="chosenPreset = each" />
+              <span>
+                <span class="block font-medium">{{ $t(`c.setup.preset.names.${each}`) }}</span>
+                <span class="block text-sm">{{ $t(`c.setup.preset.hints.${each}`) }}</span>
+              </span>
+            </label>
+          </div>
+          <p class="mt-1 text-sm text-muted">{{ $t('c.setup.preset.later') }}</p>
+        </fieldset>
         <UiProblem :problem="form.problem" />
         <UiButton type="submit" variant="primary" :pending="form.pending">{{ $t('c.setup.continue') }}</UiButton>
       </form>

@@ -53,6 +53,7 @@ const redo = useAsyncAction(async () => {
             { id: 'name', label: $t('c.setup.operator.name') },
             { label: $t('c.setup.operator.currency'), value: data.network.currency },
             { label: $t('c.setup.operator.zone'), value: data.network.zone },
+            ...(data.network.preset ? [{ label: $t('c.setup.preset.label'), value: $t(`c.setup.preset.names.${data.network.preset}`) }] : []),
             { label: $t('c.setup.review.stations'), value: data.stations },
             { label: $t('c.setup.review.services'), value: data.services },
           ]"

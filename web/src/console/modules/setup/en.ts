@@ -30,6 +30,16 @@ export default {
     zone: 'Time zone',
     zoneHint: 'Of departure times and business days',
   },
+  preset: {
+    label: 'Preset',
+    names: { coach: 'Coach', rail: 'Rail', 'china-railway': 'China Railway' },
+    hints: {
+      coach: 'Adult and child fares, with free refunds and changes until departure',
+      rail: 'The same rules, with trains and first and second class',
+      'china-railway': 'The trains, real-name rules, purchase limits and fees of 12306',
+    },
+    later: 'You can change each rule later.',
+  },
   timetable: { heading: 'Add your services', byHand: 'Build a first line', upload: 'Upload a timetable' },
   line: {
     number: 'Service number',

@@ -7,10 +7,10 @@ import { useWorkingDraft } from '../catalog/workingDraft'
 import en from './en'
 import zh from './zh'
 
-export type Operator = Pick<Values['network'], 'name' | 'currency' | 'zone'>
+export type Operator = Pick<Values['network'], 'name' | 'currency' | 'zone' | 'preset'>
 export type DraftStep = 'operator' | 'timetable' | 'review'
 
-const operatorOf = ({ name, currency, zone }: Operator): Operator => ({ name, currency, zone })
+const operatorOf = ({ name, currency, zone, preset }: Operator): Operator => ({ name, currency, zone, preset })
 const createDraft = () => useWorkingDraft().create(locale.value === 'zh' ? zh.title : en.title)
 
 // Makes it the working draft, and returns the first step that is still open.
@@ -55,5 +55,5 @@ export async function mergeOperatorWithFeed() {
   if (chosen.edit === null) return
   await draftsApi.discard(await draft.ensure(), { collection: 'network', key: '' })
   const [feed, fares] = await Promise.all([draft.get('network'), draft.get('fare-settings')])
-  await saveOperator({ name: chosen.name, zone: feed.zone, currency: fares.assumed ? chosen.currency : feed.currency })
+  await saveOperator({ name: chosen.name, preset: chosen.preset, zone: feed.zone, currency: fares.assumed ? chosen.currency : feed.currency })
 }

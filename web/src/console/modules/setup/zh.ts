@@ -28,6 +28,16 @@ export default {
     zone: '时区',
     zoneHint: '发车时间和营业日以此为准',
   },
+  preset: {
+    label: '预设',
+    names: { coach: '公路客运', rail: '通用铁路', 'china-railway': '中国铁路' },
+    hints: {
+      coach: '成人票和儿童票，发车前免费退改',
+      rail: '规则相同，另有列车编组和一、二等座',
+      'china-railway': '12306 的车型、实名制、购票限制和退改费用',
+    },
+    later: '各项规则之后都可以修改',
+  },
   timetable: { heading: '添加车次', byHand: '手工建立一条线路', upload: '上传时刻表' },
   line: {
     number: '车次号',
