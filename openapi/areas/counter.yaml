@@ -3,6 +3,19 @@ defaults:
   pool: counter
 
 operations:
+  quoteCounterOrder:
+    route: POST /api/v1/admin/counter/order-quotes
+    summary: Quote a counter sale
+    description: Takes the body of a sale, and holds nothing. The quote is valid only for the caller.
+    permission: {zh: 窗口询价, en: Quote a counter sale, roles: [clerk]}
+    priority: hold
+    audit: without_bodies
+    askedAgain: same
+    body: NewCounterOrder
+    responses:
+      200: {description: What it costs now., schema: OrderQuote}
+    errors: &errors [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
   createCounterOrder:
     route: POST /api/v1/admin/counter/orders
     summary: Hold seats for a walk-in
@@ -25,6 +38,47 @@ operations:
             schema: {type: string, pattern: "^[0-9]+$"}
         schema: Order
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  createCounterCardOrder:
+    route: POST /api/v1/admin/counter/card-orders
+    summary: Order a pass or a gift card at the counter
+    description: "Take the money as for any counter sale. Then `GET /api/v1/admin/counter/orders/{id}/voucher` has a gift card's code. Refused
+      for the caller's own account: `own_order`."
+    permission: {zh: 窗口出售通票或礼品卡, en: Sell passes and gift cards at the counter, roles: [clerk]}
+    priority: hold
+    audit: without_bodies
+    parameters: [IdempotencyKey]
+    body: NewCounterCardOrder
+    responses:
+      201: {description: "It is to be paid by `hold_expires_at`. The holder's name is masked.", schema: Order}
+    errors: *errors
+
+  redeemAnyVoucher:
+    route: POST /api/v1/admin/counter/orders/{id}/vouchers
+    summary: Take a voucher for any unpaid order
+    description: "Takes what is due, or all that the voucher has. Then less is `due`, to be paid in cash or with another voucher. Refused for
+      the caller's own order: `own_order`."
+    permission: {zh: 收取代金券, en: Take a voucher for any order, roles: [clerk]}
+    priority: money
+    audit: without_bodies
+    parameters: [OrderId, IdempotencyKey]
+    body: VoucherCode
+    responses:
+      200: {description: "The order: paid, or with less `due`.", schema: Order}
+    errors: *errors
+
+  getAnyOrderVoucher:
+    route: GET /api/v1/admin/counter/orders/{id}/voucher
+    summary: Get the voucher of a gift card or of a refund as credit, to hand it over
+    description: The code is as good as money. So it is only for staff who sold the gift card or refunded the order, and for those with the
+      permission `voidVoucher`. The audit log records the access, and never the code.
+    permission: {zh: 查看经手订单的代金券, en: See the voucher of an order one has handled, roles: [clerk, support, finance]}
+    priority: order_read
+    audit: without_bodies
+    parameters: [OrderId]
+    responses:
+      200: {description: The voucher., schema: Voucher}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
 
   cancelCounterOrder:
     route: POST /api/v1/admin/counter/orders/{id}/cancel
@@ -65,7 +119,7 @@ operations:
   refundAnyOrder:
     route: POST /api/v1/admin/counter/orders/{id}/refunds
     summary: Refund tickets of any order, with the fee of its rules
-    description: "Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the
+    description: "Also refunds a pass or a gift card. Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the
       tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`."
     permission: {zh: 为任何订单办理退票, en: Refund any order, roles: [clerk, support]}
     priority: money
@@ -139,6 +193,41 @@ operations:
             schema: {type: string, pattern: "^[0-9]+$"}
         schema: CounterResult
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  quoteAnyExtras:
+    route: POST /api/v1/admin/counter/orders/{id}/extras-quotes
+    summary: Quote other extras for tickets of any order
+    description: "The quote is valid only for the caller. Refused for the caller's own order: `own_order`."
+    permission: {zh: 查询任何订单的附加服务变更费用, en: Quote other extras for any order, roles: [clerk]}
+    priority: order_read
+    audit: status_only
+    askedAgain: same
+    parameters: [OrderId]
+    body: ExtrasChange
+    responses:
+      200: {description: What it costs now., schema: Quote}
+    errors: *errors
+
+  changeAnyExtras:
+    route: POST /api/v1/admin/counter/orders/{id}/extras
+    summary: Add or remove extras of tickets of any order
+    description: The tickets keep their seats and are reissued in a new order. Money and errors are as in a change of any order.
+    permission: {zh: 为任何订单变更附加服务, en: Change the extras of any order, roles: [clerk]}
+    priority: money
+    audit: status_only
+    queryName: PayOutQuery
+    parameters:
+      - OrderId
+      - IdempotencyKey
+      - name: pay_out
+        in: query
+        required: false
+        description: "`false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`."
+        schema: {type: boolean, default: true}
+    body: ExtrasChange
+    responses:
+      201: {description: "The new order, and the cash to hand over.", schema: CounterResult}
+    errors: *errors
 
   payOutCash:
     route: POST /api/v1/admin/counter/orders/{id}/payouts
@@ -421,6 +510,19 @@ schemas:
       legs: {type: array, items: {$ref: NewLeg}, minItems: 1, x-unchecked: [type], description: In order of travel.}
       passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, x-unchecked: [type]}
       email: {type: string, x-unchecked: [type], description: Receives the emails about the order.}
+      phone: {type: string, x-unchecked: [type]}
+      language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
+      promo_code: {type: string, x-unchecked: [type], description: A code with a limit per account is not for walk-ins.}
+      quote: {type: string, x-unchecked: [type], description: "The quote for the same body: it is sold at that price, or refused."}
+    additionalProperties: false
+
+  NewCounterCardOrder:
+    type: object
+    required: [card]
+    properties:
+      card: {$ref: NewCardOrder}
+      username: {type: string, x-max-bytes: 256, description: "Sells it to this customer's account, so that a pass also reserves in the shop. Left out: to a walk-in."}
+      email: {type: string, x-unchecked: [type], description: "Of a walk-in, like the next two. Receives the emails about the order."}
       phone: {type: string, x-unchecked: [type]}
       language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
     additionalProperties: false

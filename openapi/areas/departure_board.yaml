@@ -241,6 +241,11 @@ schemas:
       status: {type: string, enum: [held, sold, checked_in]}
       place: {type: string, enum: [seat, standing, lap, none]}
       passenger_type: {type: string, description: The code of a passenger type.}
+      passenger_type_name: {$ref: ProductName, description: If the operator has defined the type.}
+      product: {$ref: ProductName, description: The fare. Absent for the standard fare and with a pass.}
+      extras: {type: array, items: {$ref: TicketExtra}, description: "One for each unit, if there are any."}
+      discounts: {type: array, items: {$ref: TicketDiscount}, description: If there are any.}
+      pass: {$ref: TicketPass, description: The pass that pays the fare.}
       channel: {type: string, enum: [web, counter, agency]}
       test: {type: boolean, description: Paid through the sandbox.}
       lost: {type: boolean, description: The departure no longer carries it. It is about to be moved or refunded.}

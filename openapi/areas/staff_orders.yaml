@@ -243,7 +243,7 @@ schemas:
           type: object
           required: [ticket_id, name, document_type, document_number]
           properties:
-            ticket_id: {type: string}
+            ticket_id: {type: string, description: "For the holder of a pass, the order's id."}
             name: {type: string, description: Empty when erased.}
             document_type: {oneOf: [{$ref: DocumentType}, {type: "null"}]}
             document_number: {type: string}
@@ -340,7 +340,13 @@ schemas:
             reversal_cancelled,
             confirmation_resent,
             not_running,
-            running_again
+            running_again,
+            card_ordered,
+            card_refunded,
+            voucher_redeemed,
+            extras_requested,
+            extras_changed,
+            extras_completed
           ]
       staff:
         description: The staff member who did it. Null for the customer, a payment provider or the server.

@@ -15,7 +15,8 @@ inline catalog_snapshot snapshot_of(small_world const& world) {
   return {.content = {.schedule = std::make_shared<timetable const>(world.schedule),
                       .prices = std::make_shared<tariff const>(world.prices),
                       .rules = std::make_shared<rulebook const>(std::move(rules))},
-          .limits = world.limits};
+          .limits = world.limits,
+          .products = world.products};
 }
 
 inline shared_catalog catalog_of(small_world const& world,

@@ -32,4 +32,11 @@ std::optional<account_id> staff_of_command(back_office_db& records,
   });
 }
 
+bool has_staff_command(back_office_db& records, order_id order, account_id staff) {
+  return records.read([&](sql::connection& db) {
+    auto query = db.prepare("SELECT 1 FROM staff_commands WHERE order_id = ? AND staff = ?");
+    return fill(query, to_text(order), staff).step();
+  });
+}
+
 }  // namespace chepiao

@@ -6,7 +6,7 @@
 #include "platform/base/ids.h"
 
 // The record of which staff member gave a command in a customer's name, in back_office.db. The
-// journal has such a command as the customer's own. Any thread; both functions block.
+// journal has such a command as the customer's own. Any thread; all functions block.
 
 namespace chepiao {
 
@@ -18,5 +18,7 @@ void record_staff_command(back_office_db&, order_id order, std::uint64_t seq, ac
 
 // Throws sql::error.
 std::optional<account_id> staff_of_command(back_office_db&, order_id, std::uint64_t seq);
+// Whether any command on the order was theirs. Throws sql::error.
+bool has_staff_command(back_office_db&, order_id, account_id staff);
 
 }  // namespace chepiao

@@ -1,15 +1,21 @@
-// Staff issue vouchers as goodwill, and void them.
+// Staff issue, take, hand over and void vouchers.
 
 #include "server/v1/vouchers.h"
 
+#include <string>
 #include <utility>
 
+#include <boost/json.hpp>
+
+#include "contract/counter.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "sales/command/product_refusals.h"
 #include "server/common/caller.h"
 #include "server/common/voucher_code.h"
+#include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
 #include "server/endpoint/endpoint_table.h"
 
 namespace chepiao::api::console {
@@ -36,21 +42,57 @@ result<contract::Voucher> issue_goodwill(request_context const& c,
   return v1::voucher_json(c, command.voucher, TRY(voucher_balance(c, command.voucher)));
 }
 
-result<contract::Voucher> void_any_voucher(request_context const& c,
-                                           contract::VoucherCode const& body) {
+result<voucher_id> voucher_in(request_context const& c, contract::VoucherCode const& body) {
   auto const id = parse_voucher_code(c.accounts.signature(), body.code);
   if (!id) return refuse(refusal_code::unknown_voucher, "code");
-  auto const balance = TRY(voucher_balance(c, *id));
-  auto const command = void_voucher{.voucher = *id, .staff = c.caller};
+  return *id;
+}
+
+result<order_response> redeem_any_voucher(request_context const& c,
+                                          result<contract::VoucherCode> const& input) {
+  auto const order = TRY(others_order_in(c)).order;
+  auto const body = TRY(input);
+  auto const command = redeem_voucher{.order = order.order,
+                                      .account = order.account,
+                                      .voucher = TRY(voucher_in(c, body)),
+                                      .payment = {c.random.next_u64(), c.random.next_u64()},
+                                      .staff = c.caller};
+  // The digest reaches the journal, so it has the id and not the code.
+  auto const decided =
+      TRY(submit_for_owner(c, command, std::to_string(std::to_underlying(command.voucher))));
+  return order_response{masked_order_json(c, decided.order), decision_headers(c, decided)};
+}
+
+result<contract::Voucher> get_any_order_voucher(request_context const& c) {
+  auto const order = TRY(load_staff_order(c, TRY(order_id_in_path(c)))).order;
+  auto const id = order.vouchers.voucher;
+  if (id == voucher_id{}) return refuse(refusal_code::unknown_voucher);
+  if (!may_see_voucher(c, order.order)) return refuse(refusal_code::not_allowed);
+  return v1::voucher_json(c, id, TRY(voucher_balance(c, id)));
+}
+
+result<contract::Voucher> void_any_voucher(request_context const& c,
+                                           contract::VoucherCode const& body) {
+  auto const id = TRY(voucher_in(c, body));
+  auto const balance = TRY(voucher_balance(c, id));
+  auto const command = void_voucher{.voucher = id, .staff = c.caller};
   TRY(await_result<void>([&](auto done) { c.sales.submit_operation(command, std::move(done)); }));
-  return v1::voucher_json(c, *id, balance);
+  return v1::voucher_json(c, id, balance);
+}
+
+// For the audit log, which must not have the code.
+std::string voided_balance(http::response const& response) {
+  auto const body = boost::json::parse(response.content());
+  return boost::json::serialize(boost::json::object{{"balance", body.at("balance")}});
 }
 
 }  // namespace
 
 void add_voucher_endpoints(endpoint_table& table) {
   table.add<op::issueVoucher>(issue_goodwill);
-  table.add<op::voidVoucher>(void_any_voucher);
+  table.add<op::redeemAnyVoucher>(redeem_any_voucher, kCounterOrderAudit);
+  table.add<op::getAnyOrderVoucher>(get_any_order_voucher);
+  table.add<op::voidVoucher>(void_any_voucher, {.summary = voided_balance});
 }
 
 }  // namespace chepiao::api::console

@@ -61,8 +61,9 @@ class booking_shop : public testing::Test {
     out.guest_checkout = rule;
     return out;
   }
-  explicit booking_shop(sale_limits::guest_rule guests = sale_limits::guest_rule::on)
-      : world{with_guests(guests), network()} {}
+  explicit booking_shop(sale_limits::guest_rule guests = sale_limits::guest_rule::on,
+                        small_world catalog = network())
+      : world{with_guests(guests), std::move(catalog)} {}
 
   // A ride on the whole of that train, by default tomorrow.
   object ride(std::string const& number, int days = 1, char const* place_class = "second") const {

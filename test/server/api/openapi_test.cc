@@ -84,6 +84,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     EXPECT_EQ(parameters_of(contract, operation, "path"), captures_of(route.pattern)) << name;
     auto const changes_nothing = route.pattern.ends_with("-quotes") ||
                                  route.pattern.ends_with("-proposals") ||
+                                 route.pattern.ends_with("-checks") ||
                                  route.pattern.ends_with("-searches");
     // Asked twice these are refused, or change nothing.
     auto const once_only =
@@ -91,6 +92,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern.starts_with("/api/v1/admin/catalog") ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
         route.pattern.starts_with("/api/v1/admin/promo-codes") ||
+        route.pattern == "/api/v1/admin/voucher-voids" ||
         route.pattern.starts_with("/api/v1/setup") ||
         route.pattern.starts_with("/api/v1/admin/watched") ||
         route.pattern == "/api/v1/challenges" || route.pattern == "/api/v1/devices" ||

@@ -55,7 +55,8 @@ TEST(route_table, audits_what_the_console_reads) {
 TEST(route_table, keeps_names_and_secrets_out_of_the_audit_log) {
   for (auto const& row : api::contract::operations()) {
     if (row.pattern.contains("/orders/") || row.pattern.contains("/clients/") ||
-        row.pattern.contains("/bookings/")) {
+        row.pattern.contains("/bookings/") || row.pattern.contains("/voucher") ||
+        row.pattern.ends_with("/card-orders")) {
       EXPECT_NE(row.audit, api::audit_mode::with_response) << row.pattern;
     }
   }

@@ -70,10 +70,18 @@ result<reply> decide_for_owner(request_context const& c, auto const& request) {
   return unless_too_late(c, request, submit_for_owner(c, request.command, request.meaning));
 }
 
+void ask_quote(request_context const& c, auto const& command, pipeline::on_quote done) {
+  c.sales.quote(command, std::move(done));
+}
+// Which extras are on sale depends on the channel.
+void ask_quote(request_context const& c, change_extras const& command, pipeline::on_quote done) {
+  counter_orders(c).quote(command, std::move(done));
+}
+
 template <auto Read>
 result<contract::Quote> quote_for_owner(request_context const& c) {
   auto const request = TRY(Read(c));
-  auto const ask = [&](auto done) { c.sales.quote(request.command, std::move(done)); };
+  auto const ask = [&](auto done) { ask_quote(c, request.command, std::move(done)); };
   auto const cost = TRY(unless_too_late(c, request, await_result<quote_view>(ask)));
   return v1::quote_json(c, cost, request.subject);
 }
@@ -158,6 +166,15 @@ result<counter_response> change_for_owner(request_context const& c,
   return finish_after_sale(c, decided, pays_out);
 }
 
+result<counter_response> change_extras_for_owner(request_context const& c,
+                                                 result<contract::PayOutQuery> const& query) {
+  auto request = TRY(of_any_order<v1::read_extras_change>(c));
+  auto const pays_out = TRY(query).pay_out;
+  request.command.new_order = c.random.next_order_id(c.time.now());
+  auto const decided = TRY(decide_for_owner(c, request));
+  return finish_after_sale(c, decided, pays_out);
+}
+
 result<contract::CounterResult> pay_out_cash(request_context const& c,
                                              result<contract::Empty> const& input) {
   auto const target = TRY(others_order_in(c));
@@ -202,6 +219,8 @@ void add_counter_after_sale_endpoints(endpoint_table& table) {
   table.add<op::refundAnyOrder>(refund_for_owner<kOrderRefund>, kCounterOrderAudit);
   table.add<op::quoteAnyChange>(quote_for_owner<kOrderChange>);
   table.add<op::changeAnyOrder>(change_for_owner<kOrderChange>, kCounterOrderAudit);
+  table.add<op::quoteAnyExtras>(quote_for_owner<of_any_order<v1::read_extras_change>>);
+  table.add<op::changeAnyExtras>(change_extras_for_owner, kCounterOrderAudit);
   table.add<op::listAnyAlternatives>(list_any_alternatives);
   table.add<op::quoteAnyBookingRefund>(quote_for_owner<kBookingRefund>);
   table.add<op::refundAnyBooking>(refund_for_owner<kBookingRefund>, kBookingAudit);

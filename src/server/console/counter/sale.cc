@@ -1,8 +1,13 @@
 #include <shared_mutex>
+#include <string>
 #include <utility>
+#include <vector>
+
+#include <fmt/format.h>
 
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
+#include "back_office/order_notes/staff_commands.h"
 #include "contract/counter.h"
 #include "contract/finance.h"
 #include "identity/accounts/customer_directory.h"
@@ -12,13 +17,18 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/payment_id.h"
+#include "server/common/quote_token.h"
+#include "server/common/refusals.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
 #include "server/endpoint/conversions.h"
+#include "server/v1/card_order.h"
 #include "server/v1/new_order.h"
+#include "server/v1/order_quote_json.h"
+#include "server/v1/promo_claim.h"
 
-// Holds for walk-ins. Each sale has a guest account of its own, so the limits per account do not
+// Sales to walk-ins. Each sale has a guest account of its own, so the limits per account do not
 // add up over a clerk's day, and the clerk never owns the order whose cash they take.
 
 namespace chepiao::api::console {
@@ -48,8 +58,59 @@ result<v1::new_order> read_counter_order(request_context const& c) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(c.request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"legs", "passengers", "email", "phone", "language"}));
-  return v1::read_new_order(c, fields);
+  TRY(fields.only({"legs", "passengers", "email", "phone", "language", "promo_code", "quote"}));
+  auto order = TRY(v1::read_new_order(c, fields));
+  if (auto const code = TRY(v1::read_promo_code(body))) {
+    order.promo = promo_claim{.code = *code, .by_guest = true};
+  }
+  return order;
+}
+
+result<guest_contact> walk_in_contact(auto const& body) {
+  auto contact = guest_contact{};
+  if (body.email) contact.email = TRY(personal_text(body.email, "email"));
+  if (body.phone) contact.phone = TRY(personal_text(body.phone, "phone"));
+  contact.language = language_from_code<outbound::language>(body.language);
+  return contact;
+}
+
+// A quote comes before the sale's key and guest, so it is for a guest who is never stored.
+account_id guest_of_quotes(request_context const& c) {
+  return c.accounts.guests().id_for(c.caller, "");
+}
+
+result<std::string> counter_quote_subject(request_context const& c, v1::new_order const& order) {
+  auto const known = TRY(c.accounts.ids_of(guest_of_quotes(c), order.travellers));
+  return fmt::format("counter {} {}", std::to_underlying(c.caller), v1::meaning_of(order, known));
+}
+
+result<contract::OrderQuote> quote_counter_order(request_context const& c,
+                                                 result<contract::NewCounterOrder> const& input) {
+  auto order = TRY(read_counter_order(c));
+  TRY(input);
+  if (order.quote) return refuse(refusal_code::invalid_field, "quote");
+  auto const subject = TRY(counter_quote_subject(c, order));
+  auto const guest = guest_of_quotes(c);
+  auto const known = TRY(c.accounts.ids_of(guest, order.travellers));
+  auto const hold = v1::order_request_of(c, guest, std::move(order), known);
+  auto const cost = TRY(
+      await_result<quote_view>([&](auto done) { counter_orders(c).quote(hold, std::move(done)); }));
+  return v1::order_quote_json(c, cost, known, subject);
+}
+
+result<std::optional<quoted_cost>> counter_quoted_cost(request_context const& c,
+                                                       v1::new_order const& order) {
+  if (!order.quote) return std::nullopt;
+  auto const subject = TRY(counter_quote_subject(c, order));
+  auto const cost = cost_in(c.accounts.signature(), subject, *order.quote);
+  if (!cost) return refuse(refusal_code::quote_invalid, "quote");
+  return cost;
+}
+
+order_response new_counter_order_response(request_context const& c, reply const& held) {
+  auto response = counter_order_response(c, held);
+  response.headers.emplace_back("Location", "/api/v1/admin/orders/" + to_text(held.order.order));
+  return response;
 }
 
 result<order_response> create_counter_order(request_context const& c,
@@ -57,20 +118,19 @@ result<order_response> create_counter_order(request_context const& c,
   auto const key = TRY(idempotency_key(c.request));
   auto order = TRY(read_counter_order(c));
   auto const body = TRY(input);
-  auto contact = guest_contact{};
-  if (body.email) contact.email = TRY(personal_text(body.email, "email"));
-  if (body.phone) contact.phone = TRY(personal_text(body.phone, "phone"));
-  contact.language = language_from_code<outbound::language>(body.language);
+  auto const contact = TRY(walk_in_contact(body));
+  auto const quoted = TRY(counter_quoted_cost(c, order));
   auto const admitted =
       waiting_room_check(c).check(c.caller, c.request, v1::departures_of(order.legs));
 
   auto const guest = c.accounts.guests().id_for(c.caller, key);
   auto const known = TRY(c.accounts.ids_of(guest, order.travellers));
-  auto const meaning = v1::meaning_of(order, known);
+  auto const meaning = v1::meaning_of(order, known) + (order.quote ? "\nat " + *order.quote : "");
   auto travellers = order.travellers;
   auto hold = v1::order_request_of(c, guest, std::move(order), known);
   if (admitted) {
     hold.admitted = *admitted;
+    hold.quoted = quoted;
     TRY(check_before_storing(c, hold));
     TRY(await_result<account_id>(
         [&](auto done) { c.accounts.guests().create(c.caller, key, contact, std::move(done)); }));
@@ -85,9 +145,54 @@ result<order_response> create_counter_order(request_context const& c,
   });
   auto const held = TRY(unless_turned_away(std::move(placed), admitted));
   record_clerk(c, held);
-  auto response = counter_order_response(c, held);
-  response.headers.emplace_back("Location", "/api/v1/admin/orders/" + to_text(held.order.order));
-  return response;
+  return new_counter_order_response(c, held);
+}
+
+result<account_id> customer_named(request_context const& c, std::string const& username) {
+  auto const id = c.accounts.account_named(username);
+  auto const found = id ? c.accounts.customers().find(*id) : std::nullopt;
+  if (!found || found->kind != account_kind::registered || found->disabled_at) {
+    return refuse(refusal_code::unknown_account, "username");
+  }
+  if (found->id == c.caller) return refuse(refusal_code::own_order, "username");
+  return found->id;
+}
+
+result<account_id> card_buyer(request_context const& c,
+                              contract::NewCounterCardOrder const& body,
+                              std::string_view key) {
+  if (body.username) {
+    if (body.email || body.phone) return refuse(refusal_code::invalid_field, "username");
+    return customer_named(c, *body.username);
+  }
+  auto const contact = TRY(walk_in_contact(body));
+  return await_result<account_id>(
+      [&](auto done) { c.accounts.guests().create(c.caller, key, contact, std::move(done)); });
+}
+
+result<order_response> create_counter_card_order(
+    request_context const& c, result<contract::NewCounterCardOrder> const& input) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const body = TRY(input);
+  auto request = TRY(v1::read_card_order(c, body.card));
+  auto& order = request.command;
+  auto const& holder = request.holder;
+  order.account = TRY(card_buyer(c, body, key));
+  order.order = c.random.next_order_id(c.time.now());
+  auto without_holder = body.card;  // the digest has only the holder's id
+  without_holder.holder.reset();
+  auto meaning = contract::to_json(without_holder);
+  if (holder) {
+    auto const known = TRY(await_result<std::vector<known_traveller>>(
+        [&](auto done) { c.accounts.remember(order.account, {*holder}, std::move(done)); }));
+    order.holder = passenger_ref{.passenger = known.at(0).passenger,
+                                 .document = known.at(0).document_key,
+                                 .type = holder->type,
+                                 .category = holder->category};
+    meaning += v1::meaning_of(std::vector{*order.holder});
+  }
+  auto const held = TRY(submit_for_owner(c, std::move(order), meaning));
+  return new_counter_order_response(c, held);
 }
 
 result<order_response> take_cash(request_context const& c,
@@ -119,6 +224,7 @@ result<order_response> take_cash(request_context const& c,
                                 .staff = clerk}};
   auto const decided = TRY(
       await_result<reply>([&](auto done) { c.sales.submit(std::move(payment), std::move(done)); }));
+  if (order.card) record_clerk(c, decided);  // who may then hand over its code
   return counter_order_response(c, decided);
 }
 
@@ -127,7 +233,8 @@ result<order_response> cancel_counter_order(request_context const& c,
   auto const [order, is_past] = TRY(others_order_in(c));
   TRY(input);
   // A buyer's own hold is theirs to cancel: it counts against their daily limit.
-  if (!order.replaces && !is_walk_in(c.accounts, order.account)) {
+  if (!order.replaces && !is_walk_in(c.accounts, order.account) &&
+      !(order.card && has_staff_command(c.records, order.order, c.caller))) {
     return refuse(refusal_code::not_counter_order);
   }
   if (is_past) {
@@ -142,6 +249,9 @@ result<order_response> cancel_counter_order(request_context const& c,
 
 void add_counter_sale_endpoints(endpoint_table& table) {
   table.add<op::createCounterOrder>(create_counter_order, {.summary = counter_audit_summary});
+  table.add<op::quoteCounterOrder>(quote_counter_order);
+  table.add<op::createCounterCardOrder>(create_counter_card_order,
+                                        {.summary = counter_audit_summary});
   table.add<op::cancelCounterOrder>(cancel_counter_order, kCounterOrderAudit);
   table.add<op::takeCash>(take_cash, kCounterOrderAudit);
 }

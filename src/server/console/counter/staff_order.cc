@@ -8,11 +8,11 @@
 #include "back_office/order_notes/staff_commands.h"
 #include "platform/base/await_result.h"
 #include "server/common/caller.h"
+#include "server/console/staff_access.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/order_access.h"
 
 namespace chepiao::api::console {
-namespace {
 
 result<staff_order> load_staff_order(request_context const& c, order_id id) {
   auto live = await_result<order_view>([&](auto done) { c.sales.find_order(id, std::move(done)); });
@@ -25,8 +25,6 @@ result<staff_order> load_staff_order(request_context const& c, order_id id) {
   if (!stored) return refuse(refusal_code::unknown_order);
   return staff_order{.order = view_of(*std::move(stored)), .is_past = true};
 }
-
-}  // namespace
 
 result<staff_order> others_order_in(request_context const& c) {
   auto const id = TRY(order_id_in_path(c));
@@ -58,6 +56,10 @@ void record_clerk(request_context const& c, reply const& decided) {
   if (!decided.replayed) {
     record_staff_command(c.records, decided.order.order, decided.seq, c.caller);
   }
+}
+
+bool may_see_voucher(request_context const& c, order_id order) {
+  return caller_may(c, "voidVoucher") || has_staff_command(c.records, order, c.caller);
 }
 
 result<reply> submit_for_owner(request_context const& c,
@@ -94,8 +96,9 @@ result<reply> unless_turned_away(result<reply> decided,
 
 std::string counter_audit_summary(http::response const& response) {
   constexpr auto kPointers = std::to_array<std::string_view>(
-      {"/order_id", "/status", "/total", "/order/order_id", "/order/status", "/order/refunded",
-       "/cash_paid_out", "/shift_id", "/opening_float", "/expected", "/counted", "/difference"});
+      {"/order_id", "/status", "/total", "/paid_by_voucher", "/order/order_id", "/order/status",
+       "/order/refunded", "/order/refunded_as_credit", "/cash_paid_out", "/shift_id",
+       "/opening_float", "/expected", "/counted", "/difference"});
   auto error = boost::json::error_code{};
   auto const body = boost::json::parse(response.content(), error);
   auto out = boost::json::object{};

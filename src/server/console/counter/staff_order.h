@@ -18,6 +18,9 @@ struct staff_order {
   bool is_past = false;  // it has left the engine, so no command applies to it
 };
 
+// Refusals: unknown_order, overloaded.
+result<staff_order> load_staff_order(request_context const&, order_id);
+
 // For what moves seats or money. Refusals: unknown_order, overloaded, own_order.
 result<staff_order> others_order_in(request_context const&);
 
@@ -30,6 +33,10 @@ result<std::vector<order_id>> cash_orders_of(request_context const&, order_view 
 inline sales::order_service counter_orders(request_context const& c) {
   return {c.sales, sales::order_source::counter};
 }
+
+// A voucher's code is as good as money, so it is only for staff who have handled its order, and for
+// those who may void it.
+bool may_see_voucher(request_context const&, order_id);
 
 // Lets the order's timeline name the staff member: the journal has the command as the owner's.
 void record_clerk(request_context const&, reply const& decided);

@@ -9,6 +9,7 @@
 
 #include "catalog/timetable/position.h"
 #include "platform/base/order_reference.h"
+#include "server/common/product_json.h"
 #include "server/common/wire_names.h"
 #include "server/console/orders/order_json.h"
 #include "server/endpoint/station_json.h"
@@ -68,21 +69,24 @@ auto chart_coaches_json(formation const& train, timetable const& schedule) {
 
 contract::ChartTicket chart_ticket_json(timetable const& schedule, chart_ticket const& each) {
   auto const& t = each.ticket;
-  return {.from = position(t.from),
-          .to = position(t.to),
-          .order_id = to_text(each.id.order),
-          .reference = to_text(reference_of(each.id.order)),
-          .booking_reference = to_text(reference_of(each.booking)),
-          .ticket_id = to_text(each.id),
-          .status = kChartStates.at(position(each.state)),
-          .place = text_of(t.place),
-          .passenger_type = text_of(t.type),
-          .channel = kOrderChannels.at(position(each.channel)),
-          .test = each.is_test,
-          .lost = each.is_lost,
-          .coach = t.coach,
-          .seat = t.label,
-          .class_ = chart_class(schedule, t.place_class).code};
+  auto out =
+      contract::ChartTicket{.from = position(t.from),
+                            .to = position(t.to),
+                            .order_id = to_text(each.id.order),
+                            .reference = to_text(reference_of(each.id.order)),
+                            .booking_reference = to_text(reference_of(each.booking)),
+                            .ticket_id = to_text(each.id),
+                            .status = kChartStates.at(position(each.state)),
+                            .place = text_of(t.place),
+                            .passenger_type = passenger_type_code(t.type, t.offer->passenger),
+                            .channel = kOrderChannels.at(position(each.channel)),
+                            .test = each.is_test,
+                            .lost = each.is_lost,
+                            .coach = t.coach,
+                            .seat = t.label,
+                            .class_ = chart_class(schedule, t.place_class).code};
+  set_offer_fields(out, *t.offer, schedule.money);
+  return out;
 }
 
 contract::DepartureChartWaitlistItem chart_waitlist_json(timetable const& schedule,

@@ -41,17 +41,22 @@ result<contract::Passengers> get_unmasked_passengers(request_context const& c,
                                                      contract::GetPassengersQuery const& query) {
   auto const orders = TRY(orders_in_scope(c, query.scope));
   auto out = contract::Passengers{};
+  auto const add = [&](std::string const& id, passenger_id passenger) {
+    auto const who = c.accounts.personal().traveller_of(passenger);
+    auto const document = who ? who->document : document_type::none;
+    out.passengers.push_back({.ticket_id = id,
+                              .name = who ? who->name : "",
+                              .document_type = contract::only_if(document != document_type::none,
+                                                                 api::text_of(document)),
+                              .document_number = who ? who->document_number : ""});
+  };
   for (auto const& order : orders) {
+    if (order.card && order.card->terms.kind == product_kind::pass) {
+      add(to_text(order.order), order.card->terms.holder);
+    }
     auto index = std::uint8_t{0};
     for (auto const& each : order.tickets) {
-      auto const who = c.accounts.personal().traveller_of(each.passenger);
-      auto const document = who ? who->document : document_type::none;
-      out.passengers.push_back(
-          {.ticket_id = to_text(ticket_id{.order = order.order, .index = index++}),
-           .name = who ? who->name : "",
-           .document_type =
-               contract::only_if(document != document_type::none, api::text_of(document)),
-           .document_number = who ? who->document_number : ""});
+      add(to_text(ticket_id{.order = order.order, .index = index++}), each.passenger);
     }
   }
   return out;

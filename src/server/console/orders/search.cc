@@ -111,6 +111,7 @@ result<contract::StaffOrdersPage> list_any_orders(request_context const& c,
 }
 
 std::optional<order_id> order_of_barcode(request_context const& c, std::string_view text) {
+  if (auto const pass = open_pass_seal(c.ticket_signer.public_key(), text)) return pass;
   auto claims = open_seal(c.ticket_signer.public_key(), text);
   if (auto const bytes = claims ? std::nullopt : from_base64url(text)) {
     claims = c.rail_signer.open(*bytes);
