@@ -43,7 +43,7 @@ export default async function ({ open, step, t, language, device, server }) {
   })
 
   const pages = [
-    ...['/', `/journeys?from=VNP&to=AOH&date=${date}`, '/book', '/sign-in', '/recover', '/confirm-email', '/sign-in/provider', '/help', '/nowhere'].map((path) => [visitor, path]),
+    ...['/', `/journeys?from=VNP&to=AOH&date=${date}`, '/book', '/sign-in', '/recover', '/confirm-email', '/sign-in/provider', '/help', '/passes', '/nowhere'].map((path) => [visitor, path]),
     ...['/orders', '/watch', '/account', '/privacy', '/statement', '/sales/none'].map((path) => [customer, path]),
   ]
   for (const [person, path] of pages) {

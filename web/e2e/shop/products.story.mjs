@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict'
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Inbox } from '../../../test/drill/guest-mail.mjs'
+import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
 import { readBarcode } from '../barcode.mjs'
 import { visible } from '../browser.mjs'
 import { signInToApi } from '../console/harness.mjs'
 import { startServer as startDemoServer } from '../console/server.mjs'
-import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
 import { openBooking, placedOrder } from './booking.steps.mjs'
-import { dateIn } from './trips.steps.mjs'
+import { dateIn, readSaved, until } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
@@ -18,7 +19,7 @@ export async function startServer() {
   cpSync(new URL('../../../demo/coach', import.meta.url), feed, { recursive: true })
   const products = join(feed, 'products.toml')
   writeFileSync(products, readFileSync(products, 'utf8').replace(/^days_ahead_min.*$/m, ''))
-  return startDemoServer({ feed }).finally(() => removeFolder(feed))
+  return startDemoServer({ feed, flags: (await new Inbox().start()).flags() }).finally(() => removeFolder(feed))
 }
 
 const route = { from: 'MUC', to: 'SZG', classCode: 'seat' }
@@ -81,7 +82,7 @@ export default async function ({ open, step, server, t, language }) {
 
   async function scan(scope) {
     await scope.getByRole('button', { name: t('ticket.enlarge') }).click()
-    const barcode = await readBarcode(dialog.getByRole('img'))
+    const barcode = await readBarcode(dialog.getByRole('img').first())
     await button(t('common.close'), dialog).click()
     return barcode
   }
@@ -98,16 +99,14 @@ export default async function ({ open, step, server, t, language }) {
     await visible(page.getByText(t('order.confirmed.REFUNDED')))
   }
 
-  async function orderCard(code, holder) {
-    await buyer.goto('/passes')
-    await page.getByRole('link', { name: p('card.buyOne', { name: named(code) }) }).click()
-    if (holder) await field(t('passenger.name')).fill(holder)
-    await visible(button(t('booking.hold')))
-    await inspect(`buy-${code}`)
-    await button(t('booking.hold')).click()
-    const order = await placedOrder(buyer)
-    await pay(order.due, p('card.confirmed'))
-    return order
+  async function buyCard(person, code, fields) {
+    await person.goto('/passes')
+    await person.page.getByRole('link', { name: p('card.buyOne', { name: named(code) }) }).click()
+    for (const [label, text] of Object.entries(fields)) await person.field(t(label)).fill(text)
+    await person.inspect(`buy-${code}`)
+    await person.button(t('booking.hold')).click()
+    await person.button(t('order.pay', { amount: euros(products.find((product) => product.code === code).amount) })).click()
+    await visible(person.page.getByText(p('card.confirmed')))
   }
 
   await step('the results show the lowest fare, which the form preselects; a Saver is used, and not refunded', async () => {
@@ -229,7 +228,8 @@ export default async function ({ open, step, server, t, language }) {
   })
 
   await step('a ten-trip card is bought, reserves a seat, opens the gate and is refunded', async () => {
-    const pass = await orderCard('ten-trips', 'Olga Prinz')
+    await buyCard(buyer, 'ten-trips', { 'passenger.name': 'Olga Prinz' })
+    const pass = await placedOrder(buyer)
     const barcode = await scan(page)
     await inspect('pass')
     await openBooking(buyer, soon)
@@ -243,6 +243,11 @@ export default async function ({ open, step, server, t, language }) {
     await buyer.goto('/orders')
     await visible(page.getByRole('link', { name: named('ten-trips') }))
     await inspect('trips')
+    await until(page, 'the saved pass', async () => (await readSaved(page))?.barcodes[pass.order_id])
+    await page.route('**/api/**', (request) => request.abort())
+    await buyer.goto(`/orders/${pass.order_id}`)
+    assert.equal(await scan(page), barcode)
+    await page.unrouteAll()
     await buyer.goto('/passes')
     await inspect('passes')
     await page.getByRole('link', { name: p('card.ridesLeft', { left: 9, count: 10 }) }).click()
@@ -252,17 +257,23 @@ export default async function ({ open, step, server, t, language }) {
     await confirmRefund()
     const { status, refunded, total } = await reread(pass)
     assert(status === 'REFUNDED' && refunded.amount > 0 && refunded.amount < total.amount)
-  })
-
-  await step('a gift card shows its code, whose balance can be checked', async () => {
-    await orderCard('gift-25')
-    const code = await page.locator('[data-voucher-code]').innerText()
-    await inspect('gift-card')
-    await buyer.goto('/passes')
-    await field(p('voucher.code')).fill(code)
-    await button(p('voucher.check')).click()
-    await visible(page.getByText(p('card.balance', { amount: '€25' })))
     await buyer.goto('/statement')
     await inspect('statement')
+  })
+
+  await step('a guest buys a gift card, checks its balance and refunds it', async () => {
+    const guest = await open({ options: { serviceWorkers: 'block' } })
+    await buyCard(guest, 'gift-25', { 'guest.email': 'gift@example.org' })
+    const code = await guest.page.locator('[data-voucher-code]').innerText()
+    await guest.inspect('gift-card')
+    await guest.goto('/passes')
+    await guest.field(p('voucher.code')).fill(code)
+    await guest.button(p('voucher.check')).click()
+    await visible(guest.page.getByText(p('card.balance', { amount: '€25' })))
+    await guest.goto('/find-booking')
+    await guest.page.getByRole('link', { name: named('gift-25') }).click()
+    await guest.button(p('card.refund')).click()
+    await guest.button(t('ticket.refundConfirm')).click()
+    await visible(guest.page.getByText(t('order.confirmed.REFUNDED')))
   })
 }

@@ -1,4 +1,5 @@
 // Purchases and refunds through the API, as another device or another buyer makes them.
+import assert from 'node:assert/strict'
 import { residentId } from '../people.mjs'
 
 const names = ['Li Na', 'Wang Wei', 'Zhang Min', 'Chen Jie', 'Liu Yang']
@@ -41,4 +42,15 @@ export async function seeLive(what, change, shown) {
   await shown.first().waitFor()
   console.log(`    ${what}: shown after ${Math.round(performance.now() - acknowledged)} ms`)
   return result
+}
+
+export const readSaved = (page) =>
+  page.evaluate(async () => {
+    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    const database = await done(indexedDB.open('chepiao-user-cache'))
+    return done(database.transaction('entries').objectStore('entries').get('trips.account')).finally(() => database.close())
+  })
+
+export async function until(page, what, condition) {
+  for (const end = Date.now() + 90_000; !(await condition()); await page.waitForTimeout(100)) assert(Date.now() < end, `still waiting for ${what}`)
 }

@@ -3,23 +3,12 @@ import assert from 'node:assert/strict'
 import { visible } from '../browser.mjs'
 import { barcodeOnScreen } from '../console/gate.steps.mjs'
 import { apiClient, demoPassword, signInToApi } from '../console/harness.mjs'
-import { buy, findLeg, hold, passengers, pay, refund, seeLive, sellOut } from './trips.steps.mjs'
+import { buy, findLeg, hold, passengers, pay, readSaved, refund, seeLive, sellOut, until } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
 // A development server has no service worker, and goes on serving the pages itself.
 const isBuilt = !process.env.VITE_URL
-
-const readSaved = (page) =>
-  page.evaluate(async () => {
-    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-    const database = await done(indexedDB.open('chepiao-user-cache'))
-    return done(database.transaction('entries').objectStore('entries').get('trips.account')).finally(() => database.close())
-  })
-
-async function until(page, what, condition) {
-  for (const end = Date.now() + 90_000; !(await condition()); await page.waitForTimeout(100)) assert(Date.now() < end, `still waiting for ${what}`)
-}
 
 export default async function ({ server, t, step, open }) {
   const person = await open({ username: 'demo' })

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import CardOrderForm from '@/features/card/CardOrderForm.vue'
 import { useProductStore } from '@/features/product/productStore'
-import { nameOf, productText as pt } from '@/features/product/productText'
+import { productText as pt } from '@/features/product/productText'
 import { useSettingsStore } from '@/stores/settings'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
@@ -21,7 +21,7 @@ const product = computed(() => products.products.find((each) => each.code === co
     <RouterLink :to="{ name: 'cards' }" class="-ms-1 -mt-3 mb-0 inline-flex min-h-11 items-center gap-1 px-1 text-rail underline-offset-4 hover:underline">
       <span aria-hidden="true">‹</span> {{ $t('common.back') }}
     </RouterLink>
-    <h1 class="text-3xl font-semibold tracking-tight wrap-anywhere">{{ product ? pt('card.buyOne', { name: nameOf(product) }) : pt('card.buy') }}</h1>
+    <h1 class="text-3xl font-semibold tracking-tight wrap-anywhere">{{ pt(product ? `card.buyKind.${product.kind}` : 'card.buy') }}</h1>
     <UiProblem v-if="products.problem" :problem="products.problem" :retry="products.load" />
     <UiLoading v-else-if="!products.catalog || !store.settings" :label="$t('common.loading')" />
     <CardOrderForm v-else-if="product" :key="code" :product="product" :today="store.settings.today" @placed="$router.push({ name: 'order', params: { id: $event.order_id } })" />

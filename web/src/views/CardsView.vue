@@ -46,7 +46,7 @@ const sections = computed(() =>
     <section v-for="{ name, offers } in sections" :key="name">
       <h2 class="mb-3 text-xl font-semibold">{{ pt(`card.${name}`) }}</h2>
       <div class="grid gap-3 sm:grid-cols-2">
-        <CardOffer v-for="product in offers" :key="product.code" :product="product">
+        <CardOffer v-for="product in offers" :key="product.code" :product="product" heading="h3">
           <RouterLink
             :to="{ name: 'buy-card', params: { code: product.code } }"
             :aria-label="pt('card.buyOne', { name: nameOf(product) })"

@@ -33,7 +33,7 @@ const pdf = useAsyncAction(async () =>
   <OrderVoucher v-else-if="isPaid" :order="order" />
   <div class="flex flex-wrap gap-3 empty:hidden">
     <RouterLink v-if="isPass && isPaid && !spentText(card)" to="/" class="inline-flex min-h-11 items-center rounded-[9px] bg-rail px-4 font-medium text-white hover:bg-rail-deep">{{ pt('card.reserve') }}</RouterLink>
-    <UiButton v-if="isPass && isPaid" :pending="pdf.pending.value" @click="pdf.run()">{{ $t('order.pdf') }}</UiButton>
+    <UiButton v-if="isPass && isPaid" :pending="pdf.pending.value" @click="pdf.run()">{{ pt('card.pdf') }}</UiButton>
     <UiButton v-if="isPass && (isPaid || order.status === 'REFUNDED')" @click="dialog = 'invoice'">{{ $t('invoice.heading') }}</UiButton>
     <UiButton v-if="canRefund" variant="danger" class="ms-auto" @click="dialog = 'refund'">{{ pt('card.refund') }}</UiButton>
   </div>

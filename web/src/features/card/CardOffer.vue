@@ -6,13 +6,13 @@ import { descriptionOf, nameOf, productText as pt } from '@/features/product/pro
 import { money } from '@/i18n/format'
 import { refundText, scopeRows } from './cardText'
 
-defineProps<{ product: Product }>()
+defineProps<{ product: Product; heading: 'h2' | 'h3' }>()
 </script>
 
 <template>
   <article class="card flex flex-col gap-2 p-4 wrap-anywhere sm:p-5" :aria-label="nameOf(product)">
     <div class="flex items-baseline justify-between gap-3">
-      <p class="min-w-0 text-lg font-semibold">{{ nameOf(product) }}</p>
+      <component :is="heading" class="min-w-0 text-lg font-semibold">{{ nameOf(product) }}</component>
       <p class="text-2xl font-semibold whitespace-nowrap">{{ money(product.amount) }}</p>
     </div>
     <p v-if="descriptionOf(product)">{{ descriptionOf(product) }}</p>

@@ -62,7 +62,7 @@ async function submit(): Promise<void> {
 
 <template>
   <form ref="form" novalidate class="space-y-4" @submit.prevent="submit">
-    <CardOffer :product="product" />
+    <CardOffer :product="product" heading="h2" />
     <section v-if="isPass" class="card space-y-3 p-4 sm:p-6">
       <KnownTravellers v-if="session.signedIn" :model-value="[holder]" :max="2" @update:model-value="holder = $event.at(-1)!" />
       <PassengerForm v-model="holder" :n="1" :heading="pt('card.holder')" :errors="tried ? errors : {}" :problem="holderProblem" />

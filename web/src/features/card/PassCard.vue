@@ -29,9 +29,9 @@ const rows = computed(() => [
 
 <template>
   <article class="overflow-hidden rounded-2xl border bg-card" :class="isPaid ? 'border-rail/40' : 'border-line'" :aria-label="nameOf(card)">
-    <header v-if="isPaid" class="flex items-center justify-between gap-3 bg-rail-soft px-5 py-2 text-rail-deep">
+    <header v-if="isPaid || order.status === 'RESERVED'" class="flex items-center justify-between gap-3 bg-rail-soft px-5 py-2 text-rail-deep">
       <span class="text-lg font-semibold">{{ ridesText(card) }}</span>
-      <span class="text-sm font-medium">{{ spentText(card) ?? $t('ticket.status.TICKETED') }}</span>
+      <span class="text-sm font-medium">{{ spentText(card) ?? $t(`ticket.status.${order.status}`) }}</span>
     </header>
     <p v-if="card.test" class="bg-warn-soft px-5 py-1 text-sm font-semibold text-warn">{{ pt('card.test') }}</p>
     <div class="flex gap-5 p-5 max-sm:flex-col">

@@ -25,6 +25,7 @@ const candidates = computed(() => passengersOn(journey, legs.value))
 const chosen = ref(candidates.value.filter(({ ticket_ids }) => !pressedLeg || ticket_ids.includes(pressed)).map(({ index }) => index))
 const party = computed(() => candidates.value.filter(({ index }) => chosen.value.includes(index)))
 const seatCount = computed(() => party.value.filter(({ on_lap }) => !on_lap).length)
+const tickets = computed(() => ticketsOf(booking, party.value.flatMap(({ ticket_ids }) => ticket_ids)))
 const picked = shallowRef<NewLeg[]>()
 const otherJourneys = booking.journeys.filter((other) => other.from.code !== journey.from.code && changeableLegs(booking, other).length)
 const later = laterJourneys(booking, journey)
@@ -74,7 +75,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     :booking-id="booking.booking_id"
     :ticket-ids="party.flatMap(({ ticket_ids }) => ticket_ids)"
     :legs="picked"
-    :tickets="ticketsOf(booking, party.flatMap(({ ticket_ids }) => ticket_ids))"
+    :tickets="tickets"
     :seat-count="seatCount"
     @changed="$emit('changed', $event)"
     @close="picked = undefined"
@@ -99,7 +100,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     <RouterLink v-else-if="refusal === 'change_pending'" :to="{ name: 'order', params: { id: booking.booking_id } }" :class="link">{{ $t('change.viewUnpaid') }}</RouterLink>
     <template v-else-if="!refusal">
       <UiNotice v-if="leavesReturnBehind" tone="warn">{{ $t('change.returnStays', { from: placeName(journey.to) }) }}</UiNotice>
-      <p class="text-sm text-muted">{{ $t('change.once') }}</p>
+      <p v-if="!tickets.some(({ product, pass }) => product || pass)" class="text-sm text-muted">{{ $t('change.once') }}</p>
     </template>
   </ChangeDialog>
 </template>

@@ -6,10 +6,13 @@ import { productText as pt } from '@/features/product/productText'
 import PromoDiscount from '@/features/promo/PromoDiscount.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
+import { isUnpaid } from './orderLegs'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
 const first = computed(() => firstOrder(booking))
+// What a voucher has paid of an unpaid order is not its total.
+const hasHistory = computed(() => booking.money.history.length > 0 && !isUnpaid(first.value))
 const voucherAmounts = computed(() => {
   const sum = (orders: Order[], part: 'paid_by_voucher' | 'refunded_as_credit'): number => orders.reduce((total, order) => total + (order[part]?.amount ?? 0), 0)
   const amounts = { paid: sum(ticketedOrders(booking), 'paid_by_voucher'), refunded: sum(booking.orders, 'refunded_as_credit') }
@@ -27,15 +30,15 @@ const voucherAmounts = computed(() => {
       </p>
       <PromoDiscount :code="first.promo_code" :discount="first.discount" />
     </div>
-    <MoneyHistory v-if="booking.money.history.length" :money="booking.money" />
+    <MoneyHistory v-if="hasHistory" :money="booking.money" />
+    <p v-for="[name, amount] in voucherAmounts" :key="name" class="flex justify-between gap-3 text-sm text-muted">
+      {{ pt(`voucher.${name}`) }}
+      <span>{{ money({ ...first.total, amount }) }}</span>
+    </p>
     <dl class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2 [&>dd]:text-end [&>dt]:text-muted">
-      <template v-if="!booking.money.history.length">
+      <template v-if="!hasHistory">
         <dt>{{ $t('order.total') }}</dt>
         <dd class="font-semibold">{{ money(first.total) }}</dd>
-      </template>
-      <template v-for="[name, amount] in voucherAmounts" :key="name">
-        <dt>{{ pt(`voucher.${name}`) }}</dt>
-        <dd>{{ money({ ...first.total, amount }) }}</dd>
       </template>
       <dt>{{ $t('order.created') }}</dt>
       <dd>{{ dayText(dayOf(first.created_at), 'long') }} {{ clockTime(first.created_at) }}</dd>

@@ -11,3 +11,6 @@ export const withKind = ({ name, document_type, document_number, extraCounts }: 
 
 // What a search can tell apart: students and disabled veterans are adults there.
 export const ageGroupOf = (who: NewPassenger): PassengerKind => (who.type === 'child' ? kindOf(who) : 'adult')
+
+// It is here so that the search page does without the rules for documents.
+export const isBlank = ({ name, document_number }: NewPassenger): boolean => !name.trim() && !document_number.trim()

@@ -3,6 +3,8 @@ import { useSettingsStore } from '@/stores/settings'
 import { documentsRequired } from './defaultDocument'
 import { isResidentId } from './residentId'
 
+export { isBlank } from './passengerKind'
+
 export const documentTypes: readonly DocumentType[] = [
   'resident_id', 'passport', 'hk_macau_permit', 'taiwan_permit', 'foreigner_residence',
 ]
@@ -47,7 +49,6 @@ export const normalNumber = (number: string) =>
     .replace(/×$/, 'X')
     .toUpperCase()
 
-export const isBlank = ({ name, document_number }: NewPassenger) => !name.trim() && !document_number.trim()
 export const hasDocument = ({ document_number }: NewPassenger): boolean => normalNumber(document_number) !== ''
 export const needsDocument = ({ type }: NewPassenger): boolean => documentsRequired() || (typeOffer(type)?.needs_document ?? (type === 'student' || type === 'disabled'))
 

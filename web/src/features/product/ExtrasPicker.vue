@@ -31,12 +31,11 @@ const set = (code: string, count: number): void => void (counts.value = { ...cou
     <label v-for="{ offer, count, free, max } in rows" :key="offer.code" class="flex min-h-12 items-center gap-3 py-1.5" :class="max ? 'cursor-pointer' : 'text-muted'">
       <component :is="icons[offer.category]" class="size-5 shrink-0 text-muted" aria-hidden="true" />
       <span class="min-w-0 grow leading-snug wrap-anywhere">
-        {{ nameOf(offer) }}
+        <span class="font-medium">{{ nameOf(offer) }}</span> · <span class="whitespace-nowrap">{{ offer.price.amount ? money(offer.price) : pt('extras.free') }}</span>
         <span class="block text-sm text-muted empty:hidden">{{ descriptionOf(offer) }}</span>
         <span v-if="free !== undefined" class="block text-sm" :class="free ? 'text-muted' : 'font-medium'">{{ free ? pt('extras.left', { count: free }) : pt('extras.full') }}</span>
       </span>
-      <span class="font-medium whitespace-nowrap">{{ offer.price.amount ? money(offer.price) : pt('extras.free') }}</span>
-      <span class="flex w-18 shrink-0 justify-end">
+      <span class="flex shrink-0 justify-end" :class="{ 'w-18': offer.per_ticket_max > 1 }">
         <input v-if="offer.per_ticket_max === 1" type="checkbox" :checked="count > 0" :disabled="!max" class="size-6 accent-rail" @change="set(offer.code, count ? 0 : 1)" />
         <select v-else :value="count" :disabled="!max" :aria-label="pt('extras.quantity', { name: nameOf(offer) })" class="control" @change="set(offer.code, Number(($event.target as HTMLSelectElement).value))">
           <option v-for="n in max + 1" :key="n" :value="n - 1">{{ n - 1 }}</option>

@@ -10,19 +10,15 @@ import { saveFile } from '@/features/order/saveFile'
 import { productText as pt } from '@/features/product/productText'
 import { locale } from '@/i18n'
 import { money } from '@/i18n/format'
-import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
 const { order } = defineProps<{ order: Order }>()
 
-const store = useSettingsStore()
 const { copy, copied } = useClipboard({ legacy: true })
 const { data: voucher, problem, load } = useLoad((signal) => get('/orders/{id}/voucher', { path: { id: order.order_id }, signal }))
 watch(() => order.refunded_as_credit?.amount, load, { immediate: true })
-// This may be the operator's first voucher, and the payment page has to offer it.
-if (store.settings && !store.settings.vouchers) void store.load()
 
 const pdf = useAsyncAction(async () =>
   saveFile(await getBlob('/orders/{id}/voucher.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),
@@ -41,7 +37,7 @@ const pdf = useAsyncAction(async () =>
       <p class="text-sm text-muted">{{ pt('card.giftHint') }} {{ pt('voucher.secret') }}</p>
       <div class="flex flex-wrap gap-3">
         <UiButton @click="copy(voucher.code)">{{ pt(copied ? 'voucher.copied' : 'voucher.copy') }}</UiButton>
-        <UiButton :pending="pdf.pending.value" @click="pdf.run()">{{ $t('order.pdf') }}</UiButton>
+        <UiButton :pending="pdf.pending.value" @click="pdf.run()">{{ pt('card.pdf') }}</UiButton>
       </div>
       <UiProblem :problem="pdf.problem.value" />
     </template>
