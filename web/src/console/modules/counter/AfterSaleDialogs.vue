@@ -11,7 +11,7 @@ const props = defineProps<{ booking: Booking; isStale: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const step = defineModel<AfterSaleStep | undefined>({ required: true })
 
-const interrupted = (['refund', 'change'] as const).find((kind) => findRequest(`${kind}.${props.booking.booking_id}`))
+const interrupted = (['refund', 'change', 'extras'] as const).find((kind) => findRequest(`${kind}.${props.booking.booking_id}`))
 if (interrupted) step.value = { kind: interrupted }
 
 function close() {
@@ -23,6 +23,6 @@ function close() {
 <template>
   <template v-if="step && !isStale">
     <RefundDialog v-if="step.kind === 'refund'" :booking="booking" :ticket-ids="step.ticketIds" @close="close" />
-    <ChangeDialog v-else :booking="booking" :journey-id="step.journeyId" @close="close" />
+    <ChangeDialog v-else :booking="booking" :kind="step.kind" :journey-id="step.kind === 'change' ? step.journeyId : undefined" @close="close" />
   </template>
 </template>

@@ -22,6 +22,7 @@ onMounted(() => done.value?.$el.focus())
 <template>
   <div class="space-y-3" @keydown="ignoreHeldEnter" @keydown.f8.prevent="printer?.print()">
     <UiNotice tone="good">{{ text }}</UiNotice>
+    <slot />
     <p v-if="result.cash_paid_out.amount || change" class="flex items-baseline justify-between gap-4">
       <span class="font-medium">{{ $t(change ? 'c.counter.changeDue' : 'c.counter.handOver') }}</span>
       <span class="text-3xl font-semibold text-rail-deep" data-amount="hand-over">{{ money(change ?? result.cash_paid_out) }}</span>

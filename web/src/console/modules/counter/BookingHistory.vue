@@ -19,7 +19,7 @@ const format = useFormat()
         <div class="min-w-0 wrap-anywhere">
           <p><span class="font-mono font-medium">{{ order.reference }}</span> · {{ order.legs.map(({ service }) => service).join(', ') }}</p>
           <p class="text-sm text-muted">{{ format.dateTime(order.created_at) }}</p>
-          <p v-if="order.replaces" class="text-sm text-muted">{{ $t('c.orders.summary.replaces') }} <span class="font-mono">{{ order.replaces.reference }}</span></p>
+          <p v-if="order.replaces" class="text-sm text-muted">{{ $t(order.replaces.extras_only ? 'c.orders.summary.replacesExtras' : 'c.orders.summary.replaces') }} <span class="font-mono">{{ order.replaces.reference }}</span></p>
         </div>
         <div class="text-end">
           <p>{{ money(order.total) }}</p>

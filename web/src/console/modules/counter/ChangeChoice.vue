@@ -10,7 +10,8 @@ import { useAccessStore } from '@/stores/access'
 import UiSelect from '@/ui/UiSelect.vue'
 import type { BookingChange } from './api'
 import { changeableTickets } from './bookingState'
-import { legOf, type Offer } from './offer'
+import FareSelect from './FareSelect.vue'
+import { fareChoiceOf, legOf, type Offer } from './offer'
 import RoutePicker from './RoutePicker.vue'
 import TripPicker from './TripPicker.vue'
 
@@ -24,6 +25,8 @@ const modes = computed(() => (['route', 'train'] as const).map((value) => ({ val
 
 const route = shallowRef<Alternative>()
 const offer = shallowRef<Offer>()
+const fare = ref('')
+const fares = computed(() => fareChoiceOf(offer.value))
 const tickets = changeableTickets(props.booking, props.journey)
 const ticketIds = ref(tickets.map(({ ticket_id }) => ticket_id))
 
@@ -35,10 +38,11 @@ const start = computed(() => {
 })
 const startKey = computed(() => JSON.stringify(start.value))
 watch([mode, startKey], () => (offer.value = undefined))
+watch(fares, (now) => now.some(({ code }) => code === fare.value) || (fare.value = ''))
 
 watchEffect(() => {
   if (mode.value === 'route') emit('chosen', route.value && { ticket_ids: route.value.change.ticket_ids, legs: route.value.change.legs })
-  else emit('chosen', offer.value && { ticket_ids: ticketIds.value, legs: [legOf(offer.value)] })
+  else emit('chosen', offer.value && { ticket_ids: ticketIds.value, legs: [{ ...legOf(offer.value), ...(fare.value && { product: fare.value }) }] })
 })
 
 const picker = useTemplateRef<{ focusDate: () => void }>('picker')
@@ -52,6 +56,7 @@ defineExpose({ focus: () => picker.value?.focusDate() })
     <template v-else>
       <TicketChoice v-model="ticketIds" :tickets="tickets" />
       <TripPicker v-if="start" ref="picker" :key="startKey" v-model="offer" :start="start" @next="$emit('next')" />
+      <FareSelect v-if="fares.length" v-model="fare" :fares="fares" />
     </template>
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// Changes a journey of any booking, and takes or pays out the difference in cash. Render it with v-if.
-import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
+// Changes a journey of any booking or the extras of a ticket, and takes or pays out the difference in cash. Render it with v-if.
+import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import { until } from '@vueuse/core'
 import type { Booking, BookingJourney, Money, Order } from '@/api/types'
 import { placeName } from '@/i18n/placeName'
@@ -14,9 +14,10 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { useFormat } from '../../composables/useFormat'
 import { departureTime } from '../orders/orderText'
 import AfterSaleResult from './AfterSaleResult.vue'
-import { counterApi, type BookingChange } from './api'
+import { counterApi, type BookingChange, type ExtrasChange } from './api'
 import { changeableJourneys } from './bookingState'
 import ChangeChoice from './ChangeChoice.vue'
+import ExtrasChoice from './ExtrasChoice.vue'
 import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
 import QuoteSummary from './QuoteSummary.vue'
@@ -26,7 +27,7 @@ import TicketLines from './TicketLines.vue'
 import { useAfterSale } from './useAfterSale'
 import { ignoreHeldEnter } from './useShortcuts'
 
-const props = defineProps<{ booking: Booking; journeyId?: string }>()
+const props = withDefaults(defineProps<{ booking: Booking; kind?: 'change' | 'extras'; journeyId?: string }>(), { kind: 'change', journeyId: undefined })
 const emit = defineEmits<{ close: [] }>()
 
 useAdmissionStore()
@@ -40,27 +41,25 @@ const optionOf = ({ journey_id, from, to, legs, passengers }: BookingJourney) =>
   value: journey_id,
   text: `${placeName(from)} → ${placeName(to)} · ${departureTime(legs[0]?.departs_at ?? null)} · ${passengers.map(({ name }) => name).join(', ')}`,
 })
-const choice = shallowRef<BookingChange>()
+const choice = shallowRef<BookingChange | ExtrasChange>()
+const isExtras = props.kind === 'extras'
 
-const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed, alreadyDue } = useAfterSale<BookingChange>({
+const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed, alreadyDue } = useAfterSale<BookingChange | ExtrasChange>({
   bookingId: id,
-  name: `change.${id}`,
+  name: `${props.kind}.${id}`,
   body: () => choice.value,
-  quote: (body, signal) => counterApi.quoteChange(id, body, signal),
+  quote: (body, signal) => ('legs' in body ? counterApi.quoteChange(id, body, signal) : counterApi.quoteExtras(body, signal)),
   async send(body, key, payOut) {
-    const made = await counterApi.change(id, body, key, payOut)
+    const made = await ('legs' in body ? counterApi.change(id, body, key, payOut) : counterApi.changeExtras(body, key, payOut))
     // A repeated request reports the new order as it was then, and it may have been paid since.
     return made.order.status === 'RESERVED' ? { ...made, order: await counterApi.order(made.order.order_id) } : made
   },
 })
 const lacksShift = computed(() => takesCash && Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
 
-const tendered = ref<number>()
-const due = shallowRef<Order['due']>()
-const change = computed(() => (due.value && tendered.value !== undefined ? { ...due.value, amount: tendered.value - due.value.amount } : undefined))
-watch(result, (now) => (due.value ??= now?.order.due))
+const tender = shallowRef<{ amount: number; change: Money }>()
 
-const picker = useTemplateRef('picker')
+const picker = useTemplateRef<{ focus: () => unknown }>('picker')
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
 onMounted(() => picker.value?.focus())
 
@@ -91,13 +90,13 @@ function close() {
 </script>
 
 <template>
-  <UiDialog :heading="$t('c.counter.changeOf', { reference: booking.reference })" :wide="!result" @close="close">
+  <UiDialog :heading="$t(isExtras ? 'c.counter.extras.of' : 'c.counter.changeOf', { reference: booking.reference })" :wide="!result && !isExtras" @close="close">
     <div v-if="result" class="flex flex-col gap-5">
       <TicketLines :tickets="result.order.tickets" />
       <template v-if="result.order.status === 'RESERVED' && takesCash">
         <!-- The refund of a cancelled train pays for its replacement. -->
         <OrderCash :booking="booking" only-due @changed="paidOut" />
-        <TenderForm :order="result.order" @tender="tendered = $event" @changed="settled" />
+        <TenderForm :order="result.order" @tender="(amount, change) => (tender = { amount, change })" @changed="settled" />
       </template>
       <template v-else-if="result.order.hold_expires_at">
         <UiNotice tone="warn">{{ $t('c.counter.notice.unpaidChange', { time: format.dateTime(result.order.hold_expires_at) }) }}</UiNotice>
@@ -105,18 +104,19 @@ function close() {
       </template>
       <AfterSaleResult
         v-else-if="result.order.status === 'TICKETED'"
-        :text="$t('c.counter.changed', { reference: booking.reference })"
+        :text="$t(isExtras ? 'c.counter.extras.changed' : 'c.counter.changed', { reference: booking.reference })"
         :result="result"
         :is-resumed="isResumed"
         :already-due="alreadyDue"
-        :tendered="tendered"
-        :change="change"
+        :tendered="tender?.amount"
+        :change="tender?.change"
         @done="close"
       />
       <UiNotice v-else tone="warn">{{ $t('c.counter.notSold', { status: $t(`order.status.${result.order.status}`) }) }}</UiNotice>
     </div>
     <form v-else class="space-y-3" novalidate @submit.prevent="confirm" @keydown="ignoreHeldEnter">
-      <div class="space-y-3" :inert="isUncertain">
+      <ExtrasChoice v-if="isExtras" ref="picker" :booking="booking" :inert="isUncertain" @chosen="choice = $event" @keydown.enter.prevent="focusSubmit" />
+      <div v-else class="space-y-3" :inert="isUncertain">
         <UiSelect v-if="journeys.length > 1" v-model="chosenId" :label="$t('c.orders.journey')" :options="journeys.map(optionOf)" />
         <ChangeChoice v-if="journey" ref="picker" :key="chosenId" :booking="booking" :journey="journey" @chosen="choice = $event" @next="focusSubmit" />
         <p v-else class="text-muted">{{ $t('c.counter.noUnused') }}</p>
@@ -125,10 +125,10 @@ function close() {
       <UiNotice v-if="lacksShift" tone="warn">{{ $t('c.counter.needsShift') }}</UiNotice>
       <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap items-end justify-end gap-2">
-        <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" class="me-auto w-full sm:w-80" />
+        <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" class="me-auto w-full" :class="{ 'sm:w-80': !isExtras }" />
         <UiButton @click="close">{{ $t('c.ui.cancel') }}</UiButton>
         <UiButton ref="submit" type="submit" variant="primary" :disabled="!quote || lacksShift" :aria-busy="pending || quoted.pending">
-          {{ $t('c.counter.confirmChange') }} <KeyHint name="Enter" />
+          {{ $t(isExtras ? 'c.counter.extras.confirm' : 'c.counter.confirmChange') }} <KeyHint name="Enter" />
         </UiButton>
       </div>
     </form>

@@ -2,9 +2,8 @@
 // The booking of an order at the counter: pay, refund, change and print, by keyboard.
 import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
-import type { Money, Order } from '@/api/types'
+import type { Money } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
-import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -16,10 +15,11 @@ import PageSection from '../../ui/PageSection.vue'
 import OrderStatusTag from '../orders/OrderStatusTag.vue'
 import AfterSaleDialogs from './AfterSaleDialogs.vue'
 import { counterApi } from './api'
+import BookingCard from './BookingCard.vue'
 import BookingHistory from './BookingHistory.vue'
 import BookingJourneys from './BookingJourneys.vue'
 import BookingNotices from './BookingNotices.vue'
-import { bookingStatus, changeableJourneys, currentOrder, currentTickets, unpaidOrder, type AfterSaleStep } from './bookingState'
+import { bookingStatus, cardOrder, currentOrder, currentTickets, openSteps, unpaidOrder, type AfterSaleStep } from './bookingState'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
@@ -42,11 +42,7 @@ const tender = shallowRef<{ orderId: string; amount: number; change: Money }>()
 
 const unpaid = computed(() => booking.data && unpaidOrder(booking.data))
 const taken = computed(() => (booking.data?.orders.some(({ order_id, status }) => order_id === tender.value?.orderId && ['TICKETED', 'PAID'].includes(status)) ? tender.value : undefined))
-const can = computed(() => ({
-  refund: booking.data && ticketsToRefund(booking.data).length > 0 && access.may('refundAnyBooking'),
-  change: booking.data && changeableJourneys(booking.data).length > 0 && access.may('changeAnyBooking'),
-  find: access.may('searchOrders'),
-}))
+const can = computed(() => ({ ...(booking.data && openSteps(booking.data, access.may)), find: access.may('searchOrders') }))
 const open = (kind: AfterSaleStep['kind']) => can.value[kind] && (step.value = { kind })
 
 function afterSale() {
@@ -54,11 +50,7 @@ function afterSale() {
   void booking.reload()
 }
 
-function noteTender(amount: number, { order_id, due, total }: Order) {
-  tender.value = { orderId: order_id, amount, change: { ...total, amount: amount - (due ?? total).amount } }
-}
-
-useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = can.value.find), F4: () => open('change'), F9: () => open('refund') })
+useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = can.value.find), F4: () => open('change'), F7: () => open('extras'), F9: () => open('refund') })
 </script>
 
 <template>
@@ -70,12 +62,14 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
       <UiButton aria-keyshortcuts="F2" @click="router.push('/counter')">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
       <UiButton v-if="can.find" aria-keyshortcuts="F3" @click="isFinding = true">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
       <UiButton v-if="can.change" aria-keyshortcuts="F4" @click="open('change')">{{ $t('c.counter.change') }} <KeyHint name="F4" /></UiButton>
-      <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="open('refund')">{{ $t('c.counter.refund') }} <KeyHint name="F9" /></UiButton>
+      <UiButton v-if="can.extras" aria-keyshortcuts="F7" @click="open('extras')">{{ $t('c.counter.options.extras') }} <KeyHint name="F7" /></UiButton>
+      <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="open('refund')">{{ $t(booking.data && cardOrder(booking.data) ? 'c.counter.card.refund' : 'c.counter.refund') }} <KeyHint name="F9" /></UiButton>
     </template>
     <AsyncContent v-slot="{ data }" :of="booking">
       <div class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
         <div class="min-w-0 space-y-4">
           <BookingNotices :booking="data" />
+          <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
           <PageSection v-if="allTickets(data).length" :heading="$t('c.counter.tickets')">
             <TicketLines :tickets="currentTickets(data).length ? currentTickets(data) : allTickets(data)" />
@@ -83,7 +77,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
         </div>
         <div class="min-w-0 space-y-4">
           <PageSection v-if="unpaid && access.may('takeCash') && !shift.pending" :heading="$t('c.counter.payment')">
-            <TenderForm v-if="shift.data" :key="unpaid.order_id" :order="unpaid" @tender="noteTender($event, unpaid)" @changed="booking.reload" />
+            <TenderForm v-if="shift.data" :key="unpaid.order_id" :order="unpaid" @tender="(amount, change) => (tender = { orderId: unpaid!.order_id, amount, change })" @changed="booking.reload" />
             <RouterLink v-else to="/counter" class="link">{{ $t('c.counter.needsShift') }}</RouterLink>
           </PageSection>
           <UiNotice v-if="taken" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>

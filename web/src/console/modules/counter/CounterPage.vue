@@ -1,18 +1,21 @@
 <script setup lang="ts">
 // The counter: sales within the clerk's open shift.
-import { ref, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useAccessStore } from '@/stores/access'
 import { useAdmissionStore } from '@/stores/admission'
 import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
 import { toast } from '../../composables/toast'
+import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
-import type { Shift } from './api'
+import { counterApi, type Shift } from './api'
 import CloseShiftDialog from './CloseShiftDialog.vue'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
+import { cardsOf } from './offer'
 import OpenShiftForm from './OpenShiftForm.vue'
 import SaleFlow from './SaleFlow.vue'
 import { useOwnShift } from './useOwnShift'
@@ -22,6 +25,8 @@ const { t } = useI18n()
 const router = useRouter()
 const access = useAccessStore()
 const shift = useOwnShift()
+const catalog = useResource(counterApi.products)
+const sellsCards = computed(() => shift.data && !shift.data.automatic && cardsOf(catalog.data).length > 0 && access.may('createCounterCardOrder'))
 const flow = useTemplateRef('flow')
 const dialog = ref<'find' | 'close'>()
 // Sends the admission that the clerk got in the shop's waiting room.
@@ -29,6 +34,7 @@ useAdmissionStore()
 
 const betweenSales = (action: () => void) => () => (flow.value?.isUnfinished() ? toast(t('c.counter.finishFirst')) : action())
 const newSale = betweenSales(() => flow.value?.reset())
+const newCardSale = betweenSales(() => flow.value?.reset('card'))
 const closeShift = betweenSales(() => (dialog.value = shift.data ? 'close' : undefined))
 const find = () => access.may('searchOrders') && (dialog.value = 'find')
 
@@ -37,7 +43,7 @@ function closed({ shift_id }: Shift) {
   void router.push(`/shifts/${shift_id}`)
 }
 
-useShortcuts({ F2: newSale, F3: find, F10: closeShift })
+useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(), F10: closeShift })
 </script>
 
 <template>
@@ -50,10 +56,12 @@ useShortcuts({ F2: newSale, F3: find, F10: closeShift })
     <template #actions>
       <UiButton v-if="shift.data && !shift.data.automatic" aria-keyshortcuts="F2" @click="newSale">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
       <UiButton v-if="access.may('searchOrders')" aria-keyshortcuts="F3" @click="find">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
+      <UiButton v-if="sellsCards" aria-keyshortcuts="F9" @click="newCardSale">{{ $t('c.counter.card.sell') }} <KeyHint name="F9" /></UiButton>
       <UiButton v-if="shift.data" aria-keyshortcuts="F10" @click="closeShift">{{ $t('c.counter.shift.close') }} <KeyHint name="F10" /></UiButton>
     </template>
+    <UiProblem :problem="catalog.problem" :retry="catalog.reload" />
     <AsyncContent v-slot="{ data }" :of="shift">
-      <SaleFlow v-if="data && !data.automatic" ref="flow" />
+      <SaleFlow v-if="data && !data.automatic" ref="flow" :catalog="catalog.data" />
       <OpenShiftForm v-else :takes-over="Boolean(data)" @opened="shift.reload" />
     </AsyncContent>
     <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />

@@ -12,6 +12,7 @@ import FormDialog from '../../ui/FormDialog.vue'
 import FormField from '../../ui/FormField.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import { counterApi } from './api'
+import { cardSummary } from './productLines'
 
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
@@ -51,6 +52,7 @@ function move(step: number) {
             {{ ticket.passenger.name }} · {{ ticket.service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}
             <template v-if="ticket.departs_at"> · {{ dayText(dayOf(ticket.departs_at)) }} {{ clockTime(ticket.departs_at) }}</template>
           </span>
+          <span v-if="order.card" class="min-w-0 flex-1 basis-60">{{ cardSummary(order.card) }}</span>
           <StatusTag :tone="order.status === 'TICKETED' ? 'good' : 'neutral'">{{ $t(`order.status.${order.status}`) }}</StatusTag>
         </RouterLink>
       </li>

@@ -1,23 +1,32 @@
 <script setup lang="ts">
 // One row of fields for each passenger. Enter leads through the names and numbers, and then submits the form.
+// With `isHolder` the row is of a pass's holder.
 import { computed, nextTick, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { X } from 'lucide-vue-next'
-import type { NewPassenger } from '@/api/types'
+import type { ExtraOffer, NewPassenger } from '@/api/types'
 import { kindOf, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
-import { documentTypes, needsDocument, normalNumber, passengerTypes } from '@/features/passenger/passengerRules'
+import { documentTypes, needsDocument, normalNumber } from '@/features/passenger/passengerRules'
+import { typeHint, typeName, typesOnSale } from '@/features/passenger/passengerTypes'
 import { isResidentId } from '@/features/passenger/residentId'
+import { unitsOf, type ExtraCounts } from '@/features/product/extraChoice'
+import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import FormField from '../../ui/FormField.vue'
-import { isPlainEnter } from './useShortcuts'
+import KeyHint from './KeyHint.vue'
+import PassengerOptions from './PassengerOptions.vue'
+import type { SalePassenger } from './salePassenger'
+import { isPlainEnter, useShortcuts } from './useShortcuts'
 
-defineProps<{ errors: Partial<Record<string, string>>[] }>()
-const passengers = defineModel<NewPassenger[]>({ required: true })
+const { extras = [], takesPass, isHolder } = defineProps<{ errors: Partial<Record<string, string>>[]; extras?: readonly ExtraOffer[]; takesPass?: boolean; isHolder?: boolean }>()
+const passengers = defineModel<SalePassenger[]>({ required: true })
 
 const { t } = useI18n()
 const root = useTemplateRef('root')
 const documents = computed(() => documentTypes.map((value) => ({ value, text: t(`passenger.documents.${value}`) })))
-const types = computed(() => [...passengerTypes, 'infant' as const].map((value) => ({ value, text: t(`passenger.types.${value}`) })))
+const types = computed(() => [...typesOnSale(), ...(isHolder || !typesOnSale().includes('child') ? [] : ['infant'])].map((value) => ({ value, text: typeName(value) })))
+const optionsKind = computed(() => (extras.length ? (takesPass ? 'both' : 'extras') : takesPass ? 'pass' : undefined))
+const rowElements = () => [...(root.value?.children ?? [])]
 const textFields = () => [...(root.value?.querySelectorAll<HTMLElement>('input:not([type=checkbox])') ?? [])]
 
 // Saves choosing the two most usual documents.
@@ -37,11 +46,22 @@ function press(event: KeyboardEvent) {
 
 async function focus(row = 0) {
   await nextTick()
-  textFields()[row * 2]?.focus()
+  rowElements()[row]?.querySelector('input')?.focus()
 }
 
+async function openOptions(row: number) {
+  const who = passengers.value[row]
+  if (!who || !optionsKind.value) return
+  who.showsOptions = true
+  await nextTick()
+  rowElements()[row]?.querySelector<HTMLElement>('[data-options] :is(input, select):enabled')?.focus()
+}
+
+const takenByOthers = (who: SalePassenger): ExtraCounts =>
+  Object.fromEntries(extras.map(({ code }) => [code, passengers.value.reduce((sum, each) => sum + (each === who ? 0 : unitsOf(each.extras, code)), 0)]))
+
 function setKind(row: number, kind: PassengerKind) {
-  passengers.value = passengers.value.map((each, index) => (index === row ? withKind(each, kind) : each))
+  passengers.value = passengers.value.map((each, index) => (index === row ? { ...each, person: withKind(each.person, kind) } : each))
 }
 
 function remove(row: number) {
@@ -49,19 +69,24 @@ function remove(row: number) {
   void focus(Math.max(0, row - 1))
 }
 
+useShortcuts({ F7: () => openOptions(Math.max(rowElements().findIndex((row) => row.contains(document.activeElement)), 0)) })
 defineExpose({ focus })
 </script>
 
 <template>
   <div ref="root" class="space-y-3" @keydown="press">
-    <div v-for="(passenger, row) in passengers" :key="row" role="group" :aria-label="$t('passenger.nth', { n: row + 1 })" class="grid grid-cols-2 items-start gap-x-3 gap-y-2 md:grid-cols-[4fr_5fr_5fr_4fr_auto]">
+    <div v-for="({ person: passenger, showsOptions }, row) in passengers" :key="row" role="group" :aria-label="$t('passenger.nth', { n: row + 1 })" class="grid grid-cols-2 items-start gap-x-3 gap-y-2 md:grid-cols-[4fr_5fr_5fr_4fr_auto]">
       <FormField v-model="passenger.name" :label="$t('passenger.name')" :error="errors[row]?.['name']" autocomplete="off" />
       <FormField v-model="passenger.document_number" :label="$t(needsDocument(passenger) ? 'passenger.number' : 'passenger.numberOptional')" :error="errors[row]?.['document_number']" autocomplete="off" @input="guessDocument(passenger)" />
       <UiSelect v-model="passenger.document_type" :label="$t('passenger.document')" :options="documents" />
-      <UiSelect :model-value="kindOf(passenger)" :label="$t('passenger.type')" :options="types" :error="errors[row]?.['type'] ?? errors[row]?.['on_lap']" @update:model-value="setKind(row, $event)" />
-      <button v-if="passengers.length > 1" type="button" :aria-label="$t('passenger.remove', { n: row + 1 })" class="grid size-11 place-items-center rounded-lg text-muted hover:text-danger md:mt-6" @click="remove(row)">
-        <X class="size-4" aria-hidden="true" />
-      </button>
+      <UiSelect :model-value="kindOf(passenger)" :label="$t('passenger.type')" :options="types" :hint="typeHint(kindOf(passenger))" :error="errors[row]?.['type'] ?? errors[row]?.['on_lap']" @update:model-value="setKind(row, $event)" />
+      <div class="flex empty:hidden max-md:col-span-2 md:mt-6">
+        <UiButton v-if="optionsKind" variant="quiet" aria-keyshortcuts="F7" :aria-expanded="showsOptions" @click="openOptions(row)">{{ $t(`c.counter.options.${optionsKind}`) }} <KeyHint name="F7" /></UiButton>
+        <button v-if="passengers.length > 1" type="button" :aria-label="$t('passenger.remove', { n: row + 1 })" class="grid size-11 place-items-center rounded-lg text-muted hover:text-danger" @click="remove(row)">
+          <X class="size-4" aria-hidden="true" />
+        </button>
+      </div>
+      <PassengerOptions v-if="showsOptions && optionsKind" v-model="passengers[row]!" :extras="extras" :taken="takenByOthers(passengers[row]!)" :takes-pass="takesPass" :error="errors[row]?.['pass_id']" />
     </div>
   </div>
 </template>

@@ -7,8 +7,16 @@ defineProps<{ quote: Quote; alreadyDue?: Money }>()
 
 <template>
   <dl class="grid grid-cols-[1fr_auto] items-baseline gap-1 rounded-lg bg-paper px-4 py-3 [&_dd]:text-end">
+    <template v-if="quote.used">
+      <dt class="text-muted">{{ $t('c.counter.card.used') }}</dt>
+      <dd>{{ money(quote.used) }}</dd>
+    </template>
     <dt class="text-muted">{{ $t('c.counter.fee') }}</dt>
     <dd>{{ money(quote.fee) }}</dd>
+    <template v-if="quote.lost_discount">
+      <dt class="text-muted">{{ $t('c.counter.lostDiscount') }}</dt>
+      <dd>{{ money(quote.lost_discount) }}</dd>
+    </template>
     <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
     <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
     <template v-if="alreadyDue">

@@ -1,22 +1,31 @@
 <script setup lang="ts">
 // One sale after another. The order of the present one is kept in the tab until the next begins.
-import { ref, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef } from 'vue'
 import { useSessionStorage } from '@vueuse/core'
-import type { Order } from '@/api/types'
+import type { Order, Schemas } from '@/api/types'
+import { money } from '@/i18n/format'
 import { useSessionStore } from '@/stores/session'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
+import CardDetails from './CardDetails.vue'
+import CardSaleForm from './CardSaleForm.vue'
+import { cardsOf } from './offer'
 import SaleForm from './SaleForm.vue'
 import SaleResult from './SaleResult.vue'
+import { findRequest } from './storedRequests'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
+
+const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 
 const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
 const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
-const form = useTemplateRef('form')
+const form = useTemplateRef<{ isBusy: boolean }>('form')
+const kind = ref<'tickets' | 'card'>(findRequest('card') ? 'card' : 'tickets')
+const cards = computed(() => cardsOf(catalog))
 const round = ref(0)
 const justPaid = ref(false)
 
@@ -33,7 +42,8 @@ function changed(now: Order) {
   void order.reload() // also aborts a read that still shows the hold
 }
 
-function reset() {
+function reset(next: typeof kind.value = 'tickets') {
+  kind.value = next
   sale.value = {}
   justPaid.value = false
   order.data = undefined
@@ -48,18 +58,23 @@ defineExpose({ reset, isUnfinished })
 </script>
 
 <template>
-  <SaleForm v-if="!sale.orderId" ref="form" :key="round" @held="held" />
+  <template v-if="!sale.orderId">
+    <CardSaleForm v-if="kind === 'card'" ref="form" :key="round" :cards="cards" @held="held" />
+    <SaleForm v-else ref="form" :key="round" :catalog="catalog" @held="held" />
+  </template>
   <AsyncContent v-else v-slot="{ data }" :of="order">
     <div v-if="data" class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
-      <PageSection :heading="$t('c.counter.tickets')">
+      <PageSection :heading="$t(data.card ? `c.counter.card.kinds.${data.card.kind}` : 'c.counter.tickets')">
         <template #actions>
           <RouterLink :to="`/counter/orders/${data.order_id}`" class="link font-mono text-lg" data-reference>{{ data.reference }}</RouterLink>
         </template>
-        <TicketLines :tickets="data.tickets" />
+        <CardDetails v-if="data.card" :card="data.card" :price="data.total" />
+        <TicketLines v-else :tickets="data.tickets" />
+        <p v-if="data.discount" class="mt-4 text-muted">{{ $t('c.counter.promoTaken', { code: data.promo_code, amount: money(data.discount) }) }}</p>
       </PageSection>
       <PageSection :heading="$t('c.counter.payment')">
         <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="sale.tendered = $event" @changed="changed" />
-        <SaleResult v-else :order="data" :tendered="sale.tendered" :just-paid="justPaid" @next="reset" />
+        <SaleResult v-else :order="data" :tendered="sale.tendered" :just-paid="justPaid" @next="reset()" />
       </PageSection>
     </div>
   </AsyncContent>

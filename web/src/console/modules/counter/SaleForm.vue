@@ -3,14 +3,16 @@
 import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSessionStorage } from '@vueuse/core'
-import type { NewPassenger, Order, Station } from '@/api/types'
+import type { Order, Schemas, Station } from '@/api/types'
+import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
-import { defaultDocument } from '@/features/passenger/defaultDocument'
 import { isBlank, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
 import { locale } from '@/i18n'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { useResource } from '../../composables/useResource'
 import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
@@ -18,43 +20,81 @@ import KeyHint from './KeyHint.vue'
 import { legOf, type Offer } from './offer'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
-import TripPicker from './TripPicker.vue'
+import { findPass, lacksPass, passengerOfSale, salePassenger } from './salePassenger'
+import TripChoice from './TripChoice.vue'
 import { useDurableRequest } from './useDurableRequest'
 import { useShortcuts } from './useShortcuts'
 
+const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 const emit = defineEmits<{ held: [order: Order] }>()
 
 const { t } = useI18n()
 const problemText = useProblemText()
 const store = useSettingsStore()
 const root = useTemplateRef('root')
-const picker = useTemplateRef('picker')
+const outward = useTemplateRef('outward')
+const inward = useTemplateRef('inward')
+const picker = computed(() => outward.value?.picker)
 const rows = useTemplateRef('rows')
 
 const hold = useDurableRequest('sale', counterApi.hold, { isHarmless: true })
 // Most passengers leave from the counter's own station.
 const last = useSessionStorage<{ from?: Station }>('chepiao.counter.last', {}, { flush: 'sync' })
-const blankPassenger = (): NewPassenger => ({ name: '', document_type: defaultDocument(), document_number: '', type: 'adult' })
 const offer = shallowRef<Offer>()
-const passengers = ref<NewPassenger[]>(hold.resumed?.passengers.map((each) => ({ ...blankPassenger(), ...each })) ?? [blankPassenger()])
+const fare = ref('')
+// Set while the sale has a return trip.
+const returnStart = shallowRef<{ from?: Station; to?: Station; date?: string }>()
+const returnOffer = shallowRef<Offer>()
+const returnFare = ref('')
+const passengers = ref(hold.resumed?.passengers.map((each) => salePassenger(each)) ?? [salePassenger()])
+const people = computed(() => passengers.value.map(({ person }) => person))
+const seatedTypes = computed(() => people.value.flatMap(({ type, on_lap }) => (on_lap ? [] : type)))
+const promoCode = ref(hold.resumed?.promo_code ?? '')
+const asksPromoCode = ref(promoCode.value !== '')
 const contact = reactive({ email: hold.resumed?.email ?? '', phone: hold.resumed?.phone ?? '' })
 const tried = ref(false)
+
+const products = computed(() => catalog?.products ?? [])
+const sells = (kind: Schemas['ProductKind']) => products.value.some((product) => product.kind === kind)
+const extras = useResource(async (signal) => (offer.value && sells('extra') ? counterApi.extras(legOf(offer.value), signal) : []), { watch: () => sells('extra') && offer.value?.id })
+const passSearch = useAsyncAction(() => Promise.all(passengers.value.map(findPass)))
+const lacksTrain = computed(() => !offer.value || (returnStart.value !== undefined && !returnOffer.value))
 
 const refusedField = computed(() => hold.problem.value?.field)
 const refusalAt = (field: string) => (hold.problem.value && refusedField.value === field ? problemText(hold.problem.value) : undefined)
 const errors = computed(() =>
-  passengerErrors(passengers.value, true).map((own, row) => ({
-    ...Object.fromEntries(['name', 'document_number', 'type', 'on_lap'].map((name) => [name, refusalAt(`passengers[${row}].${name}`)])),
+  passengerErrors(people.value, true).map((own, row) => ({
+    ...Object.fromEntries(['name', 'document_number', 'type', 'on_lap', 'pass_id'].map((name) => [name, refusalAt(`passengers[${row}].${name}`)])),
     ...(tried.value && Object.fromEntries(Object.entries(own).map(([name, key]) => [name, t(`passenger.${key}`)]))),
   })),
 )
-const isShownAtField = computed(() => ['email', 'phone'].includes(refusedField.value ?? '') || errors.value.some((row) => row[passengerField(refusedField.value)?.name ?? '']))
+const isShownAtField = computed(() => ['email', 'phone', 'promo_code'].includes(refusedField.value ?? '') || errors.value.some((row) => row[passengerField(refusedField.value)?.name ?? '']))
 
 function addPassenger() {
   if (passengers.value.length >= store.passengersMax) return
-  passengers.value.push(blankPassenger())
+  passengers.value.push(salePassenger())
   void rows.value?.focus(passengers.value.length - 1)
 }
+
+async function toggleReturn() {
+  if (!catalog?.return_percent) return
+  returnOffer.value = undefined
+  returnStart.value = returnStart.value ? undefined : { from: picker.value?.to, to: picker.value?.from, date: picker.value?.date }
+  await nextTick()
+  inward.value?.picker?.focusDate()
+}
+
+async function askPromoCode() {
+  asksPromoCode.value = true
+  await nextTick()
+  root.value?.querySelector<HTMLElement>('[name=promo_code]')?.focus()
+}
+
+const saleLeg = (chosen: Offer, product: string) => ({
+  ...legOf(chosen),
+  ...(product && { product }),
+  ...(chosen.place.available === 0 && chosen.place.standing ? { standing: 'if_no_seat' as const } : {}),
+})
 
 async function focusError() {
   await nextTick()
@@ -66,19 +106,22 @@ async function focusError() {
 
 async function submit() {
   if (hold.isUncertain.value) return hold.retry()
-  passengers.value = passengers.value.filter((each, row) => row === 0 || !isBlank(each))
+  passengers.value = passengers.value.filter((each, row) => row === 0 || !isBlank(each.person))
   tried.value = true
-  if (!offer.value || passengerErrors(passengers.value, true).some((own) => Object.keys(own).length)) return focusError()
+  if (passengers.value.some(lacksPass)) await passSearch.run()
+  if (!offer.value || lacksTrain.value || passengers.value.some(lacksPass) || passengerErrors(people.value, true).some((own) => Object.keys(own).length)) return focusError()
   last.value = { from: picker.value?.from }
   await hold.send({
-    legs: [{ ...legOf(offer.value), ...(offer.value.place.available === 0 && offer.value.place.standing ? { standing: 'if_no_seat' } : {}) }],
-    passengers: passengers.value.map((each) => ({ ...each })),
+    legs: [saleLeg(offer.value, fare.value), ...(returnOffer.value ? [saleLeg(returnOffer.value, returnFare.value)] : [])],
+    passengers: passengers.value.map((each) => passengerOfSale(each, extras.data ?? [])),
+    ...(promoCode.value.trim() && { promo_code: promoCode.value }),
     ...(contact.email.trim() && { email: contact.email }),
     ...(contact.phone.trim() && { phone: contact.phone }),
     language: locale.value,
   })
   if (!hold.problem.value) return
   void picker.value?.reload()
+  void extras.reload()
   await focusError()
 }
 
@@ -87,7 +130,7 @@ watch(hold.result, (order) => {
   if (order) emit('held', order)
   hold.finish()
 })
-useShortcuts({ F4: addPassenger })
+useShortcuts({ F4: addPassenger, F6: askPromoCode, F8: toggleReturn })
 onMounted(() => picker.value?.focus())
 defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.value) })
 </script>
@@ -96,23 +139,35 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
   <form ref="root" class="space-y-4" novalidate @submit.prevent="submit">
     <div class="space-y-4" :inert="hold.isUncertain.value">
       <PageSection :heading="$t('c.counter.trip')">
-        <TripPicker ref="picker" v-model="offer" :start="last" @next="rows?.focus()" />
+        <template v-if="catalog?.return_percent" #actions>
+          <UiButton variant="quiet" class="-my-2" aria-keyshortcuts="F8" @click="toggleReturn">
+            {{ returnStart ? $t('c.counter.return.remove') : $t('c.counter.return.add', { percent: catalog.return_percent }) }} <KeyHint name="F8" />
+          </UiButton>
+        </template>
+        <TripChoice ref="outward" v-model:offer="offer" v-model:fare="fare" :start="last" :products="products" :passenger-types="seatedTypes" @next="returnStart ? inward?.picker?.focusDate() : rows?.focus()" />
+      </PageSection>
+      <PageSection v-if="returnStart" :heading="$t('c.counter.return.heading')">
+        <TripChoice ref="inward" v-model:offer="returnOffer" v-model:fare="returnFare" :start="returnStart" :products="products" :passenger-types="seatedTypes" @next="rows?.focus()" />
       </PageSection>
       <PageSection :heading="$t('passenger.heading')">
         <template #actions>
+          <UiButton v-if="products.length > 1" variant="quiet" class="md:-my-2" aria-keyshortcuts="F6" @click="askPromoCode">{{ $t('c.counter.promoCode') }} <KeyHint name="F6" /></UiButton>
           <UiButton variant="quiet" class="-my-2" aria-keyshortcuts="F4" :disabled="passengers.length >= store.passengersMax" @click="addPassenger">
             {{ $t('passenger.add') }} <KeyHint name="F4" />
           </UiButton>
         </template>
-        <PassengerRows ref="rows" v-model="passengers" :errors="errors" />
-        <div class="mt-3 grid grid-cols-2 items-start gap-3 md:grid-cols-[1fr_1fr_auto]">
+        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="sells('pass')" />
+        <UiProblem :problem="extras.problem" :retry="extras.reload" class="mt-3" />
+        <UiProblem :problem="passSearch.problem.value" class="mt-3" />
+        <div class="mt-3 grid grid-cols-2 items-start gap-3" :class="asksPromoCode ? 'md:grid-cols-[1fr_1fr_1fr_auto]' : 'md:grid-cols-[1fr_1fr_auto]'">
+          <FormField v-if="asksPromoCode" v-model="promoCode" name="promo_code" class="max-md:col-span-2" :label="$t('c.counter.promoCode')" :error="refusalAt('promo_code')" maxlength="64" autocomplete="off" />
           <FormField v-model="contact.email" type="email" :label="$t('c.counter.email')" :error="refusalAt('email')" autocomplete="off" />
           <FormField v-model="contact.phone" type="tel" :label="$t('c.counter.phone')" :error="refusalAt('phone')" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="max-md:col-span-2 md:mt-6" :aria-busy="hold.pending.value">{{ $t('c.counter.hold') }} <KeyHint name="Enter" /></UiButton>
         </div>
       </PageSection>
     </div>
-    <UiNotice v-if="tried && !offer && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>
+    <UiNotice v-if="tried && lacksTrain && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>
     <RequestProblem v-if="!isShownAtField" :problem="hold.problem.value" :is-uncertain="hold.isUncertain.value" @retry="hold.retry" @discard="hold.finish" />
   </form>
 </template>

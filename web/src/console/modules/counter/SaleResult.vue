@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The end of a sale: the change to give and the printout, or why nothing was sold.
-import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
+import { computed, onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Order } from '@/api/types'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
@@ -10,11 +10,13 @@ import KeyHint from './KeyHint.vue'
 import PrintButtons from './PrintButtons.vue'
 import { usePrintSettings } from './usePrinter'
 import { ignoreHeldEnter } from './useShortcuts'
+import VoucherHandover from './VoucherHandover.vue'
 
 const props = defineProps<{ order: Order; tendered?: number; justPaid: boolean }>()
 defineEmits<{ next: [] }>()
 
 const { autoPrint } = usePrintSettings()
+const cash = computed(() => ({ ...props.order.total, amount: props.order.total.amount - (props.order.paid_by_voucher?.amount ?? 0) }))
 const next = useTemplateRef<ComponentPublicInstance>('next')
 const printer = useTemplateRef('printer')
 
@@ -27,11 +29,14 @@ onMounted(() => {
 <template>
   <div class="space-y-3" @keydown="ignoreHeldEnter">
     <template v-if="order.status === 'TICKETED'">
-      <UiNotice tone="good">{{ $t('c.counter.sold', { amount: money(order.total) }) }}</UiNotice>
+      <UiNotice tone="good">
+        {{ order.paid_by_voucher ? $t('c.counter.voucher.sold', { voucher: money(order.paid_by_voucher), cash: money(cash) }) : $t(order.card ? 'c.counter.card.sold' : 'c.counter.sold', { amount: money(order.total) }) }}
+      </UiNotice>
       <p v-if="tendered !== undefined" class="flex items-baseline justify-between gap-4">
         <span class="text-muted">{{ $t('c.counter.changeDue') }}</span>
-        <span class="text-3xl font-semibold text-rail-deep" data-amount="change">{{ money({ ...order.total, amount: tendered - order.total.amount }) }}</span>
+        <span class="text-3xl font-semibold text-rail-deep" data-amount="change">{{ money({ ...cash, amount: tendered - cash.amount }) }}</span>
       </p>
+      <VoucherHandover v-if="order.card?.kind === 'gift_card'" :order-id="order.order_id" />
     </template>
     <UiNotice v-else tone="warn">{{ $t('c.counter.notSold', { status: $t(`order.status.${order.status}`) }) }}</UiNotice>
     <UiButton ref="next" variant="primary" class="w-full" @click="$emit('next')">{{ $t('c.counter.nextSale') }} <KeyHint name="Enter" /></UiButton>

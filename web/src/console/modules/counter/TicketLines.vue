@@ -2,6 +2,8 @@
 // Tickets, a line each.
 import type { Ticket } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { ticketTypeName } from '@/features/passenger/passengerTypes'
+import TicketProducts from '@/features/product/TicketProducts.vue'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
@@ -20,9 +22,10 @@ const placeText = usePlaceText()
         <p class="font-medium">{{ asItRuns(ticket).service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</p>
         <p v-if="ticket.expected_departs_at">{{ dayText(dayOf(ticket.expected_departs_at), 'long') }} {{ clockTime(ticket.expected_departs_at) }}</p>
         <p class="text-muted">
-          {{ ticket.passenger.name }} · {{ $t(`passenger.types.${ticket.place === 'lap' ? 'infant' : ticket.passenger.type}`) }} · {{ className({ name: ticket.class_name, name_en: ticket.class_name_en }) }}
+          {{ ticket.passenger.name }} · {{ ticketTypeName(ticket) }} · {{ className({ name: ticket.class_name, name_en: ticket.class_name_en }) }}
           <template v-if="ticket.place !== 'lap'"> · {{ placeText(ticket) }}</template>
         </p>
+        <TicketProducts :ticket="ticket" class="mt-1" />
       </div>
       <div class="text-end">
         <p class="font-semibold">{{ money(ticket.price) }}</p>

@@ -54,7 +54,7 @@ function pressInDate(event: KeyboardEvent) {
   if (event.key === 'Enter') event.preventDefault()
 }
 
-defineExpose({ focus: () => (from.value && !to.value ? toField : fromField).value?.focus(), focusDate, focusOffers: () => grid.value?.focus(), reload: found.reload, from })
+defineExpose({ focus: () => (from.value && !to.value ? toField : fromField).value?.focus(), focusDate, focusOffers: () => grid.value?.focus(), reload: found.reload, from, to, date })
 </script>
 
 <template>

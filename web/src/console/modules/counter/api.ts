@@ -1,19 +1,28 @@
 import { get, getBlob, post } from '@/api/client'
 import type { Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
+import { isSelectable } from '@/features/product/extraChoice'
 
 export type BookingChange = Schemas['BookingChange']
 export type BookingRefund = Schemas['BookingRefund']
 export type CashDay = Schemas['CashDay']
 export type CashMovement = Schemas['CashMovement']
 export type CounterResult = Schemas['CounterResult']
+export type ExtrasChange = Schemas['ExtrasChange']
 export type NewCounterOrder = Schemas['NewCounterOrder']
 export type Shift = Schemas['Shift']
 
 const payOutParam = (payOut: boolean) => (payOut ? undefined : false)
+const orderIdIn = ({ tickets }: ExtrasChange) => tickets[0]?.ticket_id.split('-')[0] ?? ''
 
 export const counterApi = {
   hold: (body: NewCounterOrder, key: string) => post('/admin/counter/orders', { body, key }),
+  orderCard: (body: Schemas['NewCounterCardOrder'], key: string) => post('/admin/counter/card-orders', { body, key }),
+  products: (signal: AbortSignal) => get('/products', { query: { channel: 'counter' }, signal }),
+  extras: async ({ departure_id: id, ...ride }: { departure_id: string; from: string; to: string; class: string }, signal: AbortSignal) =>
+    (await get('/departures/{id}/extras', { path: { id }, query: { ...ride, channel: 'counter' }, signal })).extras.filter(isSelectable),
+  redeem: (id: string, code: string, key: string) => post('/admin/counter/orders/{id}/vouchers', { path: { id }, body: { code }, key }),
+  voucher: (id: string, signal: AbortSignal) => get('/admin/counter/orders/{id}/voucher', { path: { id }, signal }),
   order: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}', { path: { id }, signal }),
   // Bookings are named by the id of any of their orders.
   booking: (reference: string, signal?: AbortSignal) => get('/admin/bookings/{reference}', { path: { reference }, signal }),
@@ -30,6 +39,12 @@ export const counterApi = {
   quoteChange: (reference: string, body: BookingChange, signal: AbortSignal) => post('/admin/bookings/{reference}/change-quotes', { path: { reference }, body, signal }),
   change: (reference: string, body: BookingChange, key: string, payOut: boolean) =>
     post('/admin/bookings/{reference}/changes', { path: { reference }, query: { pay_out: payOutParam(payOut) }, body, key }),
+  quoteCardRefund: (id: string, body: Schemas['NewRefund'], signal: AbortSignal) => post('/admin/counter/orders/{id}/refund-quotes', { path: { id }, body, signal }),
+  refundCard: (id: string, body: Schemas['NewRefund'], key: string, payOut: boolean) =>
+    post('/admin/counter/orders/{id}/refunds', { path: { id }, query: { pay_out: payOutParam(payOut) }, body, key }),
+  quoteExtras: (body: ExtrasChange, signal: AbortSignal) => post('/admin/counter/orders/{id}/extras-quotes', { path: { id: orderIdIn(body) }, body, signal }),
+  changeExtras: (body: ExtrasChange, key: string, payOut: boolean) =>
+    post('/admin/counter/orders/{id}/extras', { path: { id: orderIdIn(body) }, query: { pay_out: payOutParam(payOut) }, body, key }),
   payOut: (id: string, key: string) => post('/admin/counter/orders/{id}/payouts', { path: { id }, body: {}, key }),
   cash: (id: string, signal: AbortSignal) => get('/admin/counter/orders/{id}/cash', { path: { id }, query: { scope: 'booking' }, signal }),
   ticketsPdf: (id: string, query: Query<'/admin/counter/orders/{id}/tickets.pdf'>) => getBlob('/admin/counter/orders/{id}/tickets.pdf', { path: { id }, query }),

@@ -1,10 +1,11 @@
 import { serverNow } from '@/api/clock'
-import type { Booking, BookingJourney, Order, OrderStatus, Ticket } from '@/api/types'
+import type { Booking, BookingJourney, Money, Order, OrderStatus, Ticket } from '@/api/types'
 import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import { idsInUnpaidChange, ticketsToChange } from '@/features/itinerary/openTickets'
+import { idsInUnpaidChange, ticketsToChange, ticketsToRefund } from '@/features/itinerary/openTickets'
+import { useSettingsStore } from '@/stores/settings'
 
 // A refund or change that staff have opened, with what is chosen at first.
-export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string }
+export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'extras' }
 
 // A changed order, or a change that was never paid, does not end a booking.
 export const currentOrder = ({ orders }: Booking): Order =>
@@ -13,6 +14,28 @@ export const currentOrder = ({ orders }: Booking): Order =>
 export const bookingStatus = (booking: Booking): OrderStatus => currentOrder(booking).status
 
 export const unpaidOrder = ({ orders }: Booking): Order | undefined => orders.find(({ due }) => due)
+
+export const cardOrder = ({ orders }: Booking): Order | undefined => orders.find(({ card }) => card)
+
+export const refundableCard = ({ orders }: Booking): Order | undefined =>
+  orders.find(({ card, status }) => card && status === 'TICKETED' && Date.parse(card.refundable_until) > serverNow())
+
+export function orderSum({ orders }: Booking, field: 'paid_by_voucher' | 'refunded_as_credit'): Money | undefined {
+  // An order that ended unpaid has given its vouchers' money back.
+  const amounts = orders.flatMap((order) => (order.status === 'CANCELLED' || order.status === 'EXPIRED' ? [] : (order[field] ?? [])))
+  return amounts[0] && { ...amounts[0], amount: amounts.reduce((sum, { amount }) => sum + amount, 0) }
+}
+
+// The after-sale steps that are worth offering to someone who `may` take them.
+export function openSteps(booking: Booking, may: (operation: string) => boolean): Record<AfterSaleStep['kind'], boolean> {
+  const tickets = ticketsToRefund(booking)
+  const sellsExtras = useSettingsStore().settings?.product_kinds?.includes('extra')
+  return {
+    refund: refundableCard(booking) ? may('refundAnyOrder') : tickets.length > 0 && may('refundAnyBooking'),
+    change: changeableJourneys(booking).length > 0 && may('changeAnyBooking'),
+    extras: tickets.some(({ extras }) => sellsExtras || extras) && may('changeAnyExtras'),
+  }
+}
 
 // The valid and held tickets, in order of travel.
 export const currentTickets = (booking: Booking): Ticket[] =>

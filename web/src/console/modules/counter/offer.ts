@@ -1,4 +1,4 @@
-import type { ClassOffer, Journey, Leg } from '@/api/types'
+import type { ClassOffer, FareOffer, Journey, Leg, Product, Schemas } from '@/api/types'
 
 // One class of one train.
 export interface Offer {
@@ -27,5 +27,10 @@ export const hasRoom = ({ place }: Offer) => place.available > 0 || (place.stand
 // The class that most passengers ask for.
 export const cheapestOf = ({ offers }: TrainOffers): Offer | undefined =>
   offers.filter(hasRoom).sort((a, b) => (a.place.price?.amount ?? 0) - (b.place.price?.amount ?? 0))[0]
+
+export const cardsOf = (catalog: Schemas['Products'] | undefined): Product[] => catalog?.products.filter(({ kind }) => kind === 'pass' || kind === 'gift_card') ?? []
+
+// None where the class has only one fare.
+export const fareChoiceOf = (offer: Offer | undefined): FareOffer[] => ((offer?.place.products?.length ?? 0) > 1 ? offer!.place.products! : [])
 
 export const legOf = ({ leg, place }: Offer) => ({ departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: place.class })

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute } from 'vue-router'
+import { typeName } from '@/features/passenger/passengerTypes'
 import { useAccessStore } from '@/stores/access'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useFormat } from '../../composables/useFormat'
@@ -36,7 +37,7 @@ const travellerColumns = computed((): Column<CustomerDetail['travellers'][number
   { id: 'name', header: t('passenger.name') },
   { id: 'document_type', header: t('passenger.document'), text: (row) => (row.document_type ? t(`passenger.documents.${row.document_type}`) : ''), secondary: true },
   { id: 'document_number', header: t('passenger.number') },
-  { id: 'type', header: t('c.customers.passengerType'), text: (row) => t(`passenger.types.${row.type}`), secondary: true },
+  { id: 'type', header: t('c.customers.passengerType'), text: (row) => typeName(row.type), secondary: true },
 ])
 </script>
 

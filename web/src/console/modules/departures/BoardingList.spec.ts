@@ -24,6 +24,13 @@ it('shows who may board, and who has, and finds a name as it is typed', async ()
   expect(rows()).toEqual([expect.stringContaining('José Núñez')])
 })
 
+it('names the operator’s passenger types, and has a column of extras only if there are any', () => {
+  const bicycle = { code: 'bicycle', name: '自行车', name_en: 'Bicycle', category: 'bicycle', price: { amount: 900, currency: 'EUR' } } as const
+  const senior = { passenger_type: 'senior', passenger_type_name: { code: 'senior', name: '长者', name_en: 'Senior' }, extras: [bicycle, bicycle] }
+  expect(shown([chartTicket('1A', 0, 3, senior)]).get('tbody').text()).toMatch(/Senior.*2 × Bicycle/)
+  expect(shown([chartTicket('1A', 0, 3)]).text()).not.toContain('Extras')
+})
+
 it('says so when there is nobody', () => {
   expect(shown([]).text()).toContain('No tickets are sold')
 })

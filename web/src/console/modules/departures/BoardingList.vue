@@ -11,6 +11,7 @@ import StatusTag from '@/console/ui/StatusTag.vue'
 import { usePlaceText } from '@/features/ticket/placeText'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
+import { extrasText } from '../counter/productLines'
 import type { Chart, ChartTicket, PassengerNames } from './api'
 import OrderLink from './OrderLink.vue'
 import { rangeText, stopName } from './stops'
@@ -22,7 +23,7 @@ const { chart, names } = defineProps<{ chart: Chart; names?: PassengerNames }>()
 
 const { t } = useI18n()
 const placeText = usePlaceText()
-const { className } = useChartText()
+const { className, typeName } = useChartText()
 
 // These stay out of the URL, because the text may be a name.
 const search = ref('')
@@ -44,7 +45,8 @@ const columns = computed((): Column<ChartTicket>[] => [
   ...(names ? [{ id: 'name', header: t('c.departures.boarding.name') }] : []),
   { id: 'journey', header: t('c.departures.journey'), text: (row) => rangeText(chart.stops, row), secondary: true },
   { id: 'class', header: t('c.departures.class'), text: (row) => className(chart, row.class), secondary: true },
-  { id: 'type', header: t('c.departures.boarding.type'), text: (row) => t(`passenger.types.${row.passenger_type}`), secondary: true },
+  { id: 'type', header: t('c.departures.boarding.type'), text: typeName, secondary: true },
+  ...(sold.value.some(({ extras }) => extras) ? [{ id: 'extras', header: t('c.counter.options.extras'), text: extrasText, secondary: true }] : []),
   { id: 'reference', header: t('c.departures.reference') },
   { id: 'status', header: t('c.departures.board.state') },
 ])
@@ -64,7 +66,7 @@ const columns = computed((): Column<ChartTicket>[] => [
     <DataTable :label="$t('c.departures.tabs.passengers')" :columns="columns" :rows="matching.slice(0, shownMax)" :row-key="(row) => row.ticket_id" :empty-heading="$t('c.ui.noMatch')">
       <template #seat="{ row }">
         <span class="font-medium">{{ placeText(row) }}</span>
-        <span class="block text-sm text-muted sm:hidden">{{ rangeText(chart.stops, row) }} · {{ $t(`passenger.types.${row.passenger_type}`) }}</span>
+        <span class="block text-sm text-muted sm:hidden">{{ [rangeText(chart.stops, row), typeName(row), extrasText(row)].filter(Boolean).join(' · ') }}</span>
       </template>
       <template #name="{ row }">
         <bdi>{{ names?.get(row.ticket_id)?.name }}</bdi>

@@ -2,11 +2,13 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSeatText } from '@/features/seat/seatText'
+import { extrasText } from '../counter/productLines'
 import type { BoardStop, PassengerNames } from './api'
 import { cellLooks } from './cellLooks'
 import OrderLink from './OrderLink.vue'
 import { type Cell, cellsOf, type SeatRow } from './seatRows'
 import { overlaps, rangeText, type StopRange } from './stops'
+import { useChartText } from './useChartText'
 
 // `cursor` is the column of the grid's tab stop if that is in this row; -1 is the label.
 const { row, stops, names, cursor } = defineProps<{ row: SeatRow; stops: BoardStop[]; names?: PassengerNames; range?: StopRange; isSelected: boolean; cursor?: number }>()
@@ -14,6 +16,7 @@ defineEmits<{ toggle: [extend: boolean]; point: [column: number] }>()
 
 const { t, locale } = useI18n()
 const seatText = useSeatText()
+const { typeName } = useChartText()
 // "12 lower berth" is too long for the column, so English keeps the printed label.
 const seatLabel = () => (locale.value === 'zh' ? seatText(row.seat, row.class) : row.seat)
 const label = computed(() => (row.place === 'seat' ? seatLabel() : t(`ticket.places.${row.place}`)))
@@ -22,7 +25,7 @@ const cells = computed(() =>
   cellsOf(row, stops.length - 1).map((cell) => {
     const { ticket } = cell
     const name = ticket && names?.get(ticket.ticket_id)?.name
-    const parts = [name, ticket?.booking_reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && t(`passenger.types.${ticket.passenger_type}`), ticket?.lost && t('c.departures.statuses.lost')]
+    const parts = [name, ticket?.booking_reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && typeName(ticket), ticket && extrasText(ticket), ticket?.lost && t('c.departures.statuses.lost')]
     return { ...cell, name, description: parts.filter(Boolean).join(' · ') }
   }),
 )

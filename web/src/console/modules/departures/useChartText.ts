@@ -1,6 +1,7 @@
 import { useI18n } from 'vue-i18n'
 import { useClassName } from '@/composables/useClassName'
-import type { Chart } from './api'
+import { nameOf } from '@/features/product/productText'
+import type { Chart, ChartTicket } from './api'
 
 export function useChartText() {
   const { t } = useI18n()
@@ -10,6 +11,7 @@ export function useChartText() {
       const found = classes.find((each) => each.class === code)
       return found ? nameOfClass({ name: found.class_name, name_en: found.class_name_en }) : code
     },
+    typeName: ({ passenger_type: type, passenger_type_name }: ChartTicket) => (passenger_type_name ? nameOf(passenger_type_name) : t(`passenger.types.${type}`)),
     coachName: (number: string) => (number ? t('c.departures.chart.coach', { coach: number }) : t('c.departures.chart.unseated')),
   }
 }

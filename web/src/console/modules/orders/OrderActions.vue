@@ -4,14 +4,13 @@ import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { newKey } from '@/api/key'
 import type { Booking, Order } from '@/api/types'
-import { ticketsToRefund } from '@/features/itinerary/openTickets'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import { confirmAction } from '../../composables/confirm'
 import { toast } from '../../composables/toast'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import { counterApi } from '../counter/api'
-import { changeableJourneys, currentOrder, unpaidOrder, type AfterSaleStep } from '../counter/bookingState'
+import { cardOrder, currentOrder, openSteps, unpaidOrder, type AfterSaleStep } from '../counter/bookingState'
 import PrintButtons from '../counter/PrintButtons.vue'
 import { ordersApi } from './api'
 import TakeCashDialog from './TakeCashDialog.vue'
@@ -24,6 +23,7 @@ const { t } = useI18n()
 const { may } = useAccessStore()
 const dialog = shallowRef<{ kind: 'cash' | 'waiver'; order: Order }>()
 const unpaid = computed(() => unpaidOrder(booking))
+const can = computed(() => openSteps(booking, may))
 const ticketed = computed(() => booking.orders.filter(({ status }) => status === 'TICKETED'))
 
 function close(message: string) {
@@ -58,9 +58,10 @@ const moreActions = computed(() => [
   <UiButton v-if="unpaid && may('takeCash')" variant="primary" @click="dialog = { kind: 'cash', order: unpaid }">{{ $t('c.orders.cash.action') }}</UiButton>
   <UiButton v-if="unpaid?.replaces && may('cancelCounterOrder')" @click="cancelChange(unpaid)">{{ $t('c.orders.cancelChange.action') }}</UiButton>
   <PrintButtons :order="currentOrder(booking)" />
-  <UiButton v-if="changeableJourneys(booking).length && may('changeAnyBooking')" @click="$emit('open', { kind: 'change' })">{{ $t('c.orders.change') }}</UiButton>
-  <UiButton v-if="ticketsToRefund(booking).length && may('refundAnyBooking')" @click="$emit('open', { kind: 'refund' })">{{ $t('c.orders.refund') }}</UiButton>
+  <UiButton v-if="can.change" @click="$emit('open', { kind: 'change' })">{{ $t('c.orders.change') }}</UiButton>
+  <UiButton v-if="can.extras" @click="$emit('open', { kind: 'extras' })">{{ $t('c.counter.options.extras') }}</UiButton>
+  <UiButton v-if="can.refund" @click="$emit('open', { kind: 'refund' })">{{ $t(cardOrder(booking) ? 'c.counter.card.refund' : 'c.orders.refund') }}</UiButton>
   <ActionMenu v-if="ticketed.length" :label="$t('c.orders.more')" :actions="moreActions" />
   <TakeCashDialog v-if="dialog?.kind === 'cash'" :order="dialog.order" @done="close($t('c.orders.cash.done'))" @close="dialog = undefined" />
-  <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" @done="close($t('c.orders.waiver.done'))" @close="dialog = undefined" />
+  <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" @done="close($t(cardOrder(booking) ? 'c.counter.card.refunded' : 'c.orders.waiver.done'))" @close="dialog = undefined" />
 </template>

@@ -9,6 +9,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import AfterSaleDialogs from '../counter/AfterSaleDialogs.vue'
 import { counterApi } from '../counter/api'
+import BookingCard from '../counter/BookingCard.vue'
 import BookingHistory from '../counter/BookingHistory.vue'
 import BookingJourneys from '../counter/BookingJourneys.vue'
 import BookingNotices from '../counter/BookingNotices.vue'
@@ -40,13 +41,14 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
   >
     <template v-if="booking.data" #tags>
       <OrderStatusTag :status="bookingStatus(booking.data)" />
-      <StatusTag v-if="allTickets(booking.data).some(({ test }) => test)" tone="warn">{{ $t('c.orders.test') }}</StatusTag>
+      <StatusTag v-if="allTickets(booking.data).some(({ test }) => test) || booking.data.orders[0]?.card?.test" tone="warn">{{ $t('c.orders.test') }}</StatusTag>
     </template>
     <template v-if="booking.data" #actions><OrderActions :booking="booking.data" @open="step = $event" @changed="version++" /></template>
     <AsyncContent v-slot="{ data }" :of="booking">
       <div class="grid items-start gap-4 xl:grid-cols-[minmax(0,1fr)_26rem]">
         <div class="min-w-0 space-y-4">
           <BookingNotices :booking="data" />
+          <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
           <OrderTickets v-if="allTickets(data).length" :booking="data" />
           <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />

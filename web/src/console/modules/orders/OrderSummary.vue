@@ -2,11 +2,12 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
+import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
 import { useFormat } from '../../composables/useFormat'
 import DetailList from '../../ui/DetailList.vue'
 import PageSection from '../../ui/PageSection.vue'
-import { currentTickets, unpaidOrder } from '../counter/bookingState'
+import { currentTickets, orderSum, unpaidOrder } from '../counter/bookingState'
 import type { Timeline } from './api'
 import CustomerLink from './CustomerLink.vue'
 
@@ -18,9 +19,12 @@ const first = computed(() => booking.orders[0]!)
 const unpaid = computed(() => unpaidOrder(booking))
 const price = computed(() => currentTickets(booking).reduce((sum, ticket) => sum + (ticket.status === 'TICKETED' ? ticket.price.amount : 0), 0))
 
+const byVoucher = computed(() => orderSum(booking, 'paid_by_voucher'))
+
 const items = computed(() => [
   { label: t('c.orders.summary.total'), value: price.value ? money({ ...first.value.total, amount: price.value }) : undefined },
   { label: t('c.promoCodes.discount'), value: first.value.discount && `${money(first.value.discount)} · ${first.value.promo_code}` },
+  { label: pt('voucher.paid'), value: byVoucher.value && money(byVoucher.value) },
   { label: t('c.orders.summary.due'), value: unpaid.value?.due && money(unpaid.value.due) },
   { label: t('c.orders.summary.payBy'), value: unpaid.value?.hold_expires_at && format.dateTime(unpaid.value.hold_expires_at) },
   { label: t('c.orders.customer'), id: 'customer' },

@@ -10,7 +10,7 @@ import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import CustomerLink from './CustomerLink.vue'
 import OrderStatusTag from './OrderStatusTag.vue'
-import { journeyOf, orderPath, passengerNames } from './orderText'
+import { journeyOf, orderPath, passengerNames, productNames } from './orderText'
 
 const { hide = [] } = defineProps<{ list?: List<Order, object, unknown>; rows?: Order[]; hide?: string[] }>()
 
@@ -46,7 +46,7 @@ const columns = computed(() => {
   >
     <template #reference="{ row }">
       <span class="font-mono">{{ row.booking_reference }}</span>
-      <span v-if="row.replaces" class="block text-xs font-normal text-muted">{{ $t('c.orders.changeOrder', { reference: row.reference }) }}</span>
+      <span v-if="row.replaces" class="block text-xs font-normal text-muted">{{ $t(row.replaces.extras_only ? 'c.orders.extrasOrder' : 'c.orders.changeOrder', { reference: row.reference }) }}</span>
     </template>
     <template #created_at="{ row }"><span class="whitespace-nowrap">{{ format.dateTime(row.created_at) }}</span></template>
     <template #journey="{ row }">
@@ -55,6 +55,7 @@ const columns = computed(() => {
         {{ journeyOf(row).train }}
         <template v-if="journeyOf(row).others"> · {{ $t(row.legs.length ? 'c.orders.moreLegs' : 'c.orders.moreWishes', journeyOf(row).others) }}</template>
       </span>
+      <span v-if="productNames(row)" class="block text-sm text-muted">{{ productNames(row) }}</span>
       <OrderStatusTag :status="row.status" class="mt-1 sm:hidden" />
     </template>
     <template #customer="{ row }"><CustomerLink :customer="row.customer" /></template>

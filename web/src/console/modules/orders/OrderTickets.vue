@@ -6,6 +6,8 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { isLive } from '@/features/itinerary/bookingTickets'
 import { ticketsToRefund } from '@/features/itinerary/openTickets'
+import { ticketTypeName } from '@/features/passenger/passengerTypes'
+import TicketProducts from '@/features/product/TicketProducts.vue'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
@@ -58,7 +60,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
         <li v-for="ticket in leg.tickets" :key="ticket.ticket_id" class="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 gap-y-1 px-4 py-3 sm:grid-cols-[minmax(0,3fr)_minmax(0,2fr)_auto]">
           <div class="wrap-anywhere">
             <span class="font-medium">{{ ticket.person.name || $t('c.orders.erased') }}</span>
-            <span class="text-muted"> · {{ $t(`passenger.types.${ticket.place === 'lap' ? 'infant' : ticket.passenger.type}`) }}</span>
+            <span class="text-muted"> · {{ ticketTypeName(ticket) }}</span>
             <p v-if="ticket.person.document_type" class="text-sm text-muted">
               {{ $t(`passenger.documents.${ticket.person.document_type}`) }} {{ ticket.person.document_number }}
             </p>
@@ -73,6 +75,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
               {{ ticket.checked_in && ticket.status === 'TICKETED' ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}
             </StatusTag>
           </div>
+          <TicketProducts :ticket="ticket" class="order-2 col-span-full" />
           <p class="order-2 col-span-full text-xs wrap-anywhere text-muted">{{ $t('c.orders.tickets.number') }} <span class="font-mono">{{ ticket.ticket_id }}</span></p>
         </li>
       </ul>

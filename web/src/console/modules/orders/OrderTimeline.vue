@@ -14,7 +14,7 @@ defineProps<{ timeline: Resource<Timeline>; references: string[] }>()
 
 const { t } = useI18n()
 const format = useFormat()
-const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed']
+const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed', 'card_refunded', 'extras_completed']
 
 function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason, delay_seconds: delay }: TimelineEntry) {
   return [
@@ -38,7 +38,7 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
           <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
           <p class="font-medium">
             {{ $t(`c.orders.timeline.kinds.${entry.kind}`) }}
-            <span v-if="entry.other_order && entry.kind === 'changed'" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
+            <span v-if="entry.other_order && ['changed', 'extras_changed'].includes(entry.kind)" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
             <RouterLink v-else-if="entry.other_order && !references.includes(entry.other_order.reference)" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
           <p v-if="details(entry)">{{ details(entry) }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Refunds tickets in full, for a reason that is recorded.
+// Refunds tickets in full, or what is unused of a card, for a reason that is recorded.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Order, Ticket, Waiver } from '@/api/types'
@@ -48,17 +48,17 @@ const { run, pending, problem } = useAsyncAction(async () => {
   <FormDialog
     :heading="$t('c.orders.waiver.action')"
     :action="$t('ticket.refundConfirm')"
-    :disabled="!chosen.length"
+    :disabled="!chosen.length && !order.card"
     :pending="pending"
     :problem="problem"
     danger
     @submit="run"
     @close="emit('close')"
   >
-    <p class="text-muted">{{ $t('c.orders.waiver.text') }}</p>
-    <TicketChoice v-model="chosen" :tickets="tickets" />
+    <p class="text-muted">{{ $t(order.card ? 'c.orders.waiver.cardText' : 'c.orders.waiver.text') }}</p>
+    <TicketChoice v-if="!order.card" v-model="chosen" :tickets="tickets" />
     <UiNotice v-if="leavesChild" tone="warn">{{ $t('c.orders.waiver.leavesChild') }}</UiNotice>
     <UiSelect v-model="reason" :label="$t('c.orders.waiver.reason')" :options="reasons" />
-    <p class="text-lg font-semibold" aria-live="polite">{{ $t('c.orders.waiver.sum', { amount: money(sum) }) }}</p>
+    <p v-if="!order.card" class="text-lg font-semibold" aria-live="polite">{{ $t('c.orders.waiver.sum', { amount: money(sum) }) }}</p>
   </FormDialog>
 </template>

@@ -9,6 +9,7 @@ export default {
   behind: 'The order index is being updated, so the results may be incomplete.',
   reference: 'Reference',
   changeOrder: 'Change {reference}',
+  extrasOrder: 'Extras {reference}',
   created: 'Ordered',
   journey: 'Journey',
   moreLegs: '+{count} more leg | +{count} more legs',
@@ -46,7 +47,7 @@ export default {
     more: 'Show more orders',
     groups: { orders: 'Orders', customers: 'Customers', trains: 'Trains', pages: 'Pages' },
   },
-  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from' },
+  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Other extras for' },
   tickets: {
     heading: 'Tickets',
     number: 'Ticket number',
@@ -73,6 +74,8 @@ export default {
       not_running: 'Reported as cancelled or not stopping', running_again: 'Running again',
       payout: 'Refund paid out', payout_failed: 'Refund failed', external_refund: 'Refunded at the provider', dispute_opened: 'Dispute open',
       dispute_lost: 'Dispute lost', reversal_cancelled: 'Dispute or external refund reversed', confirmation_resent: 'Confirmation resent',
+      card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed',
+      extras_requested: 'Other extras ordered', extras_changed: 'Reissued with other extras', extras_completed: 'Extras changed',
     },
   },
   notes: {
@@ -100,6 +103,7 @@ export default {
   waiver: {
     action: 'Refund without a fee',
     text: 'These tickets are refunded in full. Their seats are released at once and cannot be restored. Your name and the reason are recorded, and the customer is notified.',
+    cardText: 'What is unused of it is refunded, and it can no longer be used. Your name and the reason are recorded.',
     leavesChild: 'A child’s ticket would stay valid without an adult in this order.',
     reason: 'Reason',
     sum: 'The customer gets back {amount}',

@@ -1,5 +1,7 @@
 import type { Order, OrderStatus } from '@/api/types'
+import { validityText } from '@/features/card/cardText'
 import { orderLegs } from '@/features/order/orderLegs'
+import { nameOf } from '@/features/product/productText'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import type { Tone } from '../../ui/StatusTag.vue'
@@ -13,8 +15,9 @@ export const orderPath = ({ order_id }: { order_id: string }) => `/orders/${orde
 // By the station's clock.
 export const departureTime = (instant: string | null) => (instant ? `${dayText(dayOf(instant))} ${clockTime(instant)}` : '')
 
-// The whole journey of an order, or its first choice while it waits. `others` counts further legs or choices.
+// The whole journey of an order, its first choice while it waits, or its card. `others` counts further legs or choices.
 export function journeyOf(order: Order) {
+  if (order.card) return { route: nameOf(order.card), train: validityText(order.card), others: 0 }
   const legs = orderLegs(order)
   const [first] = legs
   const last = order.legs.length ? legs.at(-1) : first
@@ -26,4 +29,9 @@ export function journeyOf(order: Order) {
 }
 
 // The tickets of the first leg are one for each passenger; masked names cannot tell people apart.
-export const passengerNames = ({ tickets }: Order) => tickets.filter(({ leg }) => leg === tickets[0]?.leg).map(({ passenger }) => passenger.name)
+export const passengerNames = ({ tickets, card }: Order) =>
+  card?.holder ? [card.holder.name] : tickets.filter(({ leg }) => leg === tickets[0]?.leg).map(({ passenger }) => passenger.name)
+
+// The fares, passes and extras of an order, each named once.
+export const productNames = ({ tickets }: Order): string =>
+  [...new Set(tickets.flatMap(({ product, pass, extras = [] }) => [product ?? [], pass ?? [], extras].flat().map(nameOf)))].join(' · ')

@@ -7,6 +7,7 @@ export default {
   behind: '订单索引正在更新，结果可能不完整。',
   reference: '预订号',
   changeOrder: '改签单 {reference}',
+  extrasOrder: '附加服务单 {reference}',
   created: '下单时间',
   journey: '行程',
   moreLegs: '另有 {count} 程',
@@ -44,7 +45,7 @@ export default {
     more: '查看更多订单',
     groups: { orders: '订单', customers: '客户', trains: '车次', pages: '页面' },
   },
-  summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自' },
+  summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自', replacesExtras: '附加服务变更自' },
   tickets: {
     heading: '车票',
     number: '票号',
@@ -71,6 +72,8 @@ export default {
       not_running: '停运或不停靠', running_again: '恢复运行',
       payout: '退款已付', payout_failed: '退款失败', external_refund: '在支付平台直接退款', dispute_opened: '支付争议处理中',
       dispute_lost: '支付争议败诉', reversal_cancelled: '争议或外部退款已撤销', confirmation_resent: '重发确认邮件',
+      card_ordered: '已下单', card_refunded: '退款', voucher_redeemed: '代金券抵扣',
+      extras_requested: '申请变更附加服务', extras_changed: '因变更附加服务重新出票', extras_completed: '附加服务已变更',
     },
   },
   notes: {
@@ -98,6 +101,7 @@ export default {
   waiver: {
     action: '免手续费退票',
     text: '所选车票全额退款，座位立即释放，不能恢复。操作人和原因会记录在案，并通知购票人。',
+    cardText: '未使用的部分将退还，之后不能再使用。系统会记录操作人和原因。',
     leavesChild: '退票后，本订单中的儿童车票仍然有效，但没有成人同行。',
     reason: '原因',
     sum: '退还购票人 {amount}',

@@ -1,0 +1,27 @@
+import type zh from './zh'
+
+export default {
+  title: 'Vouchers',
+  description: 'Gift cards, goodwill and refunds as credit. A voucher pays for all or part of an order.',
+  code: 'Voucher code',
+  codeMissing: 'Enter the code',
+  balance: 'Balance: {amount}',
+  test: 'Test voucher',
+  secret: 'Anyone who knows the code can spend it. Give it only to the customer.',
+  checkHeading: 'Check a voucher',
+  check: 'Check balance',
+  void: 'Void voucher',
+  voidHeading: 'Void the remaining {amount}?',
+  voidText: 'For a voucher that was lost or stolen. Nothing is paid out, and this cannot be undone.',
+  voided: '{amount} voided',
+  issueHeading: 'Issue a goodwill voucher',
+  amount: 'Amount',
+  amountMissing: 'Enter an amount above zero',
+  reason: 'Reason',
+  reasonHint: 'For the audit log. Name the booking, and leave out personal details.',
+  reasonMissing: 'Enter a reason',
+  issue: 'Issue voucher',
+  once: 'Pass the code on now. It cannot be shown again.',
+  another: 'Issue another',
+  shopOff: 'Vouchers are switched off in the selling settings, so the shop has no field for the code. Switch them on before you hand one out.',
+} satisfies typeof zh
