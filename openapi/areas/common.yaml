@@ -616,7 +616,11 @@ schemas:
         quotas,
         invoice-terms,
         selling-settings,
-        fare-rules
+        fare-rules,
+        passenger-types,
+        products,
+        product-order,
+        order-discounts
       ]
 
   DraftEntityName:

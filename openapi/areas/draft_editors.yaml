@@ -128,6 +128,11 @@ operations:
         required: false
         description: "The passenger type. Default: adult."
         schema: {type: string, description: The code of a passenger type.}
+      - name: product
+        in: query
+        required: false
+        description: "The code of a fare. Default: the default fare."
+        schema: {type: string}
       - name: berth
         in: query
         required: false
@@ -253,7 +258,7 @@ schemas:
     properties:
       step:
         type: string
-        enum: [fare, area, band, rate, public_multipliers, multipliers, floor, cap, passenger_area, passenger_rule, discount]
+        enum: [fare, area, band, rate, public_multipliers, multipliers, floor, cap, passenger_area, passenger_rule, discount, product]
       amount: {type: integer, description: The price after this step.}
       kind: {type: [string, "null"], description: The kind of service that the row is for.}
       from_area: {type: [string, "null"]}
@@ -274,6 +279,9 @@ schemas:
             group: {type: string}
             name: {type: [string, "null"]}
             permille: {type: integer}
+      name: {type: string, description: "Of a product, in Chinese."}
+      name_en: {type: string}
+      surcharge: {type: integer, description: What a product adds to its percentage of the fare.}
     description: One step in the calculation of a price.
 
   PriceTestResult:
@@ -284,7 +292,8 @@ schemas:
       exponent: {type: integer, description: "The decimals of the amounts, which are in minor units."}
       refusal:
         type: [string, "null"]
-        description: "Why there is no ticket: `unknown_service`, `not_served`, `no_class` or `no_fare`."
+        description: "Why there is no ticket: `unknown_service`, `not_served`, `no_class`, `no_fare`, `unknown_passenger_type`,
+          `unknown_product` or `product_not_offered`."
       ticket:
         oneOf:
           - type: object

@@ -111,6 +111,50 @@ async function priceTester(check, office) {
   check('and its change to a cheaper day', ticket.change.to_pay < 0 && change.body.to_pay?.amount - change.body.to_return?.amount === ticket.change.to_pay, `${shown(change)} ${JSON.stringify(ticket.change)}`)
 }
 
+async function products(check, office) {
+  const draft = await office.draft()
+  const terms = { name: 'Saver', valid_from: day(0), products: ['saver'], change: { times: 'any', tiers: [{ percent: 25, base: 'old' }] } }
+  const edits = [
+    ['passenger-types', 'senior', { name_en: 'Senior', percent: 70 }],
+    ['products', 'basic', { default: true }],
+    ['products', 'flex', { default: true, amount: 500 }],
+    ['products', 'saver', { percent: 50, travel_until: day(5) }],
+    ['rule-sets', '40', terms],
+  ]
+  const saved = await office.call('POST', `/drafts/${draft}/edits`, { edits: edits.map(([collection, key, value]) => ({ collection, key, value })) })
+  const defaults = async () => (await office.call('GET', `/drafts/${draft}/products`)).body.items.filter((each) => each.default).map(({ code }) => code)
+  check('a new default fare replaces the one before', same(await defaults(), ['flex']), shown(saved))
+  await office.put(draft, 'products/basic', { default: true })
+  check('also in a single edit', same(await defaults(), ['basic']), JSON.stringify(await defaults()))
+  await office.put(draft, 'products/flex', { default: true, amount: 500 })
+
+  const question = { type: 'senior', product: 'saver' }
+  const tested = (await office.test(draft, question)).body
+  const { ticket } = tested.draft
+  check('the tester shows the passenger type and the fare, which the version in force lacks', tested.in_force.refusal === 'unknown_product' &&
+    same(ticket.steps.slice(-2).map(({ step, amount }) => `${step} ${amount}`), ['discount 7000', 'product 3500']), JSON.stringify(tested))
+  check("and uses the fare's own terms", ticket.rule_set.id === 40 && ticket.refund.refusal === 'not_refundable' && ticket.change.fee === 875, JSON.stringify(ticket))
+  const late = await office.test(draft, { ...question, date: day(6) })
+  check('a fare that is not sold for the day is refused', late.body.draft.refusal === 'product_not_offered', shown(late))
+  const unknown = await office.test(draft, { type: 'junior' })
+  check('so is a type that no catalog has', unknown.status === 422 && unknown.body.field === 'type', shown(unknown))
+
+  const toFlex = (await office.test(draft, { ...question, change_date: day(6) })).body.draft.ticket.change
+  const activated = await office.activate(draft)
+  const departure = async (offset) => (await departureOn(office.client, 'S0', 'S2', day(offset))).id
+  const legs = [{ departure_id: await departure(4), from: 'S0', to: 'S2', class: 'second', product: 'saver' }]
+  const held = await office.client.hold(office.token, { legs, passengers: [{ ...traveller(2), type: 'senior' }] })
+  const paid = await office.client.pay(office.token, held.body.order_id)
+  check('a senior pays for the fare what the tester said', paid.body.total?.amount === ticket.price, `${shown(activated)} ${shown(held)} ${shown(paid)}`)
+  for (const [offset, expected] of [[5, ticket.change], [6, toFlex]]) {
+    const change = await office.call('POST', `/api/v1/orders/${held.body.order_id}/change-quotes`, { departure_id: await departure(offset), from: 'S0', to: 'S2', class: 'second' })
+    const toPay = change.body.to_pay?.amount - change.body.to_return?.amount
+    check(`and for a change to day ${offset}`, toPay === expected.to_pay, `${shown(change)} ${JSON.stringify(expected)}`)
+  }
+  const { difference } = (await office.call('GET', `/versions/${activated.body.version.number}/difference`)).body
+  check('the history names the products and the type', difference.products.added === 3 && difference.passenger_types.items[0].name_en === 'Senior', JSON.stringify(difference))
+}
+
 async function settings(check, office) {
   const described = await office.settings()
   const { value, effective, overridden_by: flag } = described['passengers-per-order']
@@ -174,7 +218,7 @@ export async function drill(check) {
     await office.start()
     office.token = await office.client.signIn('planner')
     run('staff', 'appoint', 'planner', '--data', office.server.data)
-    for (const part of [priceTester, settings, history]) await part(check, office)
+    for (const part of [priceTester, products, settings, history]) await part(check, office)
   } finally {
     office.client?.close()
     if (office.server.process) await office.server.stop()

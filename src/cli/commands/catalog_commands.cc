@@ -49,7 +49,7 @@ std::string source_text(version_origin const& origin) {
 }
 
 std::string item_details(changed_item const& item, currency before, currency after) {
-  if (!item.amount_before && !item.amount_after) {
+  if (!item.name_en.empty() || (!item.amount_before && !item.amount_after)) {
     return fmt::format("{}", fmt::join(item.fields, ", "));
   }
   return fmt::format("{}{}{}", item.amount_before ? amount_text(*item.amount_before, before) : "",
@@ -68,15 +68,17 @@ void print_difference(catalog_difference const& d, currency before, currency aft
   for (auto const& [title, items] :
        {std::pair{"Stations", &d.stations}, std::pair{"Services", &d.services},
         std::pair{"Formations", &d.formations}, std::pair{"Fares", &d.fares},
-        std::pair{"Rules", &d.rules}}) {
+        std::pair{"Rules", &d.rules}, std::pair{"Products", &d.products},
+        std::pair{"Discounts", &d.discounts}, std::pair{"Passenger types", &d.passenger_types}}) {
     if (!items->empty()) {
       fmt::print("{}: {} added, {} removed, {} changed\n", title, items->added, items->removed,
                  items->changed);
     }
     for (auto const& each : items->listed) {
       auto const details = item_details(each, before, after);
-      fmt::print("  {} {}{}{}\n", kSigns[std::to_underlying(each.change)], each.name,
-                 details.empty() ? "" : ": ", details);
+      fmt::print("  {} {}{}{}\n", kSigns[std::to_underlying(each.change)],
+                 each.name_en.empty() ? each.name : each.name_en, details.empty() ? "" : ": ",
+                 details);
     }
   }
   if (!d.texts.empty()) {

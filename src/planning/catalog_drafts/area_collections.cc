@@ -14,12 +14,6 @@
 namespace chepiao {
 namespace {
 
-// Without the conditions that only a GTFS feed can state.
-bool is_plain(area_fare const& f) {
-  return f.from != kUnlistedArea && f.to != kUnlistedArea && f.network == kAnyArea && !f.departs &&
-         !f.arrives && f.through.empty();
-}
-
 std::int32_t index_of_area(tariff const& t, std::string const& name) {
   auto const& all = t.areas.areas;
   return name.empty() ? kAnyArea
@@ -47,7 +41,7 @@ class area_collection final : public tariff_list_collection<fare_area> {
     auto const& prices = view.base().prices();
     auto const area = index_of_area(prices, key[0]);
     for (auto const& f : prices.areas.fares) {
-      if (!is_plain(f) &&
+      if (!is_plain_area_fare(f) &&
           (f.from == area || f.to == area || std::ranges::count(f.through, area) > 0)) {
         return reject(refusal_code::entity_in_use,
                       "areas/" + key[0] + " is used by fares of the imported feed",
@@ -120,7 +114,7 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
   std::vector<area_fare>& rows(tariff& t) const override { return t.areas.fares; }
 
   entity_key key_of(timetable const& t, tariff const& prices, area_fare const& row) const override {
-    if (!is_plain(row)) {
+    if (!is_plain_area_fare(row)) {
       return {};
     }
     auto const area = [&](std::int32_t index) {
@@ -153,13 +147,19 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
 
 }  // namespace
 
+bool is_plain_area_fare(area_fare const& f) {
+  return f.from != kUnlistedArea && f.to != kUnlistedArea && f.network == kAnyArea && !f.departs &&
+         !f.arrives && f.through.empty();
+}
+
 void add_area_collections(collection_list& all) {
   all.push_back(std::make_unique<area_collection>());
   all.push_back(std::make_unique<area_fare_collection>());
 }
 
 std::size_t count_conditional_fares(tariff const& prices) {
-  return static_cast<std::size_t>(std::ranges::count(prices.areas.fares, false, is_plain));
+  return static_cast<std::size_t>(
+      std::ranges::count(prices.areas.fares, false, is_plain_area_fare));
 }
 
 }  // namespace chepiao

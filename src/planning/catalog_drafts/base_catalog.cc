@@ -123,6 +123,14 @@ boost::json::object const& base_catalog::rules() const {
   return *rules_;
 }
 
+boost::json::object const& base_catalog::products() const {
+  if (!products_) {
+    products_ = toml_to_json(bundle.products);
+    products_->emplace(kProductTables.list, boost::json::array{});
+  }
+  return *products_;
+}
+
 base_catalog::table_rows const& base_catalog::transfer_times() const {
   if (!transfer_times_) {
     transfer_times_ = read_station_table(schedule(), bundle.transfer_times, "transfer_times",

@@ -27,9 +27,10 @@ class base_catalog {
   bool has_assumed_prices() const;
 
   service const* service_with_key(std::string_view) const;  // also a withdrawn one; else null
-  // formations.toml and rules.toml as JSON, with what they extend merged in. They have all lists.
+  // The TOML files as JSON, with what they extend merged in. They have all lists.
   boost::json::object const& formations() const;
   boost::json::object const& rules() const;
+  boost::json::object const& products() const;
   table_rows const& transfer_times() const;
   table_rows const& sale_times() const;
 
@@ -39,6 +40,7 @@ class base_catalog {
   mutable std::unordered_map<std::string_view, service const*> services_;
   mutable std::optional<boost::json::object> formations_;
   mutable std::optional<boost::json::object> rules_;
+  mutable std::optional<boost::json::object> products_;
   mutable std::optional<table_rows> transfer_times_;
   mutable std::optional<table_rows> sale_times_;
 };
@@ -59,6 +61,7 @@ inline constexpr auto kClassTables = table_list{"class", "code"};
 inline constexpr auto kCoachTables = table_list{"coach", "type"};
 inline constexpr auto kFormationTables = table_list{"formation", "name"};
 inline constexpr auto kFestivalTables = table_list{"festival", "name"};
+inline constexpr auto kProductTables = table_list{"product", "code"};
 inline constexpr auto kRuleSetTables = table_list{"set", "id"};
 
 }  // namespace chepiao

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "catalog/bundle/service_days.h"
+#include "catalog/fare/products.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
@@ -72,6 +73,10 @@ boost::json::object& catalog_editor::formations() {
 
 boost::json::object& catalog_editor::rules() {
   return rules_ ? *rules_ : rules_.emplace(base_.rules());
+}
+
+boost::json::object& catalog_editor::products() {
+  return products_ ? *products_ : products_.emplace(base_.products());
 }
 
 station_id catalog_editor::id_of_station(std::string const& code) {
@@ -325,6 +330,12 @@ void catalog_editor::finish_prices() {
   prices_->build_index();
 }
 
+draft_result<void> catalog_editor::finish_products(boost::json::object const& document) {
+  auto const text = TRY(toml_writer::of(document)).text();
+  made_.products = product_book::parse(text, "products.toml").is_plain() ? "" : text;
+  return {};
+}
+
 draft_result<catalog_bundle> catalog_editor::finish() {
   if (formations_) {
     TRY(finish_formations());
@@ -337,6 +348,9 @@ draft_result<catalog_bundle> catalog_editor::finish() {
   }
   if (prices_) {
     finish_prices();
+  }
+  if (products_) {
+    TRY(finish_products(*products_));
   }
   if (rules_ || schedule_) {
     auto book =

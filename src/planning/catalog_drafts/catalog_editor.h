@@ -30,6 +30,7 @@ class catalog_editor {
   std::string& text(std::string catalog_bundle::* which) { return made_.*which; }
   boost::json::object& formations();
   boost::json::object& rules();
+  boost::json::object& products();
 
   // These add what does not exist yet.
   station& station_with_code(std::string const&);
@@ -61,6 +62,7 @@ class catalog_editor {
   void finish_calendars();
   void finish_transfers();
   void finish_prices();
+  draft_result<void> finish_products(boost::json::object const&);
 
   base_catalog const& base_;
   catalog_bundle made_;
@@ -69,6 +71,7 @@ class catalog_editor {
   std::optional<boost::json::object> formations_;
   std::optional<formation_catalog> parsed_formations_;
   std::optional<boost::json::object> rules_;
+  std::optional<boost::json::object> products_;
   std::optional<base_catalog::table_rows> transfer_times_;
   std::optional<base_catalog::table_rows> sale_times_;
   std::map<std::string, station_id> new_stations_;

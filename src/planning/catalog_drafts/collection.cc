@@ -11,6 +11,7 @@ collection_list const& all_collections() {
     add_formation_collections(all);
     add_service_collections(all);
     add_fare_collections(all);
+    add_product_collections(all);
     add_rule_collections(all);
     return all;
   }();

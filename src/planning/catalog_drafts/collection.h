@@ -41,6 +41,8 @@ class collection {
   // `words`: what a search finds it by, besides its key.
   using visitor = std::function<void(entity_key, std::string_view words)>;
 
+  using displaced_entity = std::pair<entity_key, boost::json::object>;
+
   explicit collection(shape s) : is{std::move(s)} {}
   collection(collection const&) = delete;
   collection& operator=(collection const&) = delete;
@@ -57,6 +59,10 @@ class collection {
                                                   field_reader const& body) const = 0;
   // Refuses if something other than a reference prevents it.
   virtual draft_result<void> check_removal(draft_view const&, entity_key const&) const {
+    return {};
+  }
+  // Another entity that must change now that this one has been written, with its new body.
+  virtual std::optional<displaced_entity> displaced(draft_view const&, entity_key const&) const {
     return {};
   }
   virtual draft_result<void> put(catalog_editor&,
@@ -89,6 +95,7 @@ void add_network_collections(collection_list&);
 void add_formation_collections(collection_list&);
 void add_service_collections(collection_list&);
 void add_fare_collections(collection_list&);
+void add_product_collections(collection_list&);
 void add_rule_collections(collection_list&);
 
 }  // namespace chepiao

@@ -19,6 +19,19 @@ void record_edit(draft_edits& edits,
   }
 }
 
+// `view` shows `edits`.
+draft_result<void> edit_displaced(draft_edits& edits,
+                                  draft_view const& view,
+                                  collection const& of,
+                                  entity_key const& written) {
+  if (auto other = of.displaced(view, written)) {
+    auto& [key, body] = *other;
+    auto edit = TRY(view.batch_edit(of, key, std::move(body)));
+    record_edit(edits, {std::string{of.is.name}, key}, std::move(edit));
+  }
+  return {};
+}
+
 }  // namespace
 
 draft_result<shared_draft> draft_service::readable(std::string const& id) const {
@@ -47,6 +60,7 @@ draft_result<draft_service::written_entity> draft_service::edit(std::string cons
   auto const is_deletion = !value;
   record_edit(changed.edits, {std::string{of.is.name}, key},
               TRY(view.edit(of, key, std::move(value))));
+  TRY(edit_displaced(changed.edits, view, of, key));
   auto out = written_entity{.shown = is_deletion ? boost::json::object{} : TRY(view.show(of, key)),
                             .is_new = !before};
   TRY(save_edits(std::move(changed)));
@@ -65,6 +79,7 @@ draft_result<draft_service::written_batch> draft_service::edit_all(
     TRY(write.expected.check(entity_tag(view.find(of, key))));
     auto name = draft_view::entity_name{of.is.name, key};
     record_edit(changed.edits, name, TRY(view.batch_edit(of, key, std::move(write.value))));
+    TRY(edit_displaced(changed.edits, view, of, key));
     names.push_back(std::move(name));
     return {};
   };

@@ -13,6 +13,7 @@
 #include "planning/catalog_drafts/fare_rules_document.h"
 #include "planning/catalog_drafts/fare_tables_collection.h"
 #include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_drafts/passenger_type_collection.h"
 #include "platform/base/currency_digits.h"
 
 // The tables of a tariff. Amounts are in minor units.
@@ -301,6 +302,7 @@ void add_fare_collections(collection_list& all) {
   all.push_back(std::make_unique<pair_fare_collection>());
   all.push_back(std::make_unique<rate_collection>());
   all.push_back(std::make_unique<discount_collection>());
+  all.push_back(make_passenger_type_collection());
   add_area_collections(all);
   all.push_back(std::make_unique<band_collection>());
   all.push_back(make_fare_rules_document());

@@ -119,6 +119,7 @@ class rule_set_collection final : public rule_file_collection {
       return written.reject(wrong.what());
     }
     TRY(check_follows(view, key, next));
+    TRY(check_products(view, key, next.sets.front()));
     return value_of(written);
   }
 
@@ -197,6 +198,23 @@ class rule_set_collection final : public rule_file_collection {
     return view.base().schedule().services.empty()
                ? nullptr
                : view.base().bundle.rules->find(rule_set_id{id_of(key)});
+  }
+
+  // Not a reference, because a set that has been in force outlives its products.
+  static draft_result<void> check_products(draft_view const& view,
+                                           entity_key const& key,
+                                           after_sale_rules const& set) {
+    auto const* const old = sold_under(view, key);
+    if (old != nullptr && old->selector.products == set.selector.products) {
+      return {};
+    }
+    for (auto const& code : set.selector.products) {
+      if (!view.find("products", {code})) {
+        return reject_field("products", fmt::format("products: there is no \"{}\"", code),
+                            fmt::format("products：没有产品“{}”", code));
+      }
+    }
+    return {};
   }
 
   static draft_result<void> check_follows(draft_view const& view,

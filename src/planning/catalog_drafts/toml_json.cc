@@ -126,6 +126,32 @@ std::string reason_in_chinese(std::string_view reason) {
       {" must be a table", " 应为对象"},
       {" must be a string", " 应为文本"},
       {" is out of range", " 超出范围"},
+      {" must be 1 to 32 lower-case letters, digits, hyphens or underscores",
+       " 应为 1 到 32 个小写字母、数字、连字符或下划线"},
+      {" lies before the first day that could be bought", " 早于最早能买到的乘车日期"},
+      {" lies before the first day", " 不能早于起始日"},
+      {" may list web, counter and agency", " 只能包含 web、counter 和 agency"},
+      {" must list at least two, because a ride begins and ends among them",
+       " 至少需要两个车站，因为上车站和下车站都要在其中"},
+      {" is only for a fare or an extra", " 只适用于票种或附加服务"},
+      {" is only for a fare", " 只适用于票种"},
+      {" is only for an extra", " 只适用于附加服务"},
+      {" is only for a pass", " 只适用于通票"},
+      {" is not for a gift card, which pays for anything", " 不适用于礼品卡"},
+      {" is not for the choice of a seat", " 不适用于选座费"},
+      {" is more than there is room for", " 不能超过名额"},
+      {" is one too many: there may be 200 products, 12 of them fares",
+       " 超出数量上限：最多 200 个产品，其中票种最多 12 个"},
+      {" is longer than ", " 过长，最多 "},
+      {" must be more than 0", " 应大于 0"},
+      {" cannot be false for the fare that is sold when an order names none",
+       " 不能关闭，默认票种必须始终在售"},
+      {" cannot limit the fare that is sold when an order names none",
+       " 不能用于默认票种，默认票种必须始终可售"},
+      {" standard is only for the fare that is sold when an order names none",
+       " 为 standard 的只能是默认票种"},
+      {" must rise from one group to the next, for at most 10 groups", " 应逐档递增，最多 10 档"},
+      {" must be higher for a larger group", " 应随人数增加而提高"},
   });
   for (auto const& [en, zh] : kPhrases) {
     if (auto const at = reason.find(en); at != reason.npos) {
@@ -201,7 +227,8 @@ draft_refusal toml_writer::reject(std::string_view message,
                           : lines_[std::clamp(number, std::size_t{1}, lines_.size()) - 1];
   auto path = found.path;
   auto const rest = reason.substr(word.size());
-  auto const may_be_absent = rest == " is missing" || rest.starts_with(" is a whole number");
+  auto const may_be_absent = rest == " is missing" || rest == " must be more than 0" ||
+                             rest.starts_with(" is a whole number");
   if (has_word(found) || (found.is_header && may_be_absent)) {
     path = dotted(path, word);
   }

@@ -1,7 +1,6 @@
 #include "planning/catalog_versions/catalog_difference.h"
 
 #include <algorithm>
-#include <initializer_list>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -9,27 +8,12 @@
 #include "catalog/timetable/timetable_wire.h"
 #include "planning/catalog_versions/bundle_files.h"
 #include "planning/catalog_versions/fare_difference.h"
+#include "planning/catalog_versions/field_check.h"
+#include "planning/catalog_versions/product_difference.h"
 #include "sales/event/itinerary.h"
 
 namespace chepiao {
 namespace {
-
-using field_list = std::vector<std::string>;
-
-struct field_check {
-  char const* name;
-  bool is_same;
-};
-
-field_list differing(std::initializer_list<field_check> checks) {
-  auto out = field_list{};
-  for (auto const& each : checks) {
-    if (!each.is_same) {
-      out.emplace_back(each.name);
-    }
-  }
-  return out;
-}
 
 template <typename Range, typename Projection>
 bool same_by(Range const& a, Range const& b, Projection projection) {
@@ -223,7 +207,7 @@ void changed_items::add(changed_item item) {
 
 bool catalog_difference::empty() const {
   return network.empty() && stations.empty() && services.empty() && formations.empty() &&
-         fares.empty() && rules.empty() && texts.empty();
+         fares.empty() && rules.empty() && passenger_types.empty() && texts.empty();
 }
 
 catalog_difference difference_of(catalog_bundle const& from, catalog_bundle const& to) {
@@ -233,6 +217,9 @@ catalog_difference difference_of(catalog_bundle const& from, catalog_bundle cons
                                 .formations = formation_difference(*from.schedule, *to.schedule),
                                 .fares = fare_difference(from, to),
                                 .rules = rule_difference(*from.rules, *to.rules),
+                                .products = product_difference(from, to),
+                                .discounts = discount_difference(from, to),
+                                .passenger_types = passenger_type_difference(from, to),
                                 .texts = {}};
   for (auto const& each : kBundleTexts) {
     if (from.*each.text != to.*each.text) {

@@ -10,7 +10,7 @@
 
 namespace chepiao {
 
-// A station, service, formation, fare or rule set that differs between two catalogs.
+// A station, service, fare, product or the like that differs between two catalogs.
 struct changed_item {
   enum class kind : std::uint8_t { added, removed, changed };
 
@@ -18,9 +18,14 @@ struct changed_item {
   std::string name;                   // a station's name, a train's numbers ...
   std::string key{};                  // a station's code, a service's key, a rule set's id
   std::vector<std::string> fields{};  // what changed: "times", "stops", "days", "amount" ...
-  // Of a fare between two stations.
+  // Of a fare between two stations, or a product.
   std::optional<minor_units> amount_before{};
   std::optional<minor_units> amount_after{};
+  // Of a product or a passenger type, whose `name` is the Chinese one.
+  std::string name_en{};
+  // Of those, and of a discount.
+  std::optional<std::int32_t> percent_before{};
+  std::optional<std::int32_t> percent_after{};
 };
 
 struct changed_items {
@@ -44,6 +49,9 @@ struct catalog_difference {
   changed_items formations;
   changed_items fares;
   changed_items rules;
+  changed_items products;
+  changed_items discounts;  // keys: "return", or a group's least number of passengers
+  changed_items passenger_types;
   std::vector<std::string> texts;  // the names of the bundle's texts: "quotas", "settings" ...
 
   bool empty() const;

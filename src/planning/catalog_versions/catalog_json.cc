@@ -69,6 +69,15 @@ json::object items_json(changed_items const& items) {
     if (each.amount_after) {
       item["amount_after"] = count(*each.amount_after);
     }
+    if (!each.name_en.empty()) {
+      item["name_en"] = each.name_en;
+    }
+    if (each.percent_before) {
+      item["percent_before"] = *each.percent_before;
+    }
+    if (each.percent_after) {
+      item["percent_after"] = *each.percent_after;
+    }
     listed.push_back(std::move(item));
   }
   return {{"added", items.added},
@@ -91,9 +100,15 @@ json::object impact_json(catalog_impact const& impact) {
 }
 
 json::object difference_json(catalog_difference const& d) {
-  return {{"network", text_list_json(d.network)}, {"stations", items_json(d.stations)},
-          {"services", items_json(d.services)},   {"formations", items_json(d.formations)},
-          {"fares", items_json(d.fares)},         {"rules", items_json(d.rules)},
+  return {{"network", text_list_json(d.network)},
+          {"stations", items_json(d.stations)},
+          {"services", items_json(d.services)},
+          {"formations", items_json(d.formations)},
+          {"fares", items_json(d.fares)},
+          {"rules", items_json(d.rules)},
+          {"products", items_json(d.products)},
+          {"discounts", items_json(d.discounts)},
+          {"passenger_types", items_json(d.passenger_types)},
           {"texts", text_list_json(d.texts)}};
 }
 

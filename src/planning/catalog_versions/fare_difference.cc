@@ -77,7 +77,10 @@ std::map<std::string, std::vector<std::byte>> encoded_tables(catalog_bundle cons
   }
   add("areas", &tariff::areas, prices.areas);
   add("multipliers", &tariff::multipliers, prices.multipliers);
-  add("passenger types", &tariff::passengers, prices.passengers);
+  auto reductions = prices.passengers;
+  std::erase_if(reductions, [](passenger_rate const& rate) { return rate.percent == 100; });
+  std::ranges::sort(reductions, {}, &passenger_rate::type);
+  add("passenger types", &tariff::passengers, std::move(reductions));
   add("passenger rules", &tariff::rules, prices.rules);
   add("executed prices", &tariff::executed, prices.executed);
   add("rounding", &tariff::rounding_step, prices.rounding_step);

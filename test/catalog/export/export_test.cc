@@ -269,6 +269,23 @@ TEST(native_export, round_trips_every_kind_of_native_fare_and_the_demo) {
   EXPECT_GT(expect_round_trip(demo.bundle, 1), 10'000U);
 }
 
+TEST(native_export, round_trips_passenger_types_and_products_which_other_feeds_keep) {
+  auto const feed = inline_feed{kRichLine};
+  feed.put("passengers.csv",
+           "type,percent,name_en,age_min,proof_en,needs_companion,trips_per_year\n"
+           "child,40,Kid,,,0,\nsenior,70,=Senior,65,\"ID, with photo\",1,4\n");
+  feed.put("products.toml", "[[product]]\ncode = \"saver\"\npassenger_types = [\"senior\"]\n");
+  auto const bundle = read(feed_format::native, feed.path()).bundle;
+  ASSERT_EQ(bundle.prices->categories.size(), 2U);
+  // The GTFS feed is in another currency, so it replaces all prices.
+  for (auto const& next :
+       {exported_and_imported(bundle, nullptr),
+        read(feed_format::gtfs, inline_feed{kRichFeed}.path(), &bundle).bundle}) {
+    EXPECT_EQ(next.prices->categories, bundle.prices->categories);
+    EXPECT_THAT(next.products, HasSubstr("saver"));
+  }
+}
+
 TEST(native_export, needs_no_source_of_the_formations_and_keeps_older_built_in_rules) {
   auto bundle = read(feed_format::native, inline_feed{kRichLine}.path()).bundle;
   bundle.formations.clear();

@@ -151,6 +151,10 @@ TEST_F(catalog_drafts, read_each_entity_after_activation_as_it_was_written) {
   for (auto const& each : kSamples) {
     tags.push_back(show(each.collection, each.key).at("etag"));
   }
+  // The choice of a preset is carried out, and not kept.
+  auto network = view().find("network", {}).value();
+  network.erase("preset");
+  tags.front() = entity_tag(network);
   activate();
   for (auto i = std::size_t{0}; i < kSamples.size(); ++i) {
     auto const shown = show(kSamples[i].collection, kSamples[i].key);

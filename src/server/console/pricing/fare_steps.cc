@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/fare/fare_names.h"
 #include "server/console/pricing/priced_service.h"
 
 namespace chepiao::api::console {
@@ -61,9 +62,14 @@ void add_multiplier_step(std::vector<contract::PriceStep>& steps,
 
 void add_passenger_step(std::vector<contract::PriceStep>& steps,
                         tariff const& prices,
-                        fare_trace const& trace) {
+                        fare_trace const& trace,
+                        passenger_category const* category) {
   auto step = contract::PriceStep{.step = {}, .amount = count(trace.prices.to_pay)};
-  if (trace.passenger_area != nullptr) {
+  if (category != nullptr && !passenger_by_name(category->name.code)) {
+    step.step = "discount";
+    step.percent = category->percent;
+    step.rounding_step = prices.rounding_step;
+  } else if (trace.passenger_area != nullptr) {
     step.step = "passenger_area";
     add_areas(step, prices, *trace.passenger_area);
   } else if (trace.rule != nullptr) {
@@ -85,7 +91,9 @@ void add_passenger_step(std::vector<contract::PriceStep>& steps,
 
 }  // namespace
 
-std::vector<contract::PriceStep> fare_steps_json(tariff const& prices, fare_trace const& trace) {
+std::vector<contract::PriceStep> fare_steps_json(tariff const& prices,
+                                                 fare_trace const& trace,
+                                                 passenger_category const* category) {
   auto steps = std::vector<contract::PriceStep>{};
   steps.emplace_back(base_step(prices, trace));
   add_multiplier_step(steps, trace, fare_amount::public_price, trace.prices.public_price);
@@ -97,8 +105,17 @@ std::vector<contract::PriceStep> fare_steps_json(tariff const& prices, fare_trac
          .amount = count(trace.prices.executed),
          .percent = is_floor ? prices.executed.floor_percent : prices.executed.cap_percent});
   }
-  add_passenger_step(steps, prices, trace);
+  add_passenger_step(steps, prices, trace, category);
   return steps;
+}
+
+contract::PriceStep product_step(product const& fare, minor_units price) {
+  auto step = contract::PriceStep{.step = "product", .amount = count(price)};
+  step.percent = fare.percent;
+  step.surcharge = count(fare.amount);
+  step.name = fare.name.name_zh;
+  step.name_en = fare.name.name_en;
+  return step;
 }
 
 }  // namespace chepiao::api::console

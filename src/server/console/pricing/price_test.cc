@@ -10,6 +10,8 @@
 #include "catalog/bundle/service_days.h"
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/fare_trace.h"
+#include "catalog/fare/passenger_types.h"
+#include "catalog/fare/products.h"
 #include "catalog/timetable/boarding_day.h"
 #include "catalog/timetable/end_of_day.h"
 #include "catalog/timetable/known_names.h"
@@ -34,7 +36,8 @@ struct price_test_request {
   std::string from;
   std::string to;
   std::string place_class;
-  passenger_type passenger{};
+  std::string type;
+  std::string product;  // a fare; empty: the default
   std::optional<seat_position> berth;
   service_day day;
   std::optional<service_day> sold_on;  // none: now
@@ -48,11 +51,35 @@ constexpr auto kTestMinutesMax = std::int64_t{366} * 24 * 60;
 // The journey on one day, or why the catalog does not have it.
 using tested_journey = std::expected<fare_question, std::string_view>;
 
-tested_journey journey_on(timetable const& schedule,
+bool has_passenger_type(catalog_bundle const& catalog, std::string_view code) {
+  return passenger_by_name(code) || find_category(*catalog.prices, code) != nullptr;
+}
+
+product_book tested_products(catalog_bundle const& catalog) {
+  auto out = product_book::parse(catalog.products, "products.toml");
+  out.bind(*catalog.schedule, *catalog.prices);
+  return out;
+}
+
+// In any channel that sells it. Its contingent is taken to have room.
+bool is_fare_offered(product const& fare,
+                     timetable const& schedule,
+                     fare_question const& q,
+                     std::string_view type) {
+  auto const& channels = fare.conditions.channels;
+  return is_offered(fare, {schedule, q.run, q.from, q.to, q.place_class},
+                    {.sold_on = schedule.today(q.sold_at),
+                     .travel_day = boarding_day(q.run, {q.run.id, q.day}, q.from),
+                     .channel = channels.empty() ? std::string_view{} : channels.front(),
+                     .passenger_type = type});
+}
+
+tested_journey journey_on(catalog_bundle const& catalog,
                           service const& usual,
                           service_day day,
                           price_test_request const& request,
                           instant sold_at) {
+  auto const& schedule = *catalog.schedule;
   auto const changed_key = day_service_key(usual.key, day);
   auto const changed = std::ranges::find(schedule.services, changed_key, &service::key);
   auto const& run = changed == schedule.services.end() || changed->calls.empty() ? usual : *changed;
@@ -75,10 +102,11 @@ tested_journey journey_on(timetable const& schedule,
                        .from = static_cast<stop_index>(from - run.calls.begin()),
                        .to = static_cast<stop_index>(to - run.calls.begin()),
                        .place_class = *place_class,
-                       .passenger = request.passenger,
+                       .passenger = passenger_by_name(request.type).value_or(passenger_type::adult),
                        .sold_at = sold_at,
                        .load_permille = request.load_permille,
-                       .berth = request.berth};
+                       .berth = request.berth,
+                       .category = find_category(*catalog.prices, request.type)};
 }
 
 ticket_terms tested_ticket(timetable const& schedule, fare_question const& q, minor_units price) {
@@ -101,7 +129,15 @@ contract::PriceTestResultTicketRefund tested_refund(after_sale_rules const& rule
   return {.fee = count(*fee), .returned = count(ticket.price - *fee)};
 }
 
+// The fare that a ticket was sold at, and the one that a change falls back to.
+struct tested_fares {
+  product const& own;
+  product const& usual;
+  std::string_view type;
+};
+
 contract::PriceTestResultTicketChange tested_change(catalog_bundle const& catalog,
+                                                    tested_fares const& fares,
                                                     after_sale_rules const& rules,
                                                     ticket_terms const& ticket,
                                                     tested_journey const& next,
@@ -109,13 +145,18 @@ contract::PriceTestResultTicketChange tested_change(catalog_bundle const& catalo
   if (!next) return {.refusal = next.error()};
   auto const fare = fare_of(*catalog.prices, *catalog.schedule, *next);
   if (!fare) return {.refusal = row_of(fare.error().code).wire_code};
+  auto const& sold =
+      is_fare_offered(fares.own, *catalog.schedule, *next, fares.type) ? fares.own : fares.usual;
+  auto const price = product_price(sold, *catalog.prices, fare->to_pay);
   auto const cost =
-      cost_of_change(rules, ticket, tested_ticket(*catalog.schedule, *next, fare->to_pay), at);
+      cost_of_change(rules, ticket, tested_ticket(*catalog.schedule, *next, price), at);
   if (!cost) return {.refusal = row_of(cost.error().code).wire_code};
-  auto const fee = count(cost->fee) + count(cost->difference_fee);
-  return {.price = count(fare->to_pay),
-          .fee = fee,
-          .to_pay = count(fare->to_pay) - count(ticket.price) + fee};
+  // A change to another fare returns nothing that a refund would have kept (ADR 32).
+  auto const forfeit =
+      &sold == &fares.own ? minor_units{} : refund_fee(rules, ticket, at).value_or(ticket.price);
+  auto const fee =
+      count(cost->fee) + std::max(count(cost->difference_fee), count(forfeit) - count(price));
+  return {.price = count(price), .fee = fee, .to_pay = count(price) - count(ticket.price) + fee};
 }
 
 service const* tested_service(timetable const& schedule,
@@ -134,13 +175,8 @@ draft_result<price_test_request> read_price_test(field_reader const& in) {
   out.from = TRY(in.required_text("from"));
   out.to = TRY(in.required_text("to"));
   out.place_class = TRY(in.required_text("class"));
-  auto const passenger =
-      in.has("type") ? passenger_by_name(TRY(in.text("type"))) : passenger_type::adult;
-  if (!passenger) {
-    return in.fail("type", "must be adult, child, student or disabled",
-                   "应为 adult、child、student 或 disabled");
-  }
-  out.passenger = *passenger;
+  out.type = in.has("type") ? TRY(in.text("type")) : "adult";
+  out.product = TRY(in.text("product"));
   out.berth = berth_by_name(TRY(in.text("berth")));
   if (in.has("berth") && !out.berth) {
     return in.fail("berth", "must be lower, middle or upper", "应为 lower、middle 或 upper");
@@ -171,8 +207,16 @@ contract::PriceTestResult test_price(catalog_bundle const& catalog,
     out.refusal = "unknown_service";
     return out;
   }
+  auto const products = tested_products(catalog);
+  auto const* const fare = request.product.empty() || request.product == kStandardFare
+                               ? &products.default_fare()
+                               : products.find(request.product, product_kind::fare);
+  if (fare == nullptr || !has_passenger_type(catalog, request.type)) {
+    out.refusal = fare == nullptr ? "unknown_product" : "unknown_passenger_type";
+    return out;
+  }
   auto const sold_at = request.sold_on ? schedule.day_start(*request.sold_on) : now;
-  auto const journey = journey_on(schedule, *usual, request.day, request, sold_at);
+  auto const journey = journey_on(catalog, *usual, request.day, request, sold_at);
   if (!journey) {
     out.refusal = journey.error();
     return out;
@@ -182,25 +226,37 @@ contract::PriceTestResult test_price(catalog_bundle const& catalog,
     out.refusal = row_of(trace.error().code).wire_code;
     return out;
   }
+  if (!is_fare_offered(*fare, schedule, *journey, request.type)) {
+    out.refusal = "product_not_offered";
+    return out;
+  }
   auto const& run = journey->run;
-  auto const ticket = tested_ticket(schedule, *journey, trace->prices.to_pay);
-  auto const& rules =
-      catalog.rules->choose(run, ticket.from, ticket.to, schedule.today(sold_at), schedule);
+  auto const ticket = tested_ticket(schedule, *journey,
+                                    product_price(*fare, *catalog.prices, trace->prices.to_pay));
+  auto steps = fare_steps_json(*catalog.prices, *trace, journey->category);
+  auto code = std::string_view{};
+  if (products.has_own_default || fare != &products.default_fare()) {
+    code = fare->name.code;
+    steps.push_back(product_step(*fare, ticket.price));
+  }
+  auto const& rules = catalog.rules->choose(run, ticket.from, ticket.to, schedule.today(sold_at),
+                                            schedule, {}, code);
   auto const at = request.before_departure ? ticket.departs - *request.before_departure : now;
-  auto const next = journey_on(schedule, *usual, request.change_day, request, at);
-  out.ticket =
-      contract::PriceTestResultTicket{.price = count(trace->prices.to_pay),
-                                      .public_price = count(trace->prices.public_price),
-                                      .adult_price = count(trace->prices.executed),
-                                      .assumed = catalog.prices->assumed,
-                                      .runs = schedule.runs({run.id, request.day}),
-                                      .departs_at = contract::timestamp::utc(ticket.departs),
-                                      .distance_m = trace->metres,
-                                      .steps = fare_steps_json(*catalog.prices, *trace),
-                                      .rule_set = {std::to_underlying(rules.id), rules.name},
-                                      .at = contract::timestamp::utc(at),
-                                      .refund = tested_refund(rules, ticket, at),
-                                      .change = tested_change(catalog, rules, ticket, next, at)};
+  auto const next = journey_on(catalog, *usual, request.change_day, request, at);
+  auto const fares = tested_fares{*fare, products.default_fare(), request.type};
+  out.ticket = contract::PriceTestResultTicket{
+      .price = count(ticket.price),
+      .public_price = count(trace->prices.public_price),
+      .adult_price = count(trace->prices.executed),
+      .assumed = catalog.prices->assumed,
+      .runs = schedule.runs({run.id, request.day}),
+      .departs_at = contract::timestamp::utc(ticket.departs),
+      .distance_m = trace->metres,
+      .steps = std::move(steps),
+      .rule_set = {std::to_underlying(rules.id), rules.name},
+      .at = contract::timestamp::utc(at),
+      .refund = tested_refund(rules, ticket, at),
+      .change = tested_change(catalog, fares, rules, ticket, next, at)};
   return out;
 }
 
@@ -210,6 +266,11 @@ draft_result<contract::PriceTest> test_draft_price(request_context const& c) {
   auto const query = TRY(read_input<boost::json::object>(c, contract::reader::source::query));
   auto const test = TRY(read_price_test(field_reader{query}));
   auto const built = TRY(c.drafts.build(c.path()));
+  if (!has_passenger_type(built.content, test.type) &&
+      !has_passenger_type(built.parent.content, test.type)) {
+    return field_reader{query}.fail("type", "must be the code of a passenger type",
+                                    "应为旅客类型的代码");
+  }
   auto const now = c.time.now();
   auto out =
       contract::PriceTest{.version = std::to_underlying(built.parent.info.number),
