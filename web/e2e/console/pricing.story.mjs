@@ -10,7 +10,6 @@ export default async function ({ open, step, t, server }) {
   const { page, button, field, goto, inspect, api } = staff
   const p = (key, values) => t(`c.pricing.${key}`, values)
   const dialog = page.getByRole('dialog')
-  const percent = (label) => p('inPercent', { label })
   const inForce = (path) => api('GET', `/admin/catalog/drafts/in-force/${path}`)
   const openTab = (name) => page.getByRole('tab', { name: p(`option.tab.${name}`) }).click()
   async function saveDialog() {
@@ -79,8 +78,9 @@ export default async function ({ open, step, t, server }) {
     await field(p('inCurrency', { label: p('rates.perKm'), currency: 'EUR' }), dialog).fill('0.125')
     await saveDialog()
     await openTab('passengers')
-    await button(t('c.ui.edit')).click()
-    await field(percent(t('passenger.types.student')), dialog).fill('50%')
+    await button(p('types.add')).click()
+    await field(p('classes.nameEn'), dialog).fill('Student')
+    await field(p('passengerRules.pays'), dialog).fill('50%')
     await saveDialog()
     await openTab('adjustments')
     await button(p('multipliers.add')).click()
@@ -121,7 +121,7 @@ export default async function ({ open, step, t, server }) {
     await field(p('passengerType')).selectOption('student')
     await page.locator('[data-result=draft]').getByText(p('tester.refund', { fee: '€3', returned: '€12' })).waitFor()
     assert.equal(await page.locator('[data-result=draft] strong').innerText(), '€15')
-    assert.equal(await page.locator('[data-result=in-force] strong').innerText(), '€16')
+    assert.equal(await page.locator('[data-result=in-force] strong').innerText(), '€21.50')
     await inspect('tester')
   })
 

@@ -13,6 +13,10 @@ const pages: Partial<Record<Collection | string, string>> = {
   'formation-rules': '/catalog/formations',
   festivals: '/catalog/rules',
   'rule-sets': '/catalog/rules',
+  'passenger-types': '/catalog/fares?tab=passengers',
+  products: '/catalog/products',
+  'product-order': '/catalog/products',
+  'order-discounts': '/catalog/products',
   quotas: '/catalog/quotas',
 }
 

@@ -44,6 +44,10 @@ export interface Values {
   'fare-rules': Schemas['DraftFareRules']
   'rule-sets': Schemas['DraftRuleSet']
   quotas: Schemas['DraftQuotas']
+  'passenger-types': Schemas['DraftPassengerType']
+  products: Schemas['DraftProduct']
+  'product-order': Schemas['DraftProductOrder']
+  'order-discounts': Schemas['DraftOrderDiscounts']
   'invoice-terms': TomlDocument
   'selling-settings': TomlDocument
 }

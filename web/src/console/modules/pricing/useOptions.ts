@@ -1,4 +1,5 @@
 import { useI18n } from 'vue-i18n'
+import { usePricing } from './context'
 import { passengerTypes } from './types'
 
 // The options of a select, whose texts are the messages `c.pricing.option.GROUP.VALUE`.
@@ -7,7 +8,8 @@ export function useOptions() {
   return <const Value extends string>(group: string, values: readonly Value[]) => values.map((value) => ({ value, text: t(`c.pricing.option.${group}.${value}`) }))
 }
 
+// The draft's built-in passenger types. Only those can have fare rules and area fares.
 export function usePassengerOptions() {
-  const { t } = useI18n()
-  return () => passengerTypes.map((value) => ({ value, text: t(`passenger.types.${value}`) }))
+  const pricing = usePricing()
+  return () => passengerTypes.filter((type) => pricing.types.some(({ key }) => key === type)).map((value) => ({ value, text: pricing.typeName(value) }))
 }

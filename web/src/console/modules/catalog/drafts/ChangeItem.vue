@@ -12,7 +12,7 @@ import { changeLines, stopTimes, type Wording } from './changeLines'
 
 const { change } = defineProps<{ change: DraftChange }>()
 
-const { t, te } = useI18n()
+const { t, te, locale } = useI18n()
 const format = useFormat()
 
 const wording: Wording = {
@@ -21,6 +21,7 @@ const wording: Wording = {
     if (typeof value === 'boolean') return t(value ? 'c.ui.yes' : 'c.ui.no')
     if (typeof value === 'number' && ['amount', 'minimum', 'rounding_step', 'minor_per_1000_km'].includes(name)) return format.money(value)
     if (typeof value === 'string' && ['from', 'to', 'station'].includes(name)) return change.station_names[value]
+    if (change.collection === 'products' && (name === 'kind' || name === 'category')) return t(name === 'kind' ? `c.pricing.products.${String(value)}.title` : `c.pricing.option.category.${String(value)}`)
     return name === 'weekdays' && Array.isArray(value) && value.every(Number.isInteger) ? weekdaysText(value as number[]) : undefined
   },
   stop: (stop) =>
@@ -34,7 +35,7 @@ const wording: Wording = {
 
 const lines = computed(() => changeLines(change, wording))
 const title = computed(() => {
-  const { name, numbers } = change.after ?? change.before ?? {}
+  const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = change.after ?? change.before ?? {}
   if (Array.isArray(numbers)) return numbers.join('/')
   return typeof name === 'string' ? name : keyParts(change.key).map((part) => change.station_names[part] ?? part).filter(Boolean).join(' · ')
 })

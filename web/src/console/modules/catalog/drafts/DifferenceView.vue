@@ -7,17 +7,20 @@ import { useFormat } from '../../../composables/useFormat'
 import EditTag from '../EditTag.vue'
 import type { Difference } from '../types'
 
+type Item = Difference['fares']['items'][number]
+
 const { difference } = defineProps<{ difference: Difference }>()
 
 const step = 25
-const { t, te } = useI18n()
+const { t, te, locale } = useI18n()
 const format = useFormat()
 const shownCounts = reactive<Record<string, number>>({})
 
 const word = (name: string) => (te(`c.catalog.difference.words.${name}`) ? t(`c.catalog.difference.words.${name}`) : name)
-const others = computed(() => [...difference.network.map((name) => (name === 'name' ? 'operator' : name)), ...difference.texts].map(word))
+// Products are listed one by one.
+const others = computed(() => [...difference.network.map((name) => (name === 'name' ? 'operator' : name)), ...difference.texts.filter((name) => name !== 'products')].map(word))
 const parts = computed(() =>
-  (['stations', 'services', 'formations', 'fares', 'rules'] as const)
+  (['stations', 'services', 'formations', 'fares', 'passenger_types', 'products', 'discounts', 'rules'] as const)
     .map((name) => ({ name, ...difference[name], total: difference[name].added + difference[name].changed + difference[name].removed }))
     .filter(({ total }) => total > 0),
 )
@@ -25,9 +28,18 @@ const parts = computed(() =>
 // The server names fare tables in English: "rate: second (G)".
 const fareName = (name: string) => name.replace(/^[a-z ]+(?=:|$)/, (table) => word(table.replace(' ', '_')))
 
-function detailOf({ amount_before, amount_after, fields }: Difference['fares']['items'][number]): string {
-  const amounts = [amount_before, amount_after].filter((amount) => amount !== undefined)
-  return amounts.length > 0 ? amounts.map(format.money).join(' → ') : fields.map(word).join(' · ')
+const nameOf = ({ name, name_en }: Item) => (locale.value === 'en' && name_en) || name
+
+function priceOf(part: string, percent: number | undefined, amount: number | undefined): string {
+  const share = percent !== undefined && t(part === 'discounts' ? 'c.catalog.difference.off' : 'c.catalog.difference.share', { percent })
+  return [share, amount !== undefined && format.money(amount)].filter(Boolean).join(' + ')
+}
+
+function detailOf(part: string, item: Item): string {
+  const others = item.fields.filter((name) => name !== 'amount' && name !== 'price')
+  const isPriceSame = item.change === 'changed' && others.length === item.fields.length
+  const prices = isPriceSame ? [] : [priceOf(part, item.percent_before, item.amount_before), priceOf(part, item.percent_after, item.amount_after)]
+  return [prices.filter(Boolean).join(' → '), ...others.map(word)].filter(Boolean).join(' · ')
 }
 </script>
 
@@ -44,8 +56,8 @@ function detailOf({ amount_before, amount_after, fields }: Difference['fares']['
       <ul class="divide-y divide-line border-t border-line">
         <li v-for="(item, index) in part.items.slice(0, shownCounts[part.name] ?? step)" :key="index" class="flex flex-wrap items-center gap-x-3 px-3 py-1.5 wrap-anywhere">
           <EditTag :edit="item.change" />
-          <span class="font-medium">{{ part.name === 'fares' && !item.key ? fareName(item.name) : item.name }}</span>
-          <span class="text-muted">{{ detailOf(item) }}</span>
+          <span class="font-medium">{{ part.name === 'fares' && !item.key ? fareName(item.name) : nameOf(item) }}</span>
+          <span class="text-muted">{{ detailOf(part.name, item) }}</span>
         </li>
       </ul>
       <UiButton v-if="part.items.length > (shownCounts[part.name] ?? step)" variant="quiet" @click="shownCounts[part.name] = (shownCounts[part.name] ?? step) + 8 * step">

@@ -1,58 +1,76 @@
 <script setup lang="ts">
-// What children, students and others pay: a plain share, or rules with conditions.
-import { computed, ref } from 'vue'
+// The passenger types, and what they pay: a plain share, or rules with conditions.
+import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import AsyncContent from '@/console/ui/AsyncContent.vue'
+import DataTable from '@/console/ui/DataTable.vue'
 import PageSection from '@/console/ui/PageSection.vue'
-import StatTile from '@/console/ui/StatTile.vue'
 import type { Column } from '@/console/ui/column'
 import UiButton from '@/ui/UiButton.vue'
+import type { Entity } from '../../catalog/types'
 import { useCatalogLoad, useWorkingDraft } from '../../catalog/workingDraft'
 import OrderedSection from '../OrderedSection.vue'
-import { usePricing } from '../context'
-import { passengerTypes, type PassengerRule } from '../types'
+import RowActions from '../RowActions.vue'
+import { nameOf, usePricing } from '../context'
+import type { PassengerRule } from '../types'
 import { useConditionText } from '../useConditionText'
-import DiscountsDialog from './DiscountsDialog.vue'
 import PassengerRuleDialog from './PassengerRuleDialog.vue'
+import PassengerTypeDialog from './PassengerTypeDialog.vue'
+
+type PassengerType = Entity<'passenger-types'>
 
 const { t } = useI18n()
 const draft = useWorkingDraft()
-const conditions = useConditionText(usePricing().className)
-const isEditing = ref(false)
-const fares = useCatalogLoad(async (signal) => {
-  const [discounts, rules] = await Promise.all([draft.all('discounts', {}, signal), draft.get('fare-rules', undefined, signal)])
-  return { discounts, rules }
-})
+const pricing = usePricing()
+const conditions = useConditionText(pricing.className)
+const open = shallowRef<{ entity?: PassengerType }>()
+const rules = useCatalogLoad((signal) => draft.get('fare-rules', undefined, signal))
 
-const typeOf = (rule: PassengerRule) => t(`passenger.types.${rule.type}`)
+function requirements({ age_min: from, age_max: until, proof_zh, proof_en, needs_companion, trips_per_year: count }: PassengerType) {
+  const ages = from != null && until != null ? 'between' : from != null ? 'from' : until != null && 'until'
+  const proof = nameOf({ name_zh: proof_zh, name_en: proof_en, key: '' })
+  const parts = [ages && t(`c.pricing.types.ages.${ages}`, { from, until }), proof, needs_companion && t('c.pricing.option.companion.needed'), count && t('c.pricing.types.tripCount', { count }, count)]
+  return parts.filter(Boolean).join(' · ')
+}
+
+const typeColumns = computed((): Column<PassengerType>[] => [
+  { id: 'name', header: t('c.pricing.name'), text: nameOf },
+  { id: 'percent', header: t('c.pricing.price'), text: ({ percent }) => `${percent}%` },
+  { id: 'requirements', header: t('c.pricing.types.requirements'), text: requirements, secondary: true },
+  { id: 'actions', header: t('c.ui.actions'), numeric: true },
+])
+
+const typeOf = (rule: PassengerRule) => pricing.typeName(rule.type)
 const columns = computed((): Column<PassengerRule>[] => [
   { id: 'type', header: t('c.pricing.passengerType'), text: typeOf },
   { id: 'pays', header: t('c.pricing.price'), text: (rule) => t('c.pricing.passengerRules.share', { percent: rule.percent ?? 100, base: t(`c.pricing.option.amount.${rule.base ?? 'public'}`) }) },
   { id: 'when', header: t('c.pricing.appliesTo'), text: (rule) => conditions.join([...conditions.ofService(rule), conditions.period(rule.valid_from, rule.valid_until)]), secondary: true },
 ])
-const store = (passenger_rule: PassengerRule[], etag: string) => draft.save('fare-rules', undefined, { ...fares.data?.rules, passenger_rule }, etag)
+const store = (passenger_rule: PassengerRule[], etag: string) => draft.save('fare-rules', undefined, { ...rules.data, passenger_rule }, etag)
 </script>
 
 <template>
-  <AsyncContent v-slot="{ data }" :of="fares">
-    <PageSection :heading="$t('c.pricing.discounts.title')" :description="$t('c.pricing.discounts.description')">
+  <AsyncContent v-slot="{ data }" :of="rules">
+    <PageSection :heading="$t('c.pricing.types.title')" :description="$t('c.pricing.types.description')" flush>
       <template #actions>
-        <UiButton v-if="draft.editable" @click="isEditing = true">{{ $t('c.ui.edit') }}</UiButton>
+        <UiButton v-if="draft.editable" @click="open = {}">{{ $t('c.pricing.types.add') }}</UiButton>
       </template>
-      <div class="grid grid-cols-2 gap-3 sm:grid-cols-4">
-        <StatTile v-for="type in passengerTypes" :key="type" :label="$t(`passenger.types.${type}`)" :value="`${data.discounts.find(({ key }) => key === type)?.percent ?? 100}%`" />
-      </div>
+      <DataTable :label="$t('c.pricing.types.title')" :columns="typeColumns" :rows="pricing.types" :row-key="(row) => row.key">
+        <template #actions="{ row }">
+          <RowActions :name="nameOf(row)" :edited="row.edit" :remove="row.key === 'adult' ? undefined : () => draft.remove('passenger-types', row.key, row.etag)" @edit="open = { entity: row }" />
+        </template>
+      </DataTable>
     </PageSection>
-    <DiscountsDialog v-if="isEditing" :discounts="data.discounts" @close="isEditing = false" />
+    <PassengerTypeDialog v-if="open" :entity="open.entity" @close="open = undefined" />
     <OrderedSection
       v-slot="{ row, index, save, close }"
       :heading="$t('c.pricing.passengerRules.title')"
       :description="$t('c.pricing.passengerRules.description')"
       :add-text="$t('c.pricing.addRule')"
-      :rows="data.rules.passenger_rule ?? []"
+      :rows="data.passenger_rule ?? []"
       :columns="columns"
       :name-of="typeOf"
-      :etag="data.rules.etag"
+      :etag="data.etag"
       :store="store"
     >
       <PassengerRuleDialog :rule="row" :index="index" :save="save" @close="close" />

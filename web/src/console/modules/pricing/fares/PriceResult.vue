@@ -6,6 +6,7 @@ import PageSection from '@/console/ui/PageSection.vue'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { money } from '@/i18n/format'
 import UiNotice from '@/ui/UiNotice.vue'
+import { nameOf } from '../context'
 import { decimalText } from '../form/numberText'
 import type { PriceStep, PriceTestResult } from '../types'
 
@@ -24,7 +25,9 @@ function difference() {
 
 function stepText(step: PriceStep) {
   const isByParts = step.step === 'passenger_rule' && step.percent === undefined
-  const text = t(`c.pricing.tester.step.${isByParts ? 'passenger_parts' : step.step}`, {
+  const text = t(`c.pricing.tester.step.${isByParts ? 'passenger_parts' : step.surcharge ? 'product_plus' : step.step}`, {
+    name: nameOf({ name_zh: step.name, name_en: step.name_en, key: '' }),
+    surcharge: amount(step.surcharge),
     km: format.number((result.ticket?.distance_m ?? 0) / 1000),
     rate: `${decimalText(step.minor_per_1000_km ?? 0, result.exponent + 3)} ${result.currency}`,
     minimum: amount(step.minimum),

@@ -15,11 +15,11 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { useCatalogLoad, useWorkingDraft } from '../../catalog/workingDraft'
 import PricingPage from '../PricingPage.vue'
 import { pricingApi } from '../api'
-import { providePricing } from '../context'
+import { nameOf, providePricing } from '../context'
 import MoreOptions from '../form/MoreOptions.vue'
 import NumberInput from '../form/NumberInput.vue'
 import { berthLevels } from '../types'
-import { useOptions, usePassengerOptions } from '../useOptions'
+import { useOptions } from '../useOptions'
 import NoServices from './NoServices.vue'
 import PriceResult from './PriceResult.vue'
 import ServicePicker from './ServicePicker.vue'
@@ -30,13 +30,14 @@ const { t } = useI18n()
 const draft = useWorkingDraft()
 const pricing = providePricing()
 const options = useOptions()
-const passengers = usePassengerOptions()
 const isEmpty = ref(false)
-const url = useUrlState({ service: '', from: '', to: '', class: '', type: 'adult', date: addDays(pricing.today, 7), berth: '', sold_on: '', load: '', hours: '24', when: 'before', change_date: '' })
+const url = useUrlState({ service: '', from: '', to: '', class: '', type: 'adult', product: '', date: addDays(pricing.today, 7), berth: '', sold_on: '', load: '', hours: '24', when: 'before', change_date: '' })
 
 const line = useCatalogLoad(async (signal) => (url.service ? draft.read((id) => pricingApi.matrix(id, url.service, {}, signal)) : undefined), () => url.service)
 const stations = computed(() => (line.data?.stations ?? []).map(({ code, name, name_en }) => ({ value: code, text: placeName({ name, name_en: name_en ?? undefined }) })))
 const classes = computed(() => (line.data?.classes ?? []).map((value) => ({ value, text: pricing.className(value) })))
+const products = useCatalogLoad((signal) => draft.all('products', {}, signal))
+const fares = computed(() => (products.data ?? []).filter(({ kind = 'fare' }) => kind === 'fare').map((each) => ({ value: each.key, text: nameOf(each) })))
 const origins = computed(() => stations.value.slice(0, -1))
 
 // A choice that the service does not have falls back to its whole run and its main class.
@@ -56,9 +57,9 @@ const hours = tenths('hours')
 const question = computed((): Query<'/admin/catalog/drafts/{draft}/price-test'> | undefined => {
   const isComplete = url.date && (load.value ?? 0) <= 1000 && (hours.value ?? 0) <= hoursMax * 10
   const minutes = hours.value === undefined ? undefined : hours.value * (url.when === 'after' ? -6 : 6)
-  const { type, date, berth, sold_on, change_date } = url
+  const { type, product, date, berth, sold_on, change_date } = url
   if (!line.data || !isComplete) return undefined
-  return { service: line.data.service, from: from.value, to: to.value, class: placeClass.value, type, date, berth, sold_on, change_date, load_permille: load.value, minutes_before: minutes }
+  return { service: line.data.service, from: from.value, to: to.value, class: placeClass.value, type, product, date, berth, sold_on, change_date, load_permille: load.value, minutes_before: minutes }
 })
 const settled = refDebounced(question, 200)
 const isSettled = computed(() => JSON.stringify(question.value) === JSON.stringify(settled.value))
@@ -81,7 +82,8 @@ const test = useCatalogLoad(
           <UiSelect v-model="from" :label="t('c.pricing.from')" :options="origins" />
           <UiSelect v-model="to" :label="t('c.pricing.to')" :options="destinations" />
           <UiSelect v-model="placeClass" :label="t('c.pricing.class')" :options="classes" />
-          <UiSelect v-model="url.type" :label="t('c.pricing.passengerType')" :options="passengers()" />
+          <UiSelect v-model="url.type" :label="t('c.pricing.passengerType')" :options="pricing.typeOptions" />
+          <UiSelect v-if="fares.length" v-model="url.product" :label="t('c.pricing.tester.product')" :options="[{ value: '', text: t('c.pricing.products.default') }, ...fares]" />
           <FormField v-model="url.date" class="max-md:col-span-2" type="date" :label="t('c.pricing.tester.date')" :error="url.date ? undefined : t('c.ui.required')" />
           <NumberInput v-model="hours" class="max-md:col-span-2" :label="t('c.pricing.tester.hours')" :hint="t('c.pricing.tester.hoursHint')" :decimals="1" :max="hoursMax * 10" />
         </template>

@@ -14,6 +14,7 @@ import EditProblem from '../../catalog/EditProblem.vue'
 import type { Entity } from '../../catalog/types'
 import { useWorkingDraft } from '../../catalog/workingDraft'
 import { usePricing } from '../context'
+import CheckGroup from '../form/CheckGroup.vue'
 import ListInput from '../form/ListInput.vue'
 import RowList from '../form/RowList.vue'
 import StationList from '../form/StationList.vue'
@@ -25,7 +26,13 @@ import ChangeFields from './ChangeFields.vue'
 import RefundFields from './RefundFields.vue'
 import { longestFirst } from './leadTime'
 
-const { original, isCopy, newId } = defineProps<{ original?: Entity<'rule-sets'>; isCopy: boolean; newId: number; festivals: string[] }>()
+interface Option {
+  value: string
+  text: string
+}
+
+// `product` is the one that a new set is for.
+const { original, isCopy, newId, products, product } = defineProps<{ original?: Entity<'rule-sets'>; isCopy: boolean; newId: number; festivals: string[]; products: Option[]; product?: Option }>()
 defineEmits<{ reload: [] }>()
 
 const { t } = useI18n()
@@ -35,7 +42,9 @@ const pricing = usePricing()
 const stored = isCopy ? undefined : original
 const isLocked = stored?.locked === true
 
-const set = reactive<RuleSet>(copyOf(stored ?? { ...original, id: undefined, name: '', valid_from: pricing.today, valid_until: undefined }))
+const set = reactive<RuleSet>(copyOf(stored ?? { products: product && [product.value], ...original, id: undefined, name: product?.text ?? '', valid_from: pricing.today, valid_until: undefined }))
+// A set may name products that have been deleted.
+const productOptions = [...products, ...(set.products ?? []).filter((code) => !products.some(({ value }) => value === code)).map((value) => ({ value, text: value }))]
 const refund = ref<RefundRules>(set.refund ?? { tiers: [{ at_least: '24h', percent: 0 }, { at_least: '0h', percent: 20 }] })
 const change = ref<ChangeRules>(set.change ?? { tiers: [{ percent: 0 }] })
 const allows = reactive({ refund: !original || set.refund !== undefined, change: !original || set.change !== undefined })
@@ -84,6 +93,7 @@ async function submit() {
             <ListInput v-model="set.numbers" path="numbers" :label="$t('c.pricing.numbers')" :hint="$t('c.pricing.patternHint')" />
             <StationList v-model="set.stations" path="stations" :label="$t('c.pricing.rules.stations')" :names="original?.station_names" />
           </div>
+          <CheckGroup v-if="productOptions.length" v-model="set.products" path="products" :label="$t('c.pricing.products.title')" :hint="$t('c.pricing.rules.productsHint')" :options="productOptions" />
           <RowList v-slot="{ row, index }" v-model="set.pairs" :label="$t('c.pricing.rules.pairs')" :add-text="$t('c.pricing.rules.addPair')" :create="() => ({ ends: [] })">
             <StationList v-model="row.ends" class="max-w-md" :path="`pairs[${index}].ends`" :label="$t('c.pricing.rules.ends')" :exactly="2" required />
           </RowList>

@@ -13,7 +13,7 @@ import { useCatalogLoad, useWorkingDraft } from '../../catalog/workingDraft'
 import EntitySection from '../EntitySection.vue'
 import PricingPage from '../PricingPage.vue'
 import RowActions from '../RowActions.vue'
-import { providePricing } from '../context'
+import { nameOf, providePricing } from '../context'
 import { useConditionText } from '../useConditionText'
 import FeeBands from './FeeBands.vue'
 import FestivalDialog from './FestivalDialog.vue'
@@ -27,13 +27,15 @@ const draft = useWorkingDraft()
 const pricing = providePricing()
 const conditions = useConditionText(pricing.className)
 const sets = useCatalogLoad(async (signal) => (await draft.all('rule-sets', {}, signal)).sort((a, b) => (a.position ?? 0) - (b.position ?? 0)))
+const products = useCatalogLoad((signal) => draft.all('products', {}, signal))
 const editor = (query: Record<string, string>) => ({ path: '/catalog/rules/editor', query })
 const status = (set: Row) => statusOf(set, sets.data ?? [], pricing.today)
 
 function appliesTo(set: Row) {
   const names = (codes: string[] = []) => codes.map((code) => set.station_names?.[code] ?? code)
   const pairs = (set.pairs ?? []).map(({ ends }) => names(ends).join(' ↔ '))
-  return conditions.join([...conditions.ofService(set), conditions.list('stations', names(set.stations)), ...pairs, conditions.period(set.valid_from, set.valid_until)])
+  const productNames = set.products?.map((key) => nameOf(products.data?.find((each) => each.key === key) ?? { key }))
+  return conditions.join([productNames?.join(', '), ...conditions.ofService(set), conditions.list('stations', names(set.stations)), ...pairs, conditions.period(set.valid_from, set.valid_until)])
 }
 
 const columns = computed((): Column<Row>[] => [

@@ -2,7 +2,7 @@ import type { RuleSet } from '../types'
 
 export type RuleStatus = 'current' | 'upcoming' | 'replaced' | 'ended'
 
-const conditionsOf = ({ kinds = [], numbers = [], stations = [], pairs = [], channel = '' }: RuleSet) => JSON.stringify([kinds, numbers, stations, pairs, channel])
+const conditionsOf = ({ kinds = [], numbers = [], stations = [], pairs = [], channel = '', products = [] }: RuleSet) => JSON.stringify([kinds, numbers, stations, pairs, channel, products])
 const covers = (set: RuleSet, day: string) => set.valid_from <= day && day <= (set.valid_until ?? day)
 
 // The first set that fits a sale applies, so a set is replaced by an earlier one with the same conditions.
