@@ -19,7 +19,8 @@ operations:
     route: POST /api/v1/checkins
     summary: Check in a ticket
     description: "Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's
-      last arrival. Such a ticket is not refunded or changed any more."
+      last arrival. Such a ticket is not refunded or changed any more. A pass's barcode checks in its holder's reservation: the one on
+      `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`."
     permission: {zh: 检票, en: Check tickets in, roles: [gate]}
     queuePriority: order_read
     parameters: [IdempotencyKey]
@@ -45,6 +46,7 @@ schemas:
         maxLength: 64
         x-max-bytes: 64
       seen_at: {type: string, format: date-time, description: "When the gate saw the ticket, if it could not tell at once."}
+      ticket_id: {type: string, maxLength: 64, x-max-bytes: 64, description: "Only with a pass: the reservation that the gate admitted offline."}
 
   BoardingTicket:
     type: object
@@ -53,7 +55,7 @@ schemas:
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
       passenger_type:
         type: string
-        description: Reduced tickets are looked at with a document.
+        description: Its code. Reduced tickets are looked at with a document.
       departure_id: {type: string, description: Which run.}
       service: {type: string, description: Train number as shown.}
       from: {$ref: StationRef}
@@ -79,9 +81,12 @@ schemas:
         description: "Present on a test ticket: one that was paid through the sandbox, or changed from such a ticket."
       checked_in: {type: boolean, description: The ticket has been checked in.}
       passenger_type_name: {$ref: ProductName, description: "If the operator has defined the type."}
+      proof: {type: string, description: "What that type must carry, in Chinese. Absent like `proof_en` if the operator names nothing."}
+      proof_en: {type: string, description: In English.}
       product: {$ref: ProductName, description: Absent for the standard fare.}
       extras: {type: array, items: {$ref: ProductName}, description: "One for each unit, if there are any."}
       pass_id: {type: string, description: The pass that reserved it. Its barcode opens the gate as the ticket's does.}
+      pass_name: {$ref: ProductName, description: With `pass_id`.}
 
   Boarding:
     type: object

@@ -91,6 +91,79 @@ operations:
         content: {application/pdf: {schema: {type: string, format: binary}}}
     errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
 
+  getPass:
+    route: GET /api/v1/orders/{id}/pass
+    tag: order
+    summary: Get the text of a pass's signed barcode
+    description: Refused with `unknown_ticket` unless the order is a pass that is paid for and not refunded.
+    access: guest
+    permission: {zh: 查看通票条码内容, en: Get a pass's barcode as text, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    responses:
+      200: {description: The barcode., schema: PassBarcode}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getPassQr:
+    route: GET /api/v1/orders/{id}/pass/qr.svg
+    tag: order
+    summary: Get a pass's signed barcode as a QR code
+    access: guest
+    permission: {zh: 查看通票二维码, en: View a pass's QR code, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    responses:
+      200:
+        description: "What a gate reads, see docs/reference/barcode-format.md: the pass's id, and nothing about its holder."
+        content: {image/svg+xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getPassAztec:
+    route: GET /api/v1/orders/{id}/pass/aztec.svg
+    tag: order
+    summary: Get a pass's signed barcode as an Aztec code
+    access: guest
+    permission: {zh: 查看通票条码, en: View a pass's barcode, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    responses:
+      200:
+        description: "What a gate reads, see docs/reference/barcode-format.md: the pass's id, and nothing about its holder."
+        content: {image/svg+xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getPassPdf:
+    route: GET /api/v1/orders/{id}/pass.pdf
+    tag: order
+    summary: Download a pass as a PDF
+    access: guest
+    permission: {zh: 下载通票, en: Print a pass, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - {name: lang, in: query, required: false, description: Language of the page., schema: {type: string, enum: [zh, en], default: zh}}
+    responses:
+      200:
+        description: A4, with its barcode.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
+  getVoucherPdf:
+    route: GET /api/v1/orders/{id}/voucher.pdf
+    tag: order
+    summary: Download a gift card, or an order's refund credit, as a PDF
+    access: guest
+    permission: {zh: 下载礼品卡或代金券, en: Print a voucher, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - {name: lang, in: query, required: false, description: Language of the page., schema: {type: string, enum: [zh, en], default: zh}}
+    responses:
+      200:
+        description: A4, with the secret code.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
   getJourneyCalendar:
     route: GET /api/v1/orders/{id}/journey.ics
     tag: order
@@ -191,6 +264,13 @@ schemas:
             public_key:
               type: string
               description: "In base64url: the 32 bytes of Ed25519, SubjectPublicKeyInfo in DER of ES256."
+
+  PassBarcode:
+    type: object
+    required: [pass_id, barcode]
+    properties:
+      pass_id: {type: string, description: The order that bought it.}
+      barcode: {type: string, description: "`CP1...`, see docs/reference/barcode-format.md."}
 
   InvoiceBuyer:
     type: object

@@ -96,6 +96,7 @@ schemas:
           properties:
             from: {type: string, format: date}
             permille: {type: integer}
+            products: {type: array, items: {type: string}, description: "Codes of the fares, extras and passes that it is for. Absent: the general rate."}
         description: Tax rates.
       - {type: "null"}
 

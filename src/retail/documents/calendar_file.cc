@@ -47,7 +47,8 @@ void line(std::string& out, std::string_view name, std::string_view value) {
 std::string seats_and_changes(calendar_event const& leg) {
   auto out = std::string{};
   for (auto const& t : leg.tickets) {
-    out += fmt::format("{}: {} · {}\n", t.passenger, t.place_class, t.place);
+    out += fmt::format("{}: {} · {}{}{}\n", t.passenger, t.place_class, t.place,
+                       t.summary.empty() ? "" : " · ", t.summary);
   }
   for (auto const& change : leg.tickets.front().changes) {
     out += change + '\n';

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "retail/documents/card_pdf.h"
 #include "retail/documents/slip_layout.h"
 #include "retail/documents/ticket_pdf.h"
 
@@ -57,12 +58,16 @@ void add_roll_ticket(slip_layout& slip,
     slip.add_pair("", t.document);
   }
   slip.add_pair(l.price, t.passenger_kind + "  " + t.price);
+  for (auto const& detail : t.details) {
+    slip.add_text(detail, 9, true);
+  }
   slip.add_pair(l.reference, order.reference, 11, true);
   slip.add_barcode(t.barcode);
   slip.add_centered(t.number, 7);
   if (t.is_test) {
     slip.add_centered(l.test, 10, true);
   }
+  slip.add_centered(t.proof, 7.5);
   if (!t.document.empty()) {
     slip.add_centered(l.note, 7.5);
   }
@@ -102,7 +107,12 @@ std::string counter_pdf(paper_order const& order,
   auto const& labels = ticket_labels_in(language);
   return pdf_drawn(labels.title, [&](page_pen& pen) {
     auto y = 0.0;
-    if (paper == paper_size::roll) {
+    if (order.card) {
+      auto slip = slip_layout{pen, paper};
+      add_card(slip, *order.card, order, language);
+      slip.draw();
+      y = kPageHeight;  // a gift card is given away without its receipt
+    } else if (paper == paper_size::roll) {
       for (auto const& ticket : order.tickets) {
         if (&ticket != &order.tickets.front()) {
           pen.next_page();
@@ -122,7 +132,7 @@ std::string counter_pdf(paper_order const& order,
     auto slip = slip_layout{pen, paper};
     add_receipt(slip, order, receipt, language);
     y += kReceiptGap;
-    if (!order.tickets.empty() &&
+    if ((order.card || !order.tickets.empty()) &&
         (paper == paper_size::roll || y + slip.height() > kReceiptBottom)) {
       pen.next_page();
       y = 0;

@@ -98,10 +98,40 @@ void draw_sum(page_pen& p, double y, char const* name, std::string const& amount
   draw_amount(p, kRight, y, amount, bold);
 }
 
+std::string rate_text(std::int32_t permille) {
+  return fmt::format("{}.{} %", permille / 10, permille % 10);
+}
+
+void draw_sums(page_pen& p, paper_invoice const& i, double y) {
+  constexpr auto kSumHeight = 18.0;
+  auto const rates = i.subtotals();
+  if (y + kSumHeight * static_cast<double>(rates.size()) > kPageHeight - 80) {
+    p.next_page();
+    y = draw_head(p, i);
+  }
+  p.line(kLeft, y + 2, kRight - kLeft);
+  y += 12;
+  draw_sum(p, y, "不含税合计 Net", amount_text(i.net(), i.money), false);
+  for (auto const& each : rates) {
+    y += kSumHeight;
+    auto const base = rates.size() > 1 ? " × " + amount_text(each.net, i.money) : "";
+    auto const name = "税额 Tax " + rate_text(each.permille) + base;
+    if (i.is_taxed()) {
+      draw_sum(p, y, name.c_str(), amount_text(each.gross - each.net, i.money), false);
+    } else {
+      draw_sum(p, y, "不征税 Not subject to VAT", "", false);
+    }
+  }
+  draw_sum(p, y + 20, "价税合计 Total",
+           fmt::format("{} {}", i.money.text(), amount_text(i.gross(), i.money)), true);
+}
+
 void draw(page_pen& p, paper_invoice const& i) {
+  auto const has_several_rates = i.subtotals().size() > 1;
   auto y = draw_head(p, i);
   for (auto const& l : i.lines) {
-    auto const item = p.fit(item_in_reading_order(l.text), {.size = 10}, kItemRoom);
+    auto const text = has_several_rates ? l.text + ", " + rate_text(i.permille_of(l)) : l.text;
+    auto const item = p.fit(item_in_reading_order(text), {.size = 10}, kItemRoom);
     if (y + item.height > kItemsBottom) {
       p.next_page();
       y = draw_head(p, i);
@@ -111,16 +141,7 @@ void draw(page_pen& p, paper_invoice const& i) {
     draw_amount(p, kRight, y, amount_text(l.gross, i.money));
     y += item.height + kItemGap;
   }
-  p.line(kLeft, y + 2, kRight - kLeft);
-  draw_sum(p, y + 12, "不含税合计 Net", amount_text(i.net(), i.money), false);
-  if (i.tax_permille > 0) {
-    auto const rate = fmt::format("税额 Tax {}.{} %", i.tax_permille / 10, i.tax_permille % 10);
-    draw_sum(p, y + 30, rate.c_str(), amount_text(i.gross() - i.net(), i.money), false);
-  } else {
-    draw_sum(p, y + 30, "不征税 Not subject to VAT", "", false);
-  }
-  draw_sum(p, y + 50, "价税合计 Total",
-           fmt::format("{} {}", i.money.text(), amount_text(i.gross(), i.money)), true);
+  draw_sums(p, i, y);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <optional>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -29,22 +30,24 @@ invoice_party read_seller(toml_reader const& reader) {
 
 invoice_terms::rate read_rate(toml_reader const& reader) {
   auto const& in = reader.table();
-  reader.allow_keys({"from", "permille"});
+  reader.allow_keys({"from", "permille", "products"});
   auto const from = in["from"].value<toml::date>();
   auto const permille = in["permille"].value<std::int64_t>();
   if (!from || !permille || *permille < 0 || *permille > kTaxPermilleMax) {
     reader.fail(fmt::format("tax needs a day `from`, and permille from 0 to {}", kTaxPermilleMax));
   }
   return {.from = fmt::format("{:04}-{:02}-{:02}", from->year, from->month, from->day),
-          .permille = static_cast<std::int32_t>(*permille)};
+          .permille = static_cast<std::int32_t>(*permille),
+          .products = reader.texts("products")};
 }
 
 }  // namespace
 
 invoice_terms invoice_terms::parse(std::string_view text, std::string const& name) {
-  auto const file = toml_file{.name = name,
-                              .dialect = {.not_table = "each tax is a table: [[tax]]",
-                                          .not_list = "each tax is a table: [[tax]]"}};
+  auto const file =
+      toml_file{.name = name,
+                .dialect = {.not_table = "each tax is a table: [[tax]]",
+                            .not_list = "{key} must be a list: [[tax]], or product codes"}};
   auto const parsed = file.parse(text);
   auto const whole = toml_reader{file, parsed};
   whole.allow_keys({"seller", "tax"});
@@ -56,7 +59,7 @@ invoice_terms invoice_terms::parse(std::string_view text, std::string const& nam
   for (auto const* const tax : whole.list("tax")) {
     out.taxes.push_back(read_rate(whole.nested(*tax, "tax")));
   }
-  std::ranges::sort(out.taxes, {}, &rate::from);
+  std::ranges::stable_sort(out.taxes, {}, &rate::from);
   return out;
 }
 
@@ -74,12 +77,20 @@ invoice_terms invoice_terms::load(std::filesystem::path const& path) {
   return terms;
 }
 
-std::int32_t invoice_terms::permille_on(std::string_view day) const {
-  auto out = 0;
+std::int32_t invoice_terms::permille_on(std::string_view day, std::string_view product) const {
+  auto general = 0;
+  auto own = std::optional<std::int32_t>{};
   for (auto const& r : taxes) {
-    if (r.from <= day) out = r.permille;
+    if (r.from > day) {
+      continue;
+    }
+    if (r.products.empty()) {
+      general = r.permille;
+    } else if (std::ranges::find(r.products, product) != r.products.end()) {
+      own = r.permille;
+    }
   }
-  return out;
+  return own.value_or(general);
 }
 
 }  // namespace chepiao

@@ -16,6 +16,7 @@ struct invoice_terms {
   struct rate {
     std::string from;  // day, 2026-01-01
     std::int32_t permille = 0;
+    std::vector<std::string> products{};  // codes; none: the general rate
   };
   invoice_party seller;
   std::vector<rate> taxes;  // by day
@@ -24,8 +25,9 @@ struct invoice_terms {
   static invoice_terms parse(std::string_view text, std::string const& name);
   static invoice_terms load(std::filesystem::path const&);
 
-  // Days as texts: 2026-11-23.
-  std::int32_t permille_on(std::string_view day) const;
+  // The rate on a day (2026-11-23) of the fare, extra or pass with this code. Without a code, or
+  // without a rate of its own by then, the general rate.
+  std::int32_t permille_on(std::string_view day, std::string_view product = {}) const;
 };
 
 }  // namespace chepiao

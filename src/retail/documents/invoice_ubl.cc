@@ -1,6 +1,7 @@
 #include "retail/documents/invoice_ubl.h"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -83,11 +84,14 @@ class document {
   std::string out_;
 };
 
-// S: at a rate; O: outside of the tax.
-void write_category(document& out, std::string_view name, std::int32_t permille, bool why) {
+// S: at a rate; Z: at a rate of 0; O: outside of the tax, which must be the whole invoice
+// (BR-O-11).
+void write_category(
+    document& out, std::string_view name, paper_invoice const& i, std::int32_t permille, bool why) {
   out.group(name, [&] {
-    out.text("ID", permille > 0 ? "S" : "O");
-    if (permille > 0) {
+    auto const is_taxed = i.is_taxed();
+    out.text("ID", permille > 0 ? "S" : is_taxed ? "Z" : "O");
+    if (is_taxed) {
       out.text("Percent", fmt::format("{}.{}", permille / 10, permille % 10));
     } else if (why) {
       out.text("TaxExemptionReason", "Not subject to VAT");
@@ -99,7 +103,7 @@ void write_category(document& out, std::string_view name, std::int32_t permille,
 // The tax scheme under which a party's number is written, or "" to leave it out. An invoice outside
 // the scope of VAT must not carry VAT identifiers (BR-O-02).
 std::string_view seller_scheme(paper_invoice const& i) {
-  if (i.tax_permille == 0 || i.seller.tax_number.empty()) {
+  if (!i.is_taxed() || i.seller.tax_number.empty()) {
     return "";
   }
   return is_vat_identifier(i.seller.tax_number) ? "VAT" : "TAX";  // BT-31, BT-32
@@ -107,7 +111,7 @@ std::string_view seller_scheme(paper_invoice const& i) {
 
 // A buyer has a VAT identifier (BT-48), but no counterpart to the seller's tax registration.
 std::string_view buyer_scheme(paper_invoice const& i) {
-  return i.tax_permille > 0 && is_vat_identifier(i.buyer.tax_number) ? "VAT" : "";
+  return i.is_taxed() && is_vat_identifier(i.buyer.tax_number) ? "VAT" : "";
 }
 
 void write_party(document& out,
@@ -148,15 +152,22 @@ std::string exact_totals(paper_invoice const& i) {
 }
 
 void write_totals(document& out, paper_invoice const& i) {
-  auto const net = out.rounded(i.net());
-  auto const gross = out.rounded(i.gross());
+  auto const rates = i.subtotals();
+  auto net = std::int64_t{0};
+  auto gross = std::int64_t{0};
+  for (auto const& each : rates) {
+    net += out.rounded(each.net);
+    gross += out.rounded(each.gross);
+  }
   out.group("TaxTotal", [&] {
     out.amount("TaxAmount", gross - net);
-    out.group("TaxSubtotal", [&] {
-      out.amount("TaxableAmount", net);
-      out.amount("TaxAmount", gross - net);
-      write_category(out, "TaxCategory", i.tax_permille, true);
-    });
+    for (auto const& each : rates) {
+      out.group("TaxSubtotal", [&] {
+        out.amount("TaxableAmount", out.rounded(each.net));
+        out.amount("TaxAmount", out.rounded(each.gross) - out.rounded(each.net));
+        write_category(out, "TaxCategory", i, each.permille, true);
+      });
+    }
   });
   out.group("LegalMonetaryTotal", [&] {
     out.amount("LineExtensionAmount", net);
@@ -176,7 +187,7 @@ void write_line(document& out, paper_invoice const& i, std::size_t index, std::i
     out.amount("LineExtensionAmount", net);
     out.group("Item", [&] {
       out.text("Name", l.text);
-      write_category(out, "ClassifiedTaxCategory", i.tax_permille, false);
+      write_category(out, "ClassifiedTaxCategory", i, i.permille_of(l), false);
     });
     out.group("Price", [&] { out.unit_price(l.net); });
   });
@@ -192,7 +203,9 @@ std::string ubl_of(paper_invoice const& i) {
   out.text("IssueDate", i.date);                                   // BT-2
   out.text(is_invoice ? "InvoiceTypeCode" : "CreditNoteTypeCode",  // BT-3
            is_invoice ? "380" : "381");
-  if (!out.is_exact(i.net()) || !out.is_exact(i.gross())) {
+  if (std::ranges::any_of(i.subtotals(), [&](tax_subtotal const& each) {
+        return !out.is_exact(each.net) || !out.is_exact(each.gross);
+      })) {
     out.text("Note", exact_totals(i));  // BT-22
   }
   out.text("DocumentCurrencyCode", i.money.text());  // BT-5
@@ -210,9 +223,10 @@ std::string ubl_of(paper_invoice const& i) {
   write_party(out, "AccountingSupplierParty", i.seller, seller_scheme(i));
   write_party(out, "AccountingCustomerParty", i.buyer, buyer_scheme(i));
   write_totals(out, i);
-  // Rounding the running sum makes the lines add up to the total (BR-CO-10).
-  auto sum = minor_units{};
+  // Rounding each rate's running sum makes the lines add up to its total (BR-CO-10, BR-S-08).
+  auto sums = std::map<std::int32_t, minor_units>{};
   for (auto index = std::size_t{0}; index < i.lines.size(); ++index) {
+    auto& sum = sums[i.permille_of(i.lines[index])];
     auto const before = out.rounded(sum);
     sum += i.lines[index].net;
     write_line(out, i, index, out.rounded(sum) - before);

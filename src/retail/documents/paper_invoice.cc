@@ -1,6 +1,7 @@
 #include "retail/documents/paper_invoice.h"
 
 #include <algorithm>
+#include <map>
 
 #include "platform/base/bytes.h"
 
@@ -46,13 +47,29 @@ minor_units paper_invoice::net() const {
   return sum;
 }
 
+bool paper_invoice::is_taxed() const {
+  return tax_permille > 0 ||
+         std::ranges::any_of(lines, [this](invoice_line const& l) { return permille_of(l) > 0; });
+}
+
+std::vector<tax_subtotal> paper_invoice::subtotals() const {
+  auto out = std::vector<tax_subtotal>{};
+  for (auto const& l : lines) {
+    auto const known = std::ranges::find(out, permille_of(l), &tax_subtotal::permille);
+    auto& sum = known != out.end() ? *known : out.emplace_back(tax_subtotal{permille_of(l)});
+    sum.gross += l.gross;
+    sum.net += l.net;
+  }
+  return out;
+}
+
 void take_tax_out(paper_invoice& of) {
-  auto gross = minor_units{};
-  auto net = minor_units{};
+  auto sums = std::map<std::int32_t, tax_subtotal>{};
   for (auto& l : of.lines) {
-    gross += l.gross;
-    l.net = without_tax(gross, of.tax_permille) - net;
-    net += l.net;
+    auto& sum = sums[of.permille_of(l)];
+    sum.gross += l.gross;
+    l.net = without_tax(sum.gross, of.permille_of(l)) - sum.net;
+    sum.net += l.net;
   }
 }
 
@@ -73,8 +90,17 @@ std::vector<std::byte> to_bytes(paper_invoice const& i) {
     out.put(l.gross);
     out.put(l.net);
   }
-  if (!i.reference.empty()) {
+  auto const has_own_rates = std::ranges::any_of(
+      i.lines, [](invoice_line const& l) { return l.own_permille.has_value(); });
+  if (!i.reference.empty() || has_own_rates) {
     out.put_text(i.reference);
+  }
+  for (auto index = std::uint32_t{0}; index < i.lines.size(); ++index) {
+    if (auto const& l = i.lines[index]; l.own_permille) {
+      out.put(index);
+      out.put(*l.own_permille);
+      out.put_text(l.product);
+    }
   }
   return out.take();
 }
@@ -105,6 +131,14 @@ paper_invoice invoice_in(std::span<std::byte const> bytes) {
   }
   if (!in.at_end()) {
     out.reference = in.get_text();
+  }
+  while (!in.at_end()) {
+    auto const index = in.get<std::uint32_t>();
+    if (index >= out.lines.size()) {
+      throw corrupt_bytes{"an invoice with the rate of no line"};
+    }
+    out.lines[index].own_permille = in.get<std::int32_t>();
+    out.lines[index].product = in.get_text();
   }
   return out;
 }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -22,7 +23,16 @@ struct invoice_line {
   std::string text = {};
   minor_units gross{};  // with tax, as it was paid
   minor_units net{};    // without
+  std::optional<std::int32_t> own_permille = {};  // in place of the invoice's rate
+  std::string product = {};                       // whose rate that is
   friend bool operator==(invoice_line const&, invoice_line const&) = default;
+};
+
+// The lines of an invoice that have one rate.
+struct tax_subtotal {
+  std::int32_t permille = 0;
+  minor_units gross{};
+  minor_units net{};
 };
 
 // An invoice, or the credit note that takes a part of one back; its amounts are positive, too.
@@ -37,17 +47,22 @@ struct paper_invoice {
   invoice_party seller = {};
   invoice_party buyer = {};
   currency money = {};
-  std::int32_t tax_permille = 0;  // contained in what was paid; 0: not taxed
+  std::int32_t tax_permille = 0;  // the general rate, contained in what was paid
   std::vector<invoice_line> lines = {};
   std::string reference = {};  // of the booking; empty on invoices of earlier releases
 
   minor_units gross() const;
   minor_units net() const;
+  std::int32_t permille_of(invoice_line const& l) const {
+    return l.own_permille.value_or(tax_permille);
+  }
+  bool is_taxed() const;
+  std::vector<tax_subtotal> subtotals() const;  // in the order of their first lines
   friend bool operator==(paper_invoice const&, paper_invoice const&) = default;
 };
 
-// Sets what each line is without tax. The whole is rounded once, half up, and the lines add up to
-// it.
+// Sets what each line is without tax. The sum of each rate is rounded once, half up, and its lines
+// add up to it.
 void take_tax_out(paper_invoice&);
 
 // All but the number, which is given when it is kept. invoice_in() throws corrupt_bytes.

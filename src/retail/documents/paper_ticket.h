@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "platform/base/instant.h"
@@ -34,6 +36,21 @@ struct paper_ticket {
   instant arrives_at{};
   std::vector<std::string> changes = {};  // since the sale, a sentence each; at most three
   bool is_test = false;                   // no money was paid for it
+  // The fare or pass, and the extras and discounts that the price includes, with their amounts.
+  std::vector<std::string> details = {};
+  std::string proof = {};    // a sentence on what the passenger's type must carry
+  std::string summary = {};  // the type, fare and extras; empty for a ticket without an offer
+};
+
+// A pass or a voucher as it is printed.
+struct paper_card {
+  std::string title;  // "Pass"
+  std::string name;   // of the product
+  std::vector<std::pair<std::string, std::string>> rows = {};  // labels and values
+  std::string barcode = {};                                    // of a pass
+  std::string code = {};                                       // of a voucher
+  std::string note = {};                                       // how it is used
+  bool is_test = false;
 };
 
 struct paper_order {
@@ -41,6 +58,7 @@ struct paper_order {
   std::string operator_name;
   std::vector<paper_ticket> tickets;  // those that can be used
   std::string reference = {};         // the booking's
+  std::optional<paper_card> card = {};  // printed in place of tickets
 };
 
 }  // namespace chepiao

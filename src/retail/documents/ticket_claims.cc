@@ -9,6 +9,8 @@ namespace chepiao {
 namespace {
 
 constexpr auto kTextBytesMax = std::size_t{63};
+constexpr auto kPassMark = std::uint8_t{255};  // where a ticket has its index
+constexpr auto kPassBytes = std::size_t{17};
 
 void put_short(byte_writer& out, std::string_view text) {
   auto const kept = utf8_prefix(text, kTextBytesMax);
@@ -64,6 +66,22 @@ ticket_claims claims_in(std::span<std::byte const> bytes) {
     throw corrupt_bytes{"ticket: more than a ticket says"};
   }
   return out;
+}
+
+std::vector<std::byte> pass_bytes(order_id pass) {
+  auto out = byte_writer{};
+  out.put(pass.high);
+  out.put(pass.low);
+  out.put(kPassMark);
+  return out.take();
+}
+
+std::optional<order_id> pass_in(std::span<std::byte const> bytes) {
+  if (bytes.size() != kPassBytes || bytes.back() != std::byte{kPassMark}) {
+    return std::nullopt;
+  }
+  auto in = byte_reader{bytes};
+  return order_id{.high = in.get<std::uint64_t>(), .low = in.get<std::uint64_t>()};
 }
 
 }  // namespace chepiao

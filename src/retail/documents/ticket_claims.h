@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -30,5 +31,9 @@ struct ticket_claims {
 // The format of docs/reference/barcode-format.md. claims_in() throws corrupt_bytes.
 std::vector<std::byte> to_bytes(ticket_claims const&);
 ticket_claims claims_in(std::span<std::byte const>);
+
+// The barcode of a pass has only its id. pass_in() gives nothing for a ticket's content.
+std::vector<std::byte> pass_bytes(order_id pass);
+std::optional<order_id> pass_in(std::span<std::byte const>);
 
 }  // namespace chepiao

@@ -76,6 +76,9 @@ class ticket_layout {
                  add_field(kSecondColumn, y, l.ticket, t.number, 7.5));
     y += 2;
     constexpr auto kNoteRoom = text_room{kTextRight - kFirstColumn, 26};
+    y = add(kFirstColumn, y, fmt::format("{}", fmt::join(t.details, " · ")),
+            {.size = 10, .bold = true}, {kNoteRoom.width, 46});
+    y = add(kFirstColumn, y, t.proof, {.size = 9}, kNoteRoom);
     if (t.is_test) {
       y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);
     }

@@ -16,6 +16,25 @@ constexpr auto kBarcodeBytesMax = std::size_t{1024};
 
 using evp::octets;
 
+std::optional<std::vector<std::byte>> verified_content(public_ticket_key const& key,
+                                                       std::string_view barcode) {
+  if (!barcode.starts_with(kPrefix) || barcode.size() > kBarcodeBytesMax) {
+    return std::nullopt;
+  }
+  auto const bytes = from_base64url(barcode.substr(kPrefix.size()));
+  if (!bytes || bytes->size() <= kSignatureSize) {
+    return std::nullopt;
+  }
+  auto const said = std::span{*bytes}.first(bytes->size() - kSignatureSize);
+  auto const signature = std::span{*bytes}.last(kSignatureSize);
+  auto const open =
+      evp::key{EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, octets(key), key.size())};
+  if (!evp::verify(open.get(), nullptr, said, signature)) {
+    return std::nullopt;
+  }
+  return std::vector<std::byte>{said.begin(), said.end()};
+}
+
 }  // namespace
 
 struct ticket_seal::key {
@@ -36,7 +55,14 @@ ticket_seal::~ticket_seal() = default;
 ticket_seal::ticket_seal(ticket_seal&&) noexcept = default;
 
 std::string ticket_seal::seal(ticket_claims const& claims) const {
-  auto bytes = to_bytes(claims);
+  return signed_text(to_bytes(claims));
+}
+
+std::string ticket_seal::seal_pass(order_id pass) const {
+  return signed_text(pass_bytes(pass));
+}
+
+std::string ticket_seal::signed_text(std::vector<std::byte> bytes) const {
   auto const signature = evp::sign(key_->secret.get(), nullptr, bytes);
   if (!signature) {
     throw std::runtime_error{"OpenSSL cannot sign tickets"};
@@ -46,25 +72,17 @@ std::string ticket_seal::seal(ticket_claims const& claims) const {
 }
 
 std::optional<ticket_claims> open_seal(public_ticket_key const& key, std::string_view barcode) {
-  if (!barcode.starts_with(kPrefix) || barcode.size() > kBarcodeBytesMax) {
-    return std::nullopt;
-  }
-  auto const bytes = from_base64url(barcode.substr(kPrefix.size()));
-  if (!bytes || bytes->size() <= kSignatureSize) {
-    return std::nullopt;
-  }
-  auto const said = std::span{*bytes}.first(bytes->size() - kSignatureSize);
-  auto const signature = std::span{*bytes}.last(kSignatureSize);
-  auto const open =
-      evp::key{EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, octets(key), key.size())};
-  if (!evp::verify(open.get(), nullptr, said, signature)) {
-    return std::nullopt;
-  }
+  auto const content = verified_content(key, barcode);
   try {
-    return claims_in(said);
-  } catch (corrupt_bytes const&) {  // signed by a later release
+    return content ? std::optional{claims_in(*content)} : std::nullopt;
+  } catch (corrupt_bytes const&) {  // a pass, or signed by a later release
     return std::nullopt;
   }
+}
+
+std::optional<order_id> open_pass_seal(public_ticket_key const& key, std::string_view barcode) {
+  auto const content = verified_content(key, barcode);
+  return content ? pass_in(*content) : std::nullopt;
 }
 
 }  // namespace chepiao

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "platform/base/ids.h"
 #include "retail/documents/ticket_claims.h"
@@ -25,9 +26,12 @@ class ticket_seal {
 
   // The text of the barcode: "CP1" and the signed bytes in base64url.
   std::string seal(ticket_claims const&) const;
+  std::string seal_pass(order_id) const;
   public_ticket_key const& public_key() const { return public_key_; }
 
  private:
+  std::string signed_text(std::vector<std::byte>) const;
+
   struct key;
   std::unique_ptr<key> key_;
   public_ticket_key public_key_{};
@@ -36,5 +40,7 @@ class ticket_seal {
 // What a barcode says, if it was sealed with the private half of this key; nothing for anything
 // else.
 std::optional<ticket_claims> open_seal(public_ticket_key const&, std::string_view barcode);
+// Likewise for the barcode of a pass.
+std::optional<order_id> open_pass_seal(public_ticket_key const&, std::string_view barcode);
 
 }  // namespace chepiao

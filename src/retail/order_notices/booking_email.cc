@@ -47,19 +47,27 @@ bool brings_tickets(order_news const& news) {
          news.kind == letter_kind::seats_found || news.kind == letter_kind::schedule_changed;
 }
 
-outbound::email_content compose(draft email, std::string const& link) {
+outbound::email_content compose(draft email, booking_link const& link) {
   add_news(email);
+  add_card(email);
   auto const must_choose = add_options(email);
   email.content.blocks.push_back(
       {.style = block_style::button,
        .text = email.update.news.front().job ? email.say("立即支付", "Pay now")
                : must_choose                 ? email.say("选择处理方式", "Choose what to do")
                                              : email.say("查看订单", "View your booking"),
-       .detail = link});
+       .detail = link.address});
   add_void_tickets(email);
   add_itinerary(email);
   add_amounts(email);
-  if (std::ranges::any_of(email.update.news, brings_tickets)) {
+  if (email.update.first_order().card) {
+    if (link.has_token) {
+      email.add(email.say("持有上方链接即可查看或退掉该订单，请勿转发。",
+                          "Anyone who has the link above can view or refund this booking, so keep "
+                          "it private."),
+                block_style::note);
+    }
+  } else if (std::ranges::any_of(email.update.news, brings_tickets)) {
     email.add(
         email.say("购票时填写了身份证件的，请携带该证件原件乘车。",
                   "If you entered an ID document when you booked, please bring it with you."));
@@ -85,14 +93,18 @@ outbound::letter booking_email(booking_update const& update,
       .kind = update.kind(),
       .facts = {{"order", to_text(order.order)}, {"reference", to_text(reference_of(booking))}},
       .deadline = order.expires_at,
-      .content = booking_mail::compose({update, schedule, buyers, to.speaks}, link.address)};
-  if (link.has_token) {
+      .content = booking_mail::compose({update, schedule, buyers, to.speaks}, link)};
+  if (link.has_token && !order.card) {  // its note speaks of a journey
     out.facts[outbound::kOrderLinkFact] = link.address;
   }
   if (order.is_test) {
     out.facts[outbound::kTestFact] = "true";
   }
-  auto const has_tickets = std::ranges::any_of(update.news, booking_mail::brings_tickets);
+  // The PDF of a gift card has its code.
+  auto const is_secret =
+      order.card && order.card->terms.kind == product_kind::gift_card && !buyers.voucher_code;
+  auto const has_tickets =
+      !is_secret && std::ranges::any_of(update.news, booking_mail::brings_tickets);
   if (has_tickets) {
     out.facts[outbound::kWithTicketsFact] = "true";
   }

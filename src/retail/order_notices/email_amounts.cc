@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "retail/order_notices/email_draft.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::booking_mail {
 namespace {
@@ -15,34 +16,79 @@ minor_units minus(minor_units amount) {
   return minor_units{} - amount;
 }
 
-// The tickets' prices are net of the discount.
+void add_to_row(amount_rows& rows, std::string const& label, minor_units amount) {
+  auto const known = std::ranges::find(rows, label, &amount_rows::value_type::first);
+  (known != rows.end() ? *known : rows.emplace_back(label, minor_units{})).second += amount;
+}
+
+// The tickets' prices include their extras, and are net of discounts.
 amount_rows price_rows(draft const& d, order_view const& order) {
-  auto const label = order.replaces ? d.say("新车票", "New tickets") : d.say("票价", "Tickets");
-  if (!order.promo) {
-    return {{label, order.total}};
+  if (order.card) {
+    return {{d.words().name(order.card->terms.name), order.total}};
   }
-  return {{label, order.total + order.promo->discount},
-          {d.say("优惠码 {}", "Promo code {}", order.promo->code), minus(order.promo->discount)}};
+  auto out = amount_rows{};
+  auto discounts = amount_rows{};
+  for (auto const& ticket : order.tickets) {
+    for (auto const& unit : ticket.offer->extras) {
+      add_to_row(out, d.words().name(unit.name), unit.price);
+    }
+    for (auto const& each : ticket.offer->discounts) {
+      if (each.amount > minor_units{}) {
+        add_to_row(discounts, std::string{d.words().discount(each.kind)}, minus(each.amount));
+      }
+    }
+  }
+  out.insert(out.end(), discounts.begin(), discounts.end());
+  if (order.promo) {
+    out.emplace_back(d.say("优惠码 {}", "Promo code {}", order.promo->code),
+                     minus(order.promo->discount));
+  }
+  auto fares = order.total;
+  for (auto const& [label, amount] : out) {
+    fares = fares - amount;
+  }
+  out.emplace(out.begin(),
+              order.replaces ? d.say("新车票", "New tickets") : d.say("票价", "Tickets"), fares);
+  return out;
+}
+
+void add_change_rows(draft const& d, exchange_view const& change, amount_rows& out) {
+  if (!change.keeps_places) {
+    out.emplace_back(d.say("改签费", "Change fee"), change.fee);
+  } else if (change.fee > minor_units{}) {
+    out.emplace_back(d.say("取消附加服务的手续费", "Fee for removed extras"), change.fee);
+  }
+  out.emplace_back(d.say("原车票抵扣", "Credit for old tickets"), minus(change.credit));
 }
 
 amount_rows sale_rows(draft const& d, order_news const& news) {
   auto const& order = d.update.order(news.order);
+  auto const by_voucher = order.vouchers.redeemed;
   auto out = price_rows(d, order);
   auto paid = order.total;
+  auto label = order.card ? d.say("实付", "Total paid") : d.say("实付票款", "Total paid");
   if (order.replaces) {
-    out.emplace_back(d.say("改签费", "Change fee"), order.replaces->fee);
-    out.emplace_back(d.say("原车票抵扣", "Credit for old tickets"), minus(order.replaces->credit));
+    add_change_rows(d, *order.replaces, out);
     paid += order.replaces->fee - order.replaces->credit;
+    label = d.say("补付", "Extra paid");
   } else if (order.waits_for) {
-    out.emplace_back(d.say("已付预付款", "Deposit paid"), minus(order.waits_for->deposit));
+    out.emplace_back(by_voucher == minor_units{}
+                         ? d.say("已付预付款", "Deposit paid")
+                         : d.say("已付预付款（含代金券 {}）", "Deposit paid, {} of it by voucher",
+                                 d.money(by_voucher)),
+                     minus(order.waits_for->deposit));
     paid = {};
+    label = d.say("补付", "Extra paid");
+  }
+  if (by_voucher > minor_units{} && !order.waits_for) {
+    out.emplace_back(d.say("代金券支付", "Paid by voucher"), minus(by_voucher));
+    paid = paid - by_voucher;
+    label = d.say("其余实付", "Rest paid");
   }
   if (news.amount > minor_units{}) {
     out.emplace_back(d.say("退款", "Refund"), news.amount);
   } else {
-    out.emplace_back(order.replaces || order.waits_for ? d.say("补付", "Extra paid")
-                                                       : d.say("实付票款", "Total paid"),
-                     paid);
+    out.emplace_back(label, paid);
   }
   return out;
 }
@@ -50,15 +96,30 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
 amount_rows refund_rows(draft const& d) {
   auto amount = minor_units{};
   auto fee = minor_units{};
+  auto reclaimed = minor_units{};
   for (auto const& news : d.update.news) {
     if (news.is_refund()) {
       amount += news.amount;
       fee += news.fee;
+      reclaimed += news.reclaimed;
     }
   }
-  return {{d.say("所退车票", "Refunded tickets"), amount + fee},
-          {d.say("退票费", "Refund fee"), minus(fee)},
-          {d.say("退款", "Refund"), amount}};
+  auto out = amount_rows{{d.say("所退车票", "Refunded tickets"), amount + fee}};
+  if (auto const& order = d.update.first_order(); order.card) {
+    out = price_rows(d, order);
+    if (auto const used = order.total - amount - fee; used > minor_units{}) {
+      out.emplace_back(d.say("已使用部分", "Already used"), minus(used));
+    }
+  }
+  out.emplace_back(d.say("退票费", "Refund fee"), minus(fee - reclaimed));
+  if (reclaimed > minor_units{}) {
+    out.emplace_back(d.say("其余车票不再享有的优惠", "Discount that your other tickets lose"),
+                     minus(reclaimed));
+  }
+  out.emplace_back(credited_by(d.update) == minor_units{} ? d.say("退款", "Refund")
+                                                          : d.say("存入代金券", "Credit"),
+                   amount);
+  return out;
 }
 
 // Empty if nothing was ever paid.
@@ -90,17 +151,8 @@ amount_rows booking_rows(draft const& d) {
   return out;
 }
 
-}  // namespace
-
-minor_units returned_by(booking_update const& update) {
-  auto out = minor_units{};
-  for (auto const& news : update.news) {
-    out += news.amount;
-  }
-  return out;
-}
-
-std::string refund_route(draft const& d) {
+// For what was not paid with vouchers.
+std::string payment_refund_route(draft const& d) {
   auto methods = std::set<payment_method>{};
   for (auto const& line : d.update.money) {
     // A late payment goes back through its provider, however the booking was paid.
@@ -108,6 +160,7 @@ std::string refund_route(draft const& d) {
       methods.insert(line.method);
     }
   }
+  methods.erase(payment_method::voucher);
   if (!methods.contains(payment_method::counter)) {
     return methods == std::set{payment_method::balance}
                ? d.say("退款将退至您的账户余额。", "Refunds go to your account balance.")
@@ -120,6 +173,50 @@ std::string refund_route(draft const& d) {
          (methods.size() > 1
               ? d.say("在线支付的部分将原路退回。", " Money paid online goes back the way it came.")
               : "");
+}
+
+}  // namespace
+
+minor_units returned_by(booking_update const& update) {
+  auto out = minor_units{};
+  for (auto const& news : update.news) {
+    out += news.amount;
+  }
+  return out;
+}
+
+minor_units credited_by(booking_update const& update) {
+  auto out = minor_units{};
+  for (auto const& news : update.news) {
+    out += news.credit == voucher_id{} ? minor_units{} : news.amount;
+  }
+  return out;
+}
+
+std::string refund_route(draft const& d) {
+  auto paid = minor_units{};
+  auto by_voucher = minor_units{};
+  for (auto const& order : d.update.booking.orders) {
+    if (order.replaces && !was_ticketed(order.status)) {
+      continue;  // its vouchers get their part back when it ends
+    }
+    by_voucher += order.vouchers.redeemed;
+    for (auto const& line : d.update.money) {
+      paid +=
+          line.order == order.order && line.what == money_move::paid ? line.amount : minor_units{};
+    }
+  }
+  if (by_voucher == minor_units{} || d.update.kind() == letter_kind::money_returned) {
+    return payment_refund_route(d);
+  }
+  if (by_voucher >= paid) {
+    return d.say("退款将退回您支付时使用的代金券。",
+                 "Refunds go back to the voucher that you paid with.");
+  }
+  return payment_refund_route(d) +
+         d.say("用代金券支付的部分（{}）只退回该代金券。",
+               " The part that you paid by voucher ({}) can only go back to that voucher.",
+               d.money(by_voucher));
 }
 
 void add_amounts(draft& d) {

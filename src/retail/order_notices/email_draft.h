@@ -10,6 +10,7 @@
 #include "platform/base/order_reference.h"
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
+#include "sales/journeys/offer_text.h"
 
 // The parts of booking_email().
 
@@ -28,6 +29,7 @@ struct draft {
   outbound::email_content content = {};
 
   bool is_chinese() const { return in == outbound::language::zh; }
+  offer_text words() const { return {is_chinese()}; }
   template <typename... Args>
   std::string say(fmt::format_string<Args const&...> zh,
                   fmt::format_string<Args const&...> en,
@@ -53,6 +55,18 @@ struct draft {
   bool has_others_than(std::vector<passenger_id> const&) const;
 };
 
+struct headline {
+  std::string subject;
+  std::string sentence;
+};
+
+// For the sale, copy or refund of a pass or a gift card.
+headline card_headline(draft const&, order_news const&, card_terms const&);
+// The booking's pass or gift card, if it is one.
+void add_card(draft&);
+// The credit that the news has put on vouchers, with their codes.
+void add_credit(draft&);
+
 // The greeting, the subject and what happened.
 void add_news(draft&);
 // What is wrong with each journey, and its remedies. True if the buyer has to choose one.
@@ -64,6 +78,7 @@ void add_void_tickets(draft&);
 void add_amounts(draft&);
 
 minor_units returned_by(booking_update const&);
+minor_units credited_by(booking_update const&);  // the part of that which is credit
 // How money reaches the buyer; a sentence or two.
 std::string refund_route(draft const&);
 

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <string>
 #include <utility>
 #include <vector>
@@ -10,20 +11,6 @@
 
 namespace chepiao::booking_mail {
 namespace {
-
-std::string fare_name(draft const& d, passenger_type type) {
-  switch (type) {
-    case passenger_type::adult:
-      return d.say("成人", "Adult");
-    case passenger_type::child:
-      return d.say("儿童", "Child");
-    case passenger_type::student:
-      return d.say("学生", "Student");
-    case passenger_type::disabled:
-      return d.say("残疾军人", "Disabled veteran");
-  }
-  std::unreachable();
-}
 
 std::string seat_name(draft const& d, held_ticket const& ticket) {
   switch (ticket.place) {
@@ -49,10 +36,13 @@ std::string class_name(draft const& d, place_class_id id) {
 outbound::email_row ticket_row(draft const& d, ticket_id id, leg_facts const& leg) {
   auto const& order = d.update.order(id.order);
   auto const& ticket = order.tickets.at(id.index);
-  auto parts = std::vector<std::string>{
-      seat_name(d, ticket), class_name(d, ticket.place_class),
-      ticket.place == ticket_place::lap ? d.say("婴幼儿", "Infant") : fare_name(d, ticket.type),
-      d.money(ticket.price)};
+  auto parts =
+      std::vector<std::string>{seat_name(d, ticket), class_name(d, ticket.place_class),
+                               ticket.place == ticket_place::lap
+                                   ? d.say("婴幼儿", "Infant")
+                                   : d.words().passenger(ticket.type, ticket.offer->passenger)};
+  std::ranges::move(d.words().products(*ticket.offer), std::back_inserter(parts));
+  parts.push_back(d.money(ticket.price));
   if (auto const& own = order.routes.at(id.index).current(); !is_same_journey(own, leg)) {
     parts.push_back(d.station(own.from) + " – " + d.station(own.to));  // a change of seats
   }
@@ -141,19 +131,22 @@ void add_waitlist(draft& d, waiting_view const& request) {
     }
   }
   for (auto const& each : request.passengers) {
-    card.rows.push_back({d.passenger(each.passenger), fare_name(d, each.type)});
+    auto parts = d.words().products(*each.offer);
+    parts.insert(parts.begin(), d.words().passenger(each.type, each.offer->passenger));
+    card.rows.push_back({d.passenger(each.passenger), fmt::format("{}", fmt::join(parts, " · "))});
   }
   d.content.blocks.push_back(std::move(card));
 }
 
-// Lost tickets are not among them: their legs stay in the itinerary.
+// Lost tickets are not among them: their legs stay in the itinerary. Nor are those that were
+// reissued with other extras, which would read as the loss of that journey.
 ticket_set void_tickets(booking_update const& update) {
   auto out = ticket_set{};
   for (auto const& news : update.news) {
     auto const& change = update.order(news.order).replaces;
-    if (news.kind == letter_kind::order_refunded) {
+    if (news.kind == letter_kind::order_refunded && !update.order(news.order).card) {
       add_to(out, order_tickets{news.order, news.tickets});
-    } else if (news.is_sale() && change) {
+    } else if (news.is_sale() && change && !change->keeps_places) {
       for (auto const& part : change->parts()) {
         add_to(out, part);
       }

@@ -11,18 +11,21 @@
 namespace chepiao::booking_mail {
 namespace {
 
-struct headline {
-  std::string subject;
-  std::string sentence;
-};
-
 headline ticket_headline(draft const& d, order_news const& news) {
   if (news.is_copy) {
     return {
         d.say("您的车票", "Your tickets"),
         d.say("以下是订单 {} 的当前行程。", "Here is booking {} as it stands now.", d.reference())};
   }
-  if (d.update.order(news.order).replaces) {
+  auto const& change = d.update.order(news.order).replaces;
+  if (change && change->keeps_places) {
+    return {d.say("附加服务已变更", "Your extras have changed"),
+            d.say("订单 {} 的附加服务已变更，车次和座位不变。原车票的条码已失效，请使用新车票：",
+                  "The extras in booking {} have changed. Your journey and seats are the same, but "
+                  "the old barcodes no longer work. Please use your new tickets for:",
+                  d.reference())};
+  }
+  if (change) {
     return {d.say("改签成功", "Your new tickets"),
             d.say("订单 {} 已改签，预订号不变。新车票为：",
                   "Booking {} has been changed, and keeps its reference. Your new tickets are for:",
@@ -107,15 +110,43 @@ headline train_headline(draft const& d, order_news const& news) {
   }
 }
 
+bool ends_only_pass_rides(booking_update const& update, order_news const& news) {
+  auto const& tickets = update.order(news.order).tickets;
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    if ((news.tickets >> i & 1U) != 0 && !tickets[i].offer->pass) {
+      return false;
+    }
+  }
+  return true;
+}
+
+headline refund_headline(draft const& d, order_news const& news) {
+  auto const amount = returned_by(d.update);
+  if (amount == minor_units{} && ends_only_pass_rides(d.update, news)) {
+    return {d.say("预订已取消", "Your reservation is cancelled"),
+            d.say("订单 {} 的这些预订已取消，不再占用通票的次数：",
+                  "These reservations in booking {} are cancelled, and no longer count against "
+                  "your pass:",
+                  d.reference())};
+  }
+  return {news.credit == voucher_id{}
+              ? d.say("退票成功，退款 {}", "Your refund of {}", d.money(amount))
+              : d.say("退票成功，{} 已存入代金券", "Your credit of {}", d.money(amount)),
+          d.say("订单 {} 的退票已办理：",
+                "We have processed your refund for booking {}:", d.reference())};
+}
+
 headline headline_for(draft const& d, order_news const& news) {
   auto const reference = d.reference();
+  if (auto const& card = d.update.order(news.order).card;
+      card && (news.kind == letter_kind::order_ticketed || news.is_refund())) {
+    return card_headline(d, news, card->terms);
+  }
   switch (news.kind) {
     case letter_kind::order_ticketed:
       return ticket_headline(d, news);
     case letter_kind::order_refunded:
-      return {d.say("退票成功，退款 {}", "Your refund of {}", d.money(returned_by(d.update))),
-              d.say("订单 {} 的退票已办理：",
-                    "We have processed your refund for booking {}:", reference)};
+      return refund_headline(d, news);
     case letter_kind::seats_found:
       return {
           d.say("候补成功", "Your waitlist booking is confirmed"),
@@ -293,9 +324,10 @@ void add_news(draft& d) {
                 "Please pay {} by {}, or the booking will be cancelled.", d.money(order.due),
                 d.time(named.front().current().from, order.expires_at)));
   }
-  if (auto const amount = returned_by(d.update); amount > minor_units{}) {
+  if (auto const amount = returned_by(d.update) - credited_by(d.update); amount > minor_units{}) {
     d.add(d.say("退款金额为 {}。{}", "Your refund is {}. {}", d.money(amount), refund_route(d)));
   }
+  add_credit(d);
   add_dropped_changes(d);
 }
 

@@ -14,6 +14,9 @@ namespace {
 
 instant last_arrival_in(auto const& order) {
   auto end = order.created_at;
+  if (order.card && order.card->terms.kind == product_kind::pass) {
+    end = order.card->terms.refundable_until;
+  }
   for (auto const& route : order.routes) {
     end = std::max(end, expected_arrival(route));
   }

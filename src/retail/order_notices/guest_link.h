@@ -11,7 +11,7 @@
 
 namespace chepiao {
 
-// When the order's last train arrives; not before the order was made.
+// When the order's last train arrives, or its pass ends; not before the order was made.
 instant journey_end(stored_order const&);
 instant journey_end(stored_booking const&);
 
@@ -23,10 +23,12 @@ struct booking_link {
   bool has_token = false;  // it opens the booking without signing in
 };
 
-// What an email needs from the accounts. Both may read the database.
+// What an email needs from the accounts. It may read the database.
 struct buyer_lookup {
   std::function<std::string(passenger_id)> name;  // empty if it is erased or unreadable
   std::function<booking_link(booking_view const&, std::string const& recipient)> link;
+  // Null for emails that are sent on request, which may go to any address.
+  std::function<std::string(voucher_id)> voucher_code{};
 };
 buyer_lookup buyer_lookup_in(identity const&);
 

@@ -66,7 +66,19 @@ class reader_of_news {
                      .order = e.order,
                      .tickets = ticket_mask(e.tickets),
                      .amount = e.amount,
-                     .fee = e.fee});
+                     .fee = e.fee,
+                     .credit = e.voucher,
+                     .reclaimed = e.reclaimed});
+  }
+  void operator()(card_issued const& e) {
+    news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
+  }
+  void operator()(card_refunded const& e) {
+    news_.push_back({.kind = letter_kind::order_refunded,
+                     .order = e.order,
+                     .amount = e.amount,
+                     .fee = e.fee,
+                     .credit = e.voucher});
   }
   void operator()(order_expired const& e) {
     news_.push_back({.kind = letter_kind::waitlist_ended, .order = e.order});

@@ -25,8 +25,10 @@ struct order_news {
   bool is_disrupted = false;                   // of waitlist_ended: its train is cancelled
   bool is_copy = false;                        // nothing happened: somebody asked for the email
   instant at{};                                // of its record
+  voucher_id credit{};                         // gets `amount`, in place of the buyer's payments
+  minor_units reclaimed{};                     // as in tickets_refunded
 
-  // Whether its order has just got its tickets.
+  // Whether its order has just got its tickets, or its card.
   bool is_sale() const {
     return !is_copy && (kind == outbound::letter_kind::order_ticketed ||
                         kind == outbound::letter_kind::order_moved ||

@@ -13,6 +13,7 @@
 #include "sales/booking/find_stops.h"
 #include "sales/booking/money_views.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/pass_ticket.h"
 #include "sales/engine/state.h"
 
 namespace chepiao {
@@ -139,6 +140,12 @@ std::vector<order_view> engine::find_passes(account_id account) const {
   }
   std::ranges::sort(out, {}, &order_view::created_at);
   return out;
+}
+
+std::optional<ticket_id> engine::find_pass_ticket(order_id pass,
+                                                  std::optional<departure_id> departure,
+                                                  instant at) const {
+  return chepiao::find_pass_ticket(state_->book, state_->rules().schedule, pass, departure, at);
 }
 
 std::vector<promo_code_view> engine::find_promo_codes(

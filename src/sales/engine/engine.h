@@ -94,6 +94,8 @@ class engine {
   minor_units balance(voucher_id) const;  // likewise
   // The account's passes that are paid for, and neither refunded nor closed; oldest first.
   std::vector<order_view> find_passes(account_id) const;
+  // As in sales/booking/pass_ticket.h.
+  std::optional<ticket_id> find_pass_ticket(order_id, std::optional<departure_id>, instant) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.

@@ -295,6 +295,13 @@ void pipeline::find_passes(account_id account, on_passes done) {
   impl_->read({urgency::order_read}, std::move(done),
               [=](engine const& e, instant) { return e.find_passes(account); });
 }
+void pipeline::find_pass_ticket(order_id pass,
+                                std::optional<departure_id> departure,
+                                instant at,
+                                on_pass_ticket done) {
+  impl_->read({urgency::money}, std::move(done),
+              [=](engine const& e, instant) { return e.find_pass_ticket(pass, departure, at); });
+}
 void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes done) {
   // A leaked code must be found and switched off during a rush.
   impl_->read(

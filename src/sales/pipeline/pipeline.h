@@ -191,6 +191,9 @@ class pipeline {
   // As engine::find_passes.
   using on_passes = std::move_only_function<void(result<std::vector<order_view>>)>;
   void find_passes(account_id, on_passes);
+  // As engine::find_pass_ticket.
+  using on_pass_ticket = std::move_only_function<void(result<std::optional<ticket_id>>)>;
+  void find_pass_ticket(order_id pass, std::optional<departure_id>, instant at, on_pass_ticket);
   // That promo code, if it exists; without one, all of them in alphabetical order.
   using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
   void find_promo_codes(std::optional<std::string> code, on_promo_codes);

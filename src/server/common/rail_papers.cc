@@ -77,6 +77,8 @@ std::optional<rail_ticket> rail_ticket_of(timetable const& schedule,
   auto const in = known ? schedule.place_classes[index].code : std::string{};
   auto const stored_digits = minor_digits(order.money);
   auto const written_digits = std::clamp(stored_digits, 1, 3);  // the range of UIC's currencyFract
+  auto const& type = t.offer->passenger.code;
+  auto const is_own_type = !type.empty() && type != "adult";
   return rail_ticket{
       .issued_at = order.created_at,
       .currency = std::string{order.money.text()},
@@ -96,7 +98,7 @@ std::optional<rail_ticket> rail_ticket_of(timetable const& schedule,
       .place_note = class_of(in) == rail_ticket::travel_class::other ? short_name(in) : "",
       .price = rescale_amount(count(t.price), stored_digits, written_digits),
       .checks = rail_ticket::control{.identity_card = true,
-                                     .reduction = t.type != passenger_type::adult}};
+                                     .reduction = t.type != passenger_type::adult || is_own_type}};
 }
 
 }  // namespace chepiao::api

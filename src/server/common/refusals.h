@@ -15,6 +15,8 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
      "This quote does not match the request. Check the price and confirm again"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
     {"other_departure", 409, "这不是本次列车的车票", "This ticket is for a different train"},
+    {"pass_not_reserved", 409, "该通票未预订本班次的座位",
+     "This pass has no seat reserved on this departure"},
     {"conflicting_headers", 400, "该请求头只能有一个值，但请求中出现了不同的值",
      "This header was sent with conflicting values. Send it once"},
 });
@@ -25,6 +27,7 @@ inline constexpr auto ambiguous_reference = refusal_id{kApi, "ambiguous_referenc
 inline constexpr auto quote_invalid = refusal_id{kApi, "quote_invalid"};
 inline constexpr auto ticket_invalid = refusal_id{kApi, "ticket_invalid"};
 inline constexpr auto other_departure = refusal_id{kApi, "other_departure"};
+inline constexpr auto pass_not_reserved = refusal_id{kApi, "pass_not_reserved"};
 inline constexpr auto conflicting_headers = refusal_id{kApi, "conflicting_headers"};
 
 }  // namespace chepiao::refusal_code

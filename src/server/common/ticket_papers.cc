@@ -8,16 +8,22 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/passenger_types.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
 #include "retail/documents/calendar_file.h"
+#include "retail/documents/card_pdf.h"
 #include "retail/documents/ticket_pdf.h"
 #include "sales/command/expected_times.h"
+#include "sales/event/discounts_by_kind.h"
+#include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/calendar_legs.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
+#include "server/common/product_json.h"
 #include "server/common/rail_papers.h"
+#include "server/common/voucher_code.h"
 
 namespace chepiao::api {
 namespace {
@@ -47,17 +53,43 @@ std::string passenger_kind_text(held_ticket const& t, paper_language language) {
   if (t.place == ticket_place::lap) {
     return zh ? "婴幼儿" : "Infant";
   }
-  switch (t.type) {
-    case passenger_type::adult:
-      return zh ? "成人" : "Adult";
-    case passenger_type::child:
-      return zh ? "儿童" : "Child";
-    case passenger_type::student:
-      return zh ? "学生" : "Student";
-    case passenger_type::disabled:
-      return zh ? "残疾军人" : "Disabled veteran";
+  return offer_text{zh}.passenger(t.type, t.offer->passenger);
+}
+
+std::string price_on_paper(minor_units amount, currency money) {
+  return fmt::format("{} {}", money.text(), amount_text(amount, money));
+}
+
+std::vector<std::string> offer_details(ticket_offer const& offer,
+                                       currency money,
+                                       offer_text words) {
+  auto out = std::vector{words.fare(offer)};
+  for (auto const& extra : counted_extras(offer)) {
+    out.push_back(fmt::format("{} ({})", words.extra(extra), price_on_paper(extra.price, money)));
   }
-  std::unreachable();
+  for (auto const& each : discounts_by_kind(offer)) {
+    out.push_back(
+        fmt::format("{} ({})", words.discount(each.kind), price_on_paper(each.amount, money)));
+  }
+  std::erase(out, "");
+  return out;
+}
+
+std::string offer_summary(held_ticket const& t, offer_text words) {
+  auto parts = words.products(*t.offer);
+  if (!t.offer->passenger.code.empty()) {
+    parts.insert(parts.begin(), words.name(t.offer->passenger));
+  }
+  return fmt::format("{}", fmt::join(parts, " · "));
+}
+
+std::string proof_note(tariff const& prices, held_ticket const& t, bool zh) {
+  auto const* const type = find_category(prices, passenger_type_code(t.type, t.offer->passenger));
+  if (type == nullptr) {
+    return {};
+  }
+  auto const& proof = zh ? type->proof_zh : type->proof_en;
+  return proof.empty() ? "" : (zh ? "请携带：" : "Please carry: ") + proof;
 }
 
 // Orders keep no count of their delays, which come and go, so the booking's age stands in for one.
@@ -127,6 +159,13 @@ std::vector<std::string> change_notes(ticket_route const& route, paper_language 
   return out;
 }
 
+paper_order heading_of(order_view const& order, std::string const& operator_name) {
+  return {.number = to_text(order.order),
+          .operator_name = operator_name,
+          .tickets = {},
+          .reference = to_text(reference_of(order.booking()))};
+}
+
 }  // namespace
 
 bool ticket_papers::is_usable(order_view const& order, std::size_t ticket) {
@@ -186,6 +225,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   auto const of =
       index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
   auto const who = readable(people, t.passenger);
+  auto const words = offer_text{language == paper_language::zh};
   auto const origin = printed_names(route.sold.from.station, language);
   auto const destination = printed_names(route.sold.to.station, language);
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
@@ -202,12 +242,84 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .passenger = who ? who->name : "",
           .passenger_kind = passenger_kind_text(t, language),
           .document = who ? who->masked_number : "",
-          .price = std::string{order.money.text()} + " " + amount_text(t.price, order.money),
+          .price = price_on_paper(t.price, order.money),
           .barcode = {},
           .departs_at = leg.from.at + route.status.departure_delay,
           .arrives_at = expected_arrival(route),
           .changes = change_notes(route, language),
-          .is_test = order.is_test};
+          .is_test = order.is_test,
+          .details = offer_details(*t.offer, order.money, words),
+          .proof = proof_note(prices, t, words.is_chinese),
+          .summary = offer_summary(t, words)};
+}
+
+std::string ticket_papers::pass_barcode(order_view const& order) const {
+  auto const is_pass = order.card && order.card->terms.kind == product_kind::pass;
+  return is_pass && order.status == order_status::ticketed ? seal.seal_pass(order.order) : "";
+}
+
+std::optional<paper_card> ticket_papers::pass(order_view const& order,
+                                              paper_language language) const {
+  auto code = pass_barcode(order);
+  if (!order.card || code.empty()) {
+    return std::nullopt;
+  }
+  auto const zh = language == paper_language::zh;
+  auto const words = offer_text{zh};
+  auto const& terms = order.card->terms;
+  auto const holder = readable(people, terms.holder);
+  auto out = paper_card{
+      .title = zh ? "通票" : "Pass",
+      .name = words.name(terms.name),
+      .rows = words.validity(terms, schedule),
+      .barcode = std::move(code),
+      .note = zh ? "限持票人本人使用。每次乘车前请凭通票预订座位，上车时出示此条码。"
+                 : "For its holder only. Reserve a seat with it before each ride, and show this "
+                   "barcode when you board.",
+      .is_test = order.is_test};
+  out.rows.insert(
+      out.rows.begin(),
+      {{zh ? "持票人" : "Holder", holder ? holder->name : ""},
+       {zh ? "证件号码" : "Document", holder ? holder->masked_number : ""},
+       {zh ? "票种" : "Passenger type", words.passenger(terms.holder_type, terms.holder_category)},
+       {zh ? "有效期" : "Valid", to_text(terms.first_day) + " – " + to_text(terms.last_day)}});
+  out.rows.emplace_back(zh ? "价格" : "Price", price_on_paper(terms.price, order.money));
+  std::erase_if(out.rows, [](auto const& row) { return row.second.empty(); });
+  return out;
+}
+
+std::optional<paper_card> ticket_papers::voucher(order_view const& order,
+                                                 paper_language language) const {
+  auto const id = order.vouchers.voucher;
+  auto const is_gift = order.card && order.card->terms.kind == product_kind::gift_card;
+  if (id == voucher_id{} || (is_gift && order.status != order_status::ticketed)) {
+    return std::nullopt;
+  }
+  auto const zh = language == paper_language::zh;
+  auto const value = is_gift ? order.total : order.vouchers.credited;
+  auto out = paper_card{
+      .title = zh ? "代金券" : "Voucher",
+      .name = zh ? "退款余额" : "Refund credit",
+      .rows = {{zh ? "面值" : "Value when issued", price_on_paper(value, order.money)}},
+      .code = voucher_code(people.signature(), id),
+      .note = zh ? "支付时输入此代码，余额可下次使用。任何知道代码的人都能使用，请妥善保管。"
+                 : "Enter this code when you pay. What is left stays on it. Anyone who knows the "
+                   "code can spend it, so keep it safe.",
+      .is_test = is_test_voucher(id)};
+  if (order.card && is_gift) {
+    out.title = zh ? "礼品卡" : "Gift card";
+    out.name = offer_text{zh}.name(order.card->terms.name);
+  }
+  return out;
+}
+
+std::optional<std::string> ticket_papers::card_pdf(order_view const& order,
+                                                   std::optional<paper_card> const& card,
+                                                   paper_language language) const {
+  if (!card) {
+    return std::nullopt;
+  }
+  return chepiao::card_pdf(*card, heading_of(order, operator_name), language);
 }
 
 paper_order ticket_papers::printed(order_view const& order,
@@ -219,10 +331,7 @@ paper_order ticket_papers::printed(order_view const& order,
 paper_order ticket_papers::printed(std::span<order_view const> orders,
                                    paper_language language,
                                    barcode_form form) const {
-  auto out = paper_order{.number = to_text(orders.front().order),
-                         .operator_name = operator_name,
-                         .tickets = {},
-                         .reference = to_text(reference_of(orders.front().booking()))};
+  auto out = heading_of(orders.front(), operator_name);
   for (auto const& order : orders) {
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       if (is_usable(order, i) && is_known(order.routes.at(i).current())) {

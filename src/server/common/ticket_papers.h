@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "catalog/fare/tariff.h"
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
 #include "retail/documents/paper_ticket.h"
@@ -27,6 +28,7 @@ constexpr barcode_form barcode_form_named(std::string_view name) {
 // What of an order is printed and sealed.
 struct ticket_papers {
   timetable const& schedule;
+  tariff const& prices;
   identity const& people;
   ticket_seal const& seal;
   rail_seal const& rail;
@@ -39,6 +41,17 @@ struct ticket_papers {
   std::string barcode(order_view const&, std::size_t ticket, barcode_form) const;
   // All that can be used. Throws sql::error.
   paper_order printed(order_view const&, paper_language, barcode_form) const;
+
+  // Empty unless the order is a pass that is paid for and not refunded.
+  std::string pass_barcode(order_view const&) const;
+  // Nothing unless it is such a pass. Throws sql::error.
+  std::optional<paper_card> pass(order_view const&, paper_language) const;
+  // Its gift card, or the credit of its refunds, with the secret code. Nothing without one.
+  std::optional<paper_card> voucher(order_view const&, paper_language) const;
+  // One of those two on a page; nothing for nothing. Throws std::runtime_error.
+  std::optional<std::string> card_pdf(order_view const&,
+                                      std::optional<paper_card> const&,
+                                      paper_language) const;
 
   // The next three take the orders of one booking, oldest first and at least one. They block, and
   // throw sql::error and std::runtime_error.

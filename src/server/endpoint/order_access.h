@@ -32,7 +32,8 @@ inline payment_archive archived_payments(request_context const& c) {
 }
 
 inline ticket_papers ticket_documents(request_context const& c) {
-  return {c.schedule, c.accounts, c.ticket_signer, c.rail_signer, c.version.facts.operator_name};
+  return {c.schedule,      c.catalog.prices(), c.accounts,
+          c.ticket_signer, c.rail_signer,      c.version.facts.operator_name};
 }
 
 inline doorkeeper waiting_room_check(request_context const& c) {

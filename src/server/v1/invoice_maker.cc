@@ -5,8 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/products.h"
 #include "platform/base/order_reference.h"
 #include "retail/documents/invoice_rules.h"
+#include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/leg_facts_text.h"
 
@@ -29,6 +31,68 @@ std::string invoice_line_text(held_ticket const& t, leg_facts const& sold) {
                      sold.to.station.name, day, t.label.empty() ? "" : ", ", t.coach, t.label);
 }
 
+std::string invoice_name(coded_name const& of) {
+  return of.name_zh == of.name_en ? of.name_zh : of.name_zh + " " + of.name_en;
+}
+
+// The fare, which is net of discounts, and a line for each extra.
+void add_ticket_lines(std::vector<invoice_line>& out, held_ticket const& t, leg_facts const& sold) {
+  auto const& offer = *t.offer;
+  auto const ride = invoice_line_text(t, sold);
+  auto const& fare = offer.pass ? offer.pass->name : offer.product;
+  auto text = ride;
+  for (auto const* const name : {&offer.passenger, &fare}) {
+    text += name->code.empty() ? "" : ", " + invoice_name(*name);
+  }
+  out.push_back({.text = std::move(text),
+                 .gross = t.price - offer.extras_price(),
+                 .product = fare.code.empty() ? std::string{kStandardFare} : fare.code});
+  for (auto const& extra : counted_extras(offer)) {
+    out.push_back({.text = fmt::format("{} × {}, {}", invoice_name(extra.name), extra.units, ride),
+                   .gross = extra.price,
+                   .product = extra.name.code});
+  }
+}
+
+std::vector<invoice_line> card_lines(order_view const& o, card_terms const& card) {
+  auto const kept = o.total - o.returned;
+  if (card.kind != product_kind::pass || kept == minor_units{}) {
+    return {};
+  }
+  auto const is_refunded = o.status == order_status::refunded;
+  return {{.text = fmt::format("{}, {} - {}{}", invoice_name(card.name), to_text(card.first_day),
+                               to_text(card.last_day),
+                               is_refunded ? ", 已用部分及退票费 Used part and refund fee" : ""),
+           .gross = kept,
+           .product = card.name.code}};
+}
+
+using rate_amounts = std::map<std::int32_t, minor_units>;
+
+// What is invoiced beyond these lines, which have the rates that their products had on `open`.
+rate_amounts excess_over(rate_amounts invoiced,
+                         paper_invoice const& open,
+                         std::vector<invoice_line> const& lines) {
+  for (auto const& l : lines) {
+    auto const same = std::ranges::find(open.lines, l.product, &invoice_line::product);
+    auto& left = invoiced[same == open.lines.end() ? open.tax_permille : open.permille_of(*same)];
+    left = left - l.gross;
+  }
+  return invoiced;
+}
+
+minor_units sum_of_rates(rate_amounts const& amounts) {
+  auto sum = minor_units{};
+  for (auto const& [permille, amount] : amounts) {
+    sum += amount;
+  }
+  return sum;
+}
+
+bool has_shortfall(rate_amounts const& amounts) {
+  return std::ranges::any_of(amounts, [](auto const& each) { return each.second < minor_units{}; });
+}
+
 // What came back when the order was made: too much was paid for a wish, or for the tickets before.
 minor_units returned_at_first(order_view const& o) {
   if (o.waits_for) {
@@ -41,7 +105,7 @@ minor_units returned_at_first(order_view const& o) {
 
 // Whether the invoice fails EN 16931 for details of the seller that the operator has since added.
 bool is_seller_corrected(paper_invoice const& issued, invoice_party const& seller) {
-  auto const is_taxed = issued.tax_permille > 0;
+  auto const is_taxed = issued.is_taxed();
   return issued.seller.name == seller.name && !seller_problems(issued.seller, is_taxed).empty() &&
          seller_problems(seller, is_taxed).empty();
 }
@@ -53,11 +117,14 @@ std::vector<invoice_line> lines_of(order_view const& o) {
   if (!was_ticketed(o.status)) {
     return out;
   }
+  if (o.card) {
+    return card_lines(o, o.card->terms);
+  }
   auto given_back = minor_units{};  // what those tickets had cost
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
     if (!is_set(o.refunded, i)) {
-      out.push_back({.text = invoice_line_text(t, o.routes.at(i).sold), .gross = t.price});
+      add_ticket_lines(out, t, o.routes.at(i).sold);
     } else if (!is_set(o.changed, i)) {
       given_back += t.price;
     }
@@ -77,35 +144,39 @@ invoice_maker::invoice_maker(invoice_terms const& terms,
                              std::string date)
     : terms_{terms}, date_{std::move(date)} {
   for (auto const& each : kept) {
-    if (each.what == paper_invoice::kind::invoice) {
+    auto const is_invoice = each.what == paper_invoice::kind::invoice;
+    if (is_invoice) {
       open_ = each;
-      left_ = each.gross();
-    } else {
-      left_ = left_ - each.gross();
+      left_.clear();
+    }
+    for (auto const& rate : each.subtotals()) {
+      left_[rate.permille] += is_invoice ? rate.gross : minor_units{} - rate.gross;
     }
   }
 }
 
 std::vector<paper_invoice> invoice_maker::next(order_view const& order,
                                                std::optional<invoice_party> const& buyer) const {
-  auto out = std::vector<paper_invoice>{};
   auto const now = lines_of(order);
-  auto worth = minor_units{};
-  for (auto const& l : now) {
-    worth += l.gross;
-  }
-  auto const is_issued_anew =
-      buyer && (!open_ || open_->buyer != *buyer || is_seller_corrected(*open_, terms_.seller));
-  auto const too_much = is_issued_anew ? left_ : left_ - worth;
-  if (open_ && count(too_much) > 0) {
-    out.push_back(note_on(*open_, too_much));
-    if (order.changed != 0) {
-      out.back().lines.front().text = "改签或退票 Change or refund";
+  auto new_buyer = buyer;
+  auto out = std::vector<paper_invoice>{};
+  if (open_) {
+    if (buyer == open_->buyer && !is_seller_corrected(*open_, terms_.seller)) {
+      new_buyer.reset();
+    }
+    auto const excess = excess_over(left_, *open_, now);
+    // A credit note cannot add a fee at a rate at which too little is invoiced.
+    if (!new_buyer && sum_of_rates(excess) >= minor_units{} && has_shortfall(excess)) {
+      new_buyer = open_->buyer;
+    }
+    auto const& credit = new_buyer ? left_ : excess;
+    if (sum_of_rates(credit) > minor_units{}) {
+      out.push_back(note_on(*open_, credit,
+                            order.changed != 0 ? "改签或退票 Change or refund" : "退款 Refund"));
     }
   }
-  if (is_issued_anew && !now.empty()) {
-    out.push_back(invoice_for(*buyer));
-    out.back().lines = now;
+  if (new_buyer && !now.empty()) {
+    out.push_back(invoice_for(*new_buyer, now));
   }
   for (auto& each : out) {
     each.order = to_text(order.order);
@@ -116,29 +187,42 @@ std::vector<paper_invoice> invoice_maker::next(order_view const& order,
   return out;
 }
 
-paper_invoice invoice_maker::invoice_for(invoice_party const& buyer) const {
+paper_invoice invoice_maker::invoice_for(invoice_party const& buyer,
+                                         std::vector<invoice_line> lines) const {
+  auto const general = terms_.permille_on(date_);
+  for (auto& l : lines) {
+    if (auto const own = terms_.permille_on(date_, l.product); own != general) {
+      l.own_permille = own;
+    }
+  }
   return {.number = {},
           .date = date_,
           .order = {},
           .seller = terms_.seller,
           .buyer = buyer,
           .money = {},
-          .tax_permille = terms_.permille_on(date_),
-          .lines = {}};
+          .tax_permille = general,
+          .lines = std::move(lines)};
 }
 
-// At the rate of its invoice.
-paper_invoice invoice_maker::note_on(paper_invoice const& open, minor_units amount) const {
-  return {.number = {},
-          .what = paper_invoice::kind::credit_note,
-          .corrects = open.number,
-          .date = date_,
-          .order = {},
-          .seller = is_seller_corrected(open, terms_.seller) ? terms_.seller : open.seller,
-          .buyer = open.buyer,
-          .money = {},
-          .tax_permille = open.tax_permille,
-          .lines = {{.text = "退款 Refund", .gross = amount}}};
+// At the rates of its invoice.
+paper_invoice invoice_maker::note_on(paper_invoice const& open,
+                                     amounts_by_rate const& amounts,
+                                     char const* text) const {
+  auto out = paper_invoice{
+      .what = paper_invoice::kind::credit_note,
+      .corrects = open.number,
+      .date = date_,
+      .seller = is_seller_corrected(open, terms_.seller) ? terms_.seller : open.seller,
+      .buyer = open.buyer,
+      .tax_permille = open.tax_permille};
+  for (auto const& [permille, amount] : amounts) {
+    if (amount > minor_units{}) {
+      auto const own = permille == open.tax_permille ? std::nullopt : std::optional{permille};
+      out.lines.push_back({.text = text, .gross = amount, .own_permille = own});
+    }
+  }
+  return out;
 }
 
 }  // namespace chepiao::api::v1

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,8 +13,10 @@
 
 namespace chepiao::api::v1 {
 
-// What an order stands for by now: its tickets, and what was kept of those that were given back. An
-// order that was changed for another one is invoiced there. Nothing before it is ticketed.
+// What an order stands for by now: its tickets and their extras, or its pass, and what was kept of
+// what was given back. An order that was changed for another one is invoiced there. Nothing before
+// it is ticketed, and nothing for a gift card, whose sale is no supply. The lines name their
+// products, and have no rates yet.
 std::vector<invoice_line> lines_of(order_view const&);
 
 // What is to be written so that the invoices of an order say what it stands for: nothing, an
@@ -27,13 +31,15 @@ class invoice_maker {
                                   std::optional<invoice_party> const& buyer) const;
 
  private:
-  paper_invoice invoice_for(invoice_party const& buyer) const;
-  paper_invoice note_on(paper_invoice const& open, minor_units amount) const;
+  using amounts_by_rate = std::map<std::int32_t, minor_units>;
+
+  paper_invoice invoice_for(invoice_party const& buyer, std::vector<invoice_line>) const;
+  paper_invoice note_on(paper_invoice const& open, amounts_by_rate const&, char const* text) const;
 
   invoice_terms const& terms_;
   std::string date_;
   std::optional<paper_invoice> open_;  // the last invoice
-  minor_units left_{};                 // of it, credit notes taken off
+  amounts_by_rate left_;               // of it, credit notes taken off
 };
 
 }  // namespace chepiao::api::v1

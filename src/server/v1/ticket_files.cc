@@ -15,7 +15,7 @@
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
 
-// Barcodes and their public keys, printable tickets and calendar files.
+// Barcodes and their public keys, printable tickets, passes and vouchers, and calendar files.
 
 namespace chepiao::api::v1 {
 namespace {
@@ -25,6 +25,14 @@ constexpr auto kTicketNumberMax = std::size_t{64};
 
 enum class ticket_code : std::uint8_t { aztec, qr };
 enum class ticket_file : std::uint8_t { pdf, calendar };
+
+result<http::response> barcode_image(ticket_code kind, std::string const& text) {
+  if (text.empty()) return refuse(refusal_code::unknown_ticket);
+  auto svg = private_json(200, kind == ticket_code::aztec ? svg_of(aztec_of(text), kTicketCodeSide)
+                                                          : qr_svg(text, kTicketCodeSide));
+  svg.content_type = "image/svg+xml";
+  return svg;
+}
 
 // Only a ticket that can be used has a code.
 template <ticket_code Kind>
@@ -37,13 +45,7 @@ async_result<http::response> get_ticket_code(request_context const& c,
   auto const draw = [&c, index = number - 1,
                      form](order_view const& order) -> result<http::response> {
     if (!ticket_papers::is_usable(order, index)) return refuse(refusal_code::unknown_ticket);
-    auto const text = ticket_documents(c).barcode(order, index, form);
-    if (text.empty()) return refuse(refusal_code::unknown_ticket);
-    auto svg =
-        private_json(200, Kind == ticket_code::aztec ? svg_of(aztec_of(text), kTicketCodeSide)
-                                                     : qr_svg(text, kTicketCodeSide));
-    svg.content_type = "image/svg+xml";
-    return svg;
+    return barcode_image(Kind, ticket_documents(c).barcode(order, index, form));
   };
   return with_own_order(c, id, pool_name::readers, draw);
 }
@@ -72,6 +74,36 @@ async_result<http::response> get_order_tickets(request_context const& c,
                                                barcode_form_named(query.format));
     return ticket_file_response(ticket_file::pdf, std::move(pdf), order_file_name(order.order));
   });
+}
+
+async_result<contract::PassBarcode> get_pass(request_context const& c) {
+  auto const sign = [&c](order_view const& order) -> result<contract::PassBarcode> {
+    auto barcode = ticket_documents(c).pass_barcode(order);
+    if (barcode.empty()) return refuse(refusal_code::unknown_ticket);
+    return contract::PassBarcode{.pass_id = to_text(order.order), .barcode = std::move(barcode)};
+  };
+  return with_own_order(c, TRY(order_id_in_path(c)), pool_name::readers, sign);
+}
+
+template <ticket_code Kind>
+async_result<http::response> get_pass_code(request_context const& c) {
+  auto const draw = [&c](order_view const& order) {
+    return barcode_image(Kind, ticket_documents(c).pass_barcode(order));
+  };
+  return with_own_order(c, TRY(order_id_in_path(c)), pool_name::readers, draw);
+}
+
+// `Card` is ticket_papers::pass or ticket_papers::voucher.
+template <auto Card, typename Query>
+async_result<http::response> get_card_pdf(request_context const& c, Query const& query) {
+  auto const language = language_from_code<paper_language>(query.lang);
+  auto const print = [&c, language](order_view const& order) {
+    auto const papers = ticket_documents(c);
+    auto pdf = papers.card_pdf(order, (papers.*Card)(order, language), language);
+    return ticket_file_response(ticket_file::pdf, std::move(pdf),
+                                to_text(reference_of(order.booking())));
+  };
+  return with_own_order(c, TRY(order_id_in_path(c)), pool_name::printers, print);
 }
 
 // The ids of its events depend on the orders before it.
@@ -126,6 +158,11 @@ void add_ticket_file_endpoints(endpoint_table& table) {
   table.add<op::getTicketAztec>(get_ticket_code<ticket_code::aztec>);
   table.add<op::getTicketQr>(get_ticket_code<ticket_code::qr>);
   table.add<op::getTicketsPdf>(get_order_tickets);
+  table.add<op::getPass>(get_pass);
+  table.add<op::getPassAztec>(get_pass_code<ticket_code::aztec>);
+  table.add<op::getPassQr>(get_pass_code<ticket_code::qr>);
+  table.add<op::getPassPdf>(get_card_pdf<&ticket_papers::pass, contract::GetPassPdfQuery>);
+  table.add<op::getVoucherPdf>(get_card_pdf<&ticket_papers::voucher, contract::GetVoucherPdfQuery>);
   table.add<op::getJourneyCalendar>(get_order_calendar);
   table.add<op::getBookingTicketsPdf>(get_booking_tickets);
   table.add<op::getBookingCalendar>(get_booking_calendar);

@@ -52,12 +52,18 @@ std::vector<outbound::mail_attachment> email_asset_source::files(
   std::ranges::transform(booking->orders, std::back_inserter(orders),
                          [](stored_order const& each) { return view_of(each); });
   auto const catalog = env_.catalog.current();
-  auto const papers = api::ticket_papers{catalog->schedule(), accounts_, ticket_signer_,
-                                         rail_signer_, catalog->schedule().name};
+  auto const papers =
+      api::ticket_papers{catalog->schedule(), catalog->prices(), accounts_,
+                         ticket_signer_,      rail_signer_,      catalog->schedule().name};
   auto const in = email.in == outbound::language::zh ? paper_language::zh : paper_language::en;
   auto const name = to_text(reference_of(orders.front().order));
   auto out = std::vector<outbound::mail_attachment>{};
-  if (auto pdf = has_tickets ? papers.tickets_pdf(orders, in) : std::nullopt) {
+  auto const render_pdf = [&, &order = orders.front()] {
+    if (!order.card) return papers.tickets_pdf(orders, in);
+    auto const is_pass = order.card->terms.kind == product_kind::pass;
+    return papers.card_pdf(order, is_pass ? papers.pass(order, in) : papers.voucher(order, in), in);
+  };
+  if (auto pdf = has_tickets ? render_pdf() : std::nullopt) {
     out.push_back({name + ".pdf", "application/pdf", *std::move(pdf)});
   }
   if (auto events = papers.calendar(orders, in, env_.time.now())) {

@@ -14,9 +14,18 @@
 #include "retail/waiting_room/sale_gate.h"
 #include "retail/watch/watch_order.h"
 #include "sales/read_model/order_view.h"
+#include "server/common/voucher_code.h"
 
 namespace chepiao::app {
 namespace {
+
+buyer_lookup buyers_with_voucher_codes(identity const& accounts) {
+  auto out = buyer_lookup_in(accounts);
+  out.voucher_code = [&accounts](voucher_id id) {
+    return api::voucher_code(accounts.signature(), id);
+  };
+  return out;
+}
 
 void log_notices_given_up() {
   spdlog::error(
@@ -142,7 +151,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .who = std::bind_front(&notify_module::recipients, &notify),
               .only_pushed = !notify.post.has_mail(),
               .on_given_up = log_notices_given_up,
-              .buyers = buyer_lookup_in(accounts),
+              .buyers = buyers_with_voucher_codes(accounts),
               .sales = &sales},
              resumes_after},
       outbox_{notify.post.box()},

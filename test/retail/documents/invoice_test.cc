@@ -116,5 +116,41 @@ TEST(invoice_terms, are_refused_when_they_are_no_terms) {
   }
 }
 
+TEST(invoice_terms, put_the_rate_of_a_product_before_the_general_one) {
+  auto const terms = invoice_terms::parse(R"(seller.name = "Demo Rail"
+tax = [
+  { from = 2019-01-01, permille = 70 },
+  { from = 2025-01-01, permille = 190, products = ["bike", "pet"] },
+  { from = 2026-01-01, permille = 90 },
+  { from = 2027-01-01, permille = 0, products = ["pet"] },
+])",
+                                          "invoices.toml");
+  EXPECT_EQ(terms.permille_on("2024-12-31", "bike"), 70);
+  EXPECT_EQ(terms.permille_on("2027-01-01", "bike"), 190);
+  EXPECT_EQ(terms.permille_on("2027-01-01", "pet"), 0);
+  EXPECT_EQ(terms.permille_on("2027-01-01", "saver"), 90);
+  EXPECT_EQ(terms.permille_on("2025-06-01"), 70);
+}
+
+TEST(invoice, has_a_subtotal_for_each_rate) {
+  auto i = some_invoice();
+  i.lines = {{.text = "Ride", .gross = minor_units{1'090}},
+             {.text = "Bike", .gross = minor_units{1'190}, .own_permille = 190, .product = "bike"},
+             {.text = "Ride", .gross = minor_units{2'180}},
+             {.text = "Dog", .gross = minor_units{500}, .own_permille = 0, .product = "pet"}};
+  take_tax_out(i);
+  EXPECT_EQ(i.net(), minor_units{4'500});
+  EXPECT_EQ(invoice_in(to_bytes(i)).lines, i.lines);
+  auto const xml = ubl_of(i);
+  auto const subtotal = [](char const* net, char const* tax, char const* id, char const* percent) {
+    return std::string{net} + R"(</cbc:TaxableAmount><cbc:TaxAmount currencyID="CNY">)" + tax +
+           "</cbc:TaxAmount><cac:TaxCategory><cbc:ID>" + id + "</cbc:ID><cbc:Percent>" + percent;
+  };
+  EXPECT_TRUE(xml.contains(subtotal("30.00", "2.70", "S", "9.0"))) << xml;
+  EXPECT_TRUE(xml.contains(subtotal("10.00", "1.90", "S", "19.0")));
+  EXPECT_TRUE(xml.contains(subtotal("5.00", "0.00", "Z", "0.0")));
+  EXPECT_FALSE(xml.contains("<cbc:ID>O<")) << "BR-O-11";
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -50,5 +50,16 @@ TEST(ticket_seal, opens_nothing_that_is_no_ticket) {
   EXPECT_FALSE(open_seal(key, "CP1" + std::string(100'000, 'A')));
 }
 
+TEST(pass_barcode, is_never_taken_for_a_ticket_nor_a_ticket_for_it) {
+  auto const seal = test::some_seal();
+  auto const pass = test::some_claims().ticket.order;
+  auto barcode = seal.seal_pass(pass);
+  EXPECT_EQ(open_pass_seal(seal.public_key(), barcode), pass);
+  EXPECT_FALSE(open_seal(seal.public_key(), barcode));
+  EXPECT_FALSE(open_pass_seal(seal.public_key(), seal.seal(test::some_claims())));
+  barcode[5] = barcode[5] == 'A' ? 'B' : 'A';
+  EXPECT_FALSE(open_pass_seal(seal.public_key(), barcode));
+}
+
 }  // namespace
 }  // namespace chepiao

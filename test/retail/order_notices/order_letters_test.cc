@@ -577,5 +577,119 @@ TEST_F(letters_about_orders, are_written_once_though_the_journal_is_read_again) 
   EXPECT_EQ(told_of({order_ticketed{order_number(2)}}).size(), 1U);
 }
 
+class letters_about_products : public letters_about_orders {
+ protected:
+  static constexpr auto kCode = "7K3M-Q9TD";
+  static constexpr auto kVoucher = voucher_id{6};
+
+  letters_about_products() {
+    close();
+    buyers_.voucher_code = [](voucher_id) { return kCode; };
+    open();
+  }
+
+  static order_reserved saver_with_bicycle(std::uint64_t n) {
+    auto ticket = test::ticket_from_to(0, 0, 1);
+    ticket.offer = shared_offer{
+        {.passenger = {"senior", "老年", "Senior"},
+         .product = {"saver", "特惠", "Saver"},
+         .extras = {{.name = {"bike", "自行车", "Bicycle"}, .price = minor_units{300}}},
+         .discounts = {{.kind = discount_kind::return_trip, .amount = minor_units{70}}}}};
+    return {.order = order_number(n),
+            .account = kAlice,
+            .money = {},
+            .expires_at = test::kMorning + seconds{600},
+            .tickets = {ticket}};
+  }
+  letter only(std::vector<event> events) {
+    auto all = told_of(std::move(events));
+    EXPECT_EQ(all.size(), 1U);
+    return all.at(0);
+  }
+  letter buy_card(card_terms const& terms, voucher_id voucher = {}) {
+    happens({card_ordered{.order = order_, .account = kAlice, .money = {}, .card = terms}});
+    return only({payment_captured{order_, payment_method::stripe, terms.price},
+                 card_issued{order_, voucher}});
+  }
+  letter buy_partly_by_voucher() {
+    happens({saver_with_bicycle(1), voucher_redeemed{.order = order_,
+                                                     .voucher = kVoucher,
+                                                     .payment = {},
+                                                     .money = {},
+                                                     .amount = minor_units{400}}});
+    return only(
+        {payment_captured{order_, payment_method::stripe, minor_units{600}}, order_ticketed{order_}});
+  }
+
+  order_id const order_ = order_number(1);
+};
+
+TEST_F(letters_about_products, list_what_was_sold_and_what_a_voucher_paid) {
+  auto const sale = buy_partly_by_voucher();
+  for (auto const* phrase : {"Senior · Saver · Bicycle · ", "7.70\n  Bicycle: ", "Return discount: -",
+                             "4.00\n  Rest paid: "}) {
+    EXPECT_TRUE(email_says(sale, phrase));
+  }
+  auto const refund = only({tickets_refunded{order_, {0}, minor_units{1'000}}});
+  EXPECT_TRUE(email_says(refund, "4.00) can only go back to that voucher"));
+  EXPECT_FALSE(email_says(refund, kCode));
+}
+
+TEST_F(letters_about_products, give_the_code_of_a_refund_as_credit_and_promise_no_money) {
+  buy_partly_by_voucher();
+  auto const refund = only({tickets_refunded{
+      .order = order_, .tickets = {0}, .amount = minor_units{1'000}, .voucher = kVoucher}});
+  EXPECT_TRUE(email_says(refund, "is credit on a voucher"));
+  EXPECT_TRUE(email_says(refund, kCode));
+  EXPECT_FALSE(email_says(refund, "go back"));
+}
+
+TEST_F(letters_about_products, call_other_extras_no_change_of_trains) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_}});
+  auto change = saver_with_bicycle(2);
+  change.replaces = exchange{.order = order_, .tickets = {0}, .keeps_places = true};
+  auto const email = only(
+      {change,
+       tickets_changed{.order = change.order, .credit = minor_units{1'000}, .old_order = order_},
+       order_ticketed{change.order}});
+  EXPECT_TRUE(outbound::text_of(email, "Rail").subject.starts_with("Your extras have changed"));
+  EXPECT_TRUE(email_says(email, "Please use your new tickets"));
+  EXPECT_FALSE(email_says(email, "Replaced"));
+  EXPECT_FALSE(email_says(email, "Change fee"));
+}
+
+TEST_F(letters_about_products, describe_a_pass_and_its_refund) {
+  auto const sale = buy_card({.name = {"ten", "十次卡", "Ten trips"},
+                              .price = minor_units{9'000},
+                              .first_day = test::kToday,
+                              .last_day = test::kToday + 1,
+                              .rides = 10,
+                              .scope = {.stations = {"Aton", "Bton"}}});
+  EXPECT_TRUE(email_says(sale, "Valid: Sun 22 Nov 2026 to Mon 23 Nov 2026\n  Rides: 10"));
+  EXPECT_TRUE(email_says(sale, "Valid between: Aton, Bton"));
+  EXPECT_FALSE(email_says(sale, "journey"));
+  auto const refund = only({card_refunded{order_, minor_units{7'000}, minor_units{500}}});
+  EXPECT_TRUE(email_says(refund, "can no longer be used"));
+  EXPECT_TRUE(email_says(refund, "15.00\n  Refund fee: "));
+}
+
+TEST_F(letters_about_products, have_the_code_of_a_gift_card_only_in_the_body_of_the_first) {
+  auto const sale = buy_card({.kind = product_kind::gift_card,
+                              .name = {"gift", "礼品卡", "Gift"},
+                              .price = minor_units{2'500}},
+                             kVoucher);
+  EXPECT_TRUE(email_says(sale, kCode));
+  EXPECT_FALSE(outbound::text_of(sale, "Rail").subject.contains(kCode));
+  EXPECT_TRUE(sale.facts.contains(outbound::kWithTicketsFact));
+  auto const update = update_of(
+      store_.find_booking(order_).value(),
+      {{.kind = letter_kind::order_ticketed, .order = order_, .is_copy = true}}, *catalog_.current());
+  auto const copy = booking_email(update, world_.schedule, test::guest_buyers(),
+                                  {"other@example.org", outbound::language::zh});
+  EXPECT_TRUE(email_says(copy, "代码请在订单页面查看"));
+  EXPECT_FALSE(copy.facts.contains(outbound::kWithTicketsFact));
+}
+
 }  // namespace
 }  // namespace chepiao

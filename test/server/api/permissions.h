@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "test/server/api/shop.h"
+
 // Who may do what: each operation of the API once. A route without a row fails a test.
 
 namespace chepiao::test {
@@ -23,13 +25,19 @@ struct row {
   std::string_view pattern;
   access who{};
   int owner_gets = 200;
-  std::string_view body = {};
+  std::string_view body = {};  // {id} is the order, and {voucher} the code of one
   std::string_view order_is = "RESERVED";
   std::string_view roles = {};  // of staff, beside the administrator
 };
 
 constexpr std::string_view content_type_of(row const& r) {
   return r.body.starts_with('{') ? "application/json" : "application/x-www-form-urlencoded";
+}
+
+inline std::string goodwill_code(shop& world) {
+  return text_at(world.connect().post("/api/v1/admin/vouchers", R"({"amount":1,"reason":"Delay"})",
+                                      as(world.hire("issuer"), "goodwill")),
+                 "/code");
 }
 
 // With a draft that does not exist.
@@ -140,9 +148,26 @@ inline constexpr auto kRows = std::to_array<row>({
      R"({"departure_id":"1-20261123","from":"Aton","to":"Cton","class":"second"})", "TICKETED"},
     {"POST", "/api/v1/orders/{id}/change-quotes", access::owner, 200,
      R"({"departure_id":"1-20261123","from":"Aton","to":"Cton","class":"second"})", "TICKETED"},
+    {"GET", "/api/v1/products", access::everybody},
+    {"GET", "/api/v1/departures/{id}/extras", access::everybody, 422},  // of no stretch
+    // There are no products here.
+    {"POST", "/api/v1/orders/{id}/extras-quotes", access::owner, 409,
+     R"({"tickets":[{"ticket_id":"{id}-1","extras":[]}]})", "TICKETED"},
+    {"POST", "/api/v1/orders/{id}/extras", access::owner, 409,
+     R"({"tickets":[{"ticket_id":"{id}-1","extras":[]}]})", "TICKETED"},
+    {"POST", "/api/v1/card-orders", access::signed_in, 404, R"({"product":"nothing"})"},
+    {"GET", "/api/v1/passes", access::signed_in},
+    {"POST", "/api/v1/orders/{id}/vouchers", access::owner, 200, R"({"code":"{voucher}"})"},
+    {"GET", "/api/v1/orders/{id}/voucher", access::owner, 404},
+    {"POST", "/api/v1/voucher-checks", access::signed_in, 200, R"({"code":"{voucher}"})"},
     {"GET", "/api/v1/orders/{id}/tickets/{n}/aztec.svg", access::owner, 200, {}, "TICKETED"},
     {"GET", "/api/v1/orders/{id}/tickets/{n}/qr.svg", access::owner, 200, {}, "TICKETED"},
     {"GET", "/api/v1/orders/{id}/tickets.pdf", access::owner, 200, {}, "TICKETED"},
+    {"GET", "/api/v1/orders/{id}/pass", access::owner, 404, {}, "TICKETED"},
+    {"GET", "/api/v1/orders/{id}/pass/qr.svg", access::owner, 404, {}, "TICKETED"},
+    {"GET", "/api/v1/orders/{id}/pass/aztec.svg", access::owner, 404, {}, "TICKETED"},
+    {"GET", "/api/v1/orders/{id}/pass.pdf", access::owner, 404, {}, "TICKETED"},
+    {"GET", "/api/v1/orders/{id}/voucher.pdf", access::owner, 404, {}, "TICKETED"},
     {"GET", "/api/v1/orders/{id}/journey.ics", access::owner, 200, {}, "TICKETED"},
     {"PUT", "/api/v1/orders/{id}/invoice", access::owner, 200, R"({"name":"A Ltd"})", "TICKETED"},
     // Nobody asked for one yet.
@@ -381,6 +406,29 @@ inline constexpr auto kRows = std::to_array<row>({
      R"("passengers":[{"name":"C D","document_type":"passport","document_number":"PX000077"}]})",
      {},
      "clerk"},
+    {"POST",
+     "/api/v1/admin/counter/order-quotes",
+     access::staff,
+     200,
+     R"({"legs":[{"departure_id":"1-20261123","from":"Aton","to":"Cton","class":"second"}],)"
+     R"("passengers":[{"name":"C D","document_type":"passport","document_number":"PX000077"}]})",
+     {},
+     "clerk"},
+    // There are no products and no vouchers here.
+    {"POST", "/api/v1/admin/counter/card-orders", access::staff, 404,
+     R"({"card":{"product":"nothing"}})", "RESERVED", "clerk"},
+    {"POST", "/api/v1/admin/counter/orders/{id}/extras-quotes", access::staff, 422, "{}",
+     "TICKETED", "clerk"},
+    {"POST", "/api/v1/admin/counter/orders/{id}/extras", access::staff, 422, "{}", "TICKETED",
+     "clerk"},
+    {"POST", "/api/v1/admin/counter/orders/{id}/vouchers", access::staff, 404,
+     R"({"code":"nothing"})", "RESERVED", "clerk"},
+    {"GET", "/api/v1/admin/counter/orders/{id}/voucher", access::staff, 404, "", "RESERVED",
+     "clerk support finance"},
+    {"POST", "/api/v1/admin/vouchers", access::staff, 201, R"({"amount":100,"reason":"Delay"})",
+     "RESERVED", "support finance"},
+    {"POST", "/api/v1/admin/voucher-voids", access::staff, 404, R"({"code":"nothing"})", "RESERVED",
+     "finance"},
     // It is the buyer's own hold.
     {"POST", "/api/v1/admin/counter/orders/{id}/cancel", access::staff, 409, "{}", "RESERVED",
      "clerk support"},
@@ -689,6 +737,8 @@ inline constexpr auto kRows = std::to_array<row>({
     {"GET", "/api/v1/admin/reports/refunds", access::staff, 200, {}, {}, "finance auditor"},
     {"GET", "/api/v1/admin/reports/channels", access::staff, 200, {}, {}, "finance auditor"},
     {"GET", "/api/v1/admin/reports/tax", access::staff, 200, {}, {}, "finance auditor"},
+    {"GET", "/api/v1/admin/reports/products", access::staff, 200, {}, {}, "finance auditor"},
+    {"GET", "/api/v1/admin/reports/vouchers", access::staff, 200, {}, {}, "finance auditor"},
     {"GET",
      "/api/v1/admin/reports/origin-destination",
      access::staff,

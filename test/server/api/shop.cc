@@ -60,7 +60,8 @@ shared_catalog shop::catalog_of(small_world const& world) const {
   auto made = snapshot_of(world);
   made.limits = limits_;
   made.content.invoice_terms = R"(seller.name = "Test railway"
-tax = [{ from = 2020-01-01, permille = 90 }]
+tax = [{ from = 2020-01-01, permille = 90 },
+       { from = 2020-01-01, permille = 200, products = ["tandem", "luxury"] }]
 )";
   return std::make_shared<catalog_snapshot const>(std::move(made));
 }

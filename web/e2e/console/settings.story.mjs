@@ -18,10 +18,10 @@ export default async function ({ open, step, t, server }) {
   })
 
   await step('shows errors at their fields', async () => {
-    await input('passengers-per-order').fill('17')
+    await input('passengers-per-order').fill('65')
     await input('zone').fill('Europe/Atlantis')
     await button(s('save')).click()
-    await setting('passengers-per-order').getByText(t('c.pricing.form.wholeNumber', { min: 1, max: 16 })).waitFor()
+    await setting('passengers-per-order').getByText(t('c.pricing.form.wholeNumber', { min: 1, max: 64 })).waitFor()
     await input('passengers-per-order').fill('８')
     await button(s('save')).click()
     await setting('zone').getByText('IANA').waitFor()
@@ -33,6 +33,8 @@ export default async function ({ open, step, t, server }) {
     await button(s('addRate')).click()
     await field(t('c.ui.from')).fill('2026-01-01')
     await field(s('rate')).fill('6,5')
+    await field(s('rateProducts')).fill('bicycle, pet')
+    await inspect('tax-rate')
     await field(s('comment')).fill('Groups <b>of eight</b>')
     await api('PATCH', '/admin/catalog/settings', { values: { 'hold-seconds': 900 } })
     await button(s('save')).click()
@@ -47,7 +49,7 @@ export default async function ({ open, step, t, server }) {
   await step('lists who changed what', async () => {
     await page.getByRole('link', { name: s('history') }).click()
     const row = await page.getByRole('row', { name: 'Groups <b>of eight</b>' }).innerText()
-    for (const text of ['owner', '5 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' })]) assert(row.includes(text), row)
+    for (const text of ['owner', '20 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' }), '(bicycle, pet)']) assert(row.includes(text), row)
     await inspect('history')
   })
 }

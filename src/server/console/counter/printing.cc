@@ -124,15 +124,28 @@ shift_report shift_report_of(request_context const& c, shift_view const& view) {
   return out;
 }
 
+std::optional<paper_card> card_to_print(request_context const& c,
+                                        order_view const& order,
+                                        paper_language language) {
+  auto const papers = ticket_documents(c);
+  if (order.vouchers.voucher == voucher_id{}) {
+    return papers.pass(order, language);
+  }
+  return may_see_voucher(c, order.order) ? papers.voucher(order, language) : std::nullopt;
+}
+
 result<http::response> print_tickets(request_context const& c,
                                      result<contract::PrintTicketsQuery> const& input) {
   auto const orders = TRY(orders_in_scope(c, input ? std::string_view{input->scope} : "order"));
   auto const query = TRY(input);
   auto const options = print_options_of(query);
   auto const form = barcode_form_named(query.format);
-  auto const tickets = ticket_documents(c).printed(orders, options.language, form);
+  auto tickets = ticket_documents(c).printed(orders, options.language, form);
+  if (tickets.tickets.empty()) {
+    tickets.card = card_to_print(c, orders.back(), options.language);
+  }
   auto const receipt = TRY(receipt_of(c, orders, query.tendered));
-  if (tickets.tickets.empty() && receipt.lines.empty()) {
+  if (tickets.tickets.empty() && !tickets.card && receipt.lines.empty()) {
     return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date
                                          : refusal_code::unknown_ticket);
   }

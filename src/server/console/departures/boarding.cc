@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/fare/passenger_types.h"
 #include "contract/boarding.h"
 #include "platform/text/base64url.h"
 #include "retail/documents/rail_seal.h"
@@ -11,6 +12,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/leg_facts_text.h"
+#include "server/common/product_json.h"
 #include "server/common/refusals.h"
 #include "server/common/stretch.h"
 #include "server/console/endpoints.h"
@@ -34,16 +36,41 @@ boarding_view checked_in_view(order_view const& order, std::uint8_t index) {
           .coach = t.coach,
           .label = t.label,
           .checked_in = true,
-          .is_test = order.is_test};
+          .is_test = order.is_test,
+          .offer = t.offer};
 }
 
-contract::BoardingTicket boarding_ticket_json(timetable const& schedule,
+void set_boarding_offer(contract::BoardingTicket& out,
+                        tariff const& prices,
+                        boarding_view const& view) {
+  auto const& offer = *view.offer;
+  auto const code = passenger_type_code(view.passenger, offer.passenger);
+  out.passenger_type = std::string{code};
+  out.passenger_type_name = product_name_json(offer.passenger);
+  if (auto const* const type = find_category(prices, code)) {
+    out.proof = contract::unless_empty(type->proof_zh);
+    out.proof_en = contract::unless_empty(type->proof_en);
+  }
+  out.product = product_name_json(offer.product);
+  for (auto const& unit : offer.extras) {
+    (out.extras ? *out.extras : out.extras.emplace())
+        .push_back(
+            {.code = unit.name.code, .name = unit.name.name_zh, .name_en = unit.name.name_en});
+  }
+  if (offer.pass) {
+    out.pass_id = to_text(offer.pass->pass);
+    out.pass_name = product_name_json(offer.pass->name);
+  }
+}
+
+contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
                                               departure_id departure,
                                               boarding_view const& view,
                                               std::optional<leg_facts> const& leg) {
+  auto const& schedule = catalog.schedule();
   auto out = contract::BoardingTicket{};
   out.ticket_id = to_text(view.ticket);
-  out.passenger_type = api::text_of(view.passenger);
+  set_boarding_offer(out, catalog.prices(), view);
   out.departure_id = to_text(departure);
   if (leg && is_known(*leg)) {
     out.service = train_title(leg->numbers);
@@ -69,7 +96,7 @@ contract::BoardingTicket boarding_ticket_json(timetable const& schedule,
   return out;
 }
 
-result<contract::Boarding> boarding_list_json(timetable const& schedule,
+result<contract::Boarding> boarding_list_json(catalog_snapshot const& catalog,
                                               departure_id id,
                                               departure_view const& view) {
   auto out = contract::Boarding{.departure_id = to_text(id), .tickets = {}};
@@ -78,7 +105,7 @@ result<contract::Boarding> boarding_list_json(timetable const& schedule,
     if (view.route && std::to_underlying(each.to) < view.route->run.stops.size()) {
       leg = leg_of(id, view.route->run, view.route->day_start, each.from, each.to);
     }
-    out.tickets.push_back(boarding_ticket_json(schedule, id, each, leg));
+    out.tickets.push_back(boarding_ticket_json(catalog, id, each, leg));
   }
   return out;
 }
@@ -90,7 +117,7 @@ async_result<contract::Boarding> get_boarding_list(request_context const& c) {
       .then([&c, id](departure_view found) {
         // A full train's list is too long for the pipeline's threads.
         return c.run_on(pool_name::readers, [&c, id, view = std::move(found)] {
-          return boarding_list_json(c.schedule, id, view);
+          return boarding_list_json(c.catalog, id, view);
         });
       });
 }
@@ -119,6 +146,36 @@ async_result<void> check_gate_departure(request_context const& c,
       });
 }
 
+// The reservation that a gate has admitted offline. It may be refunded by now.
+async_result<ticket_id> named_pass_ticket(request_context const& c,
+                                          order_id pass,
+                                          std::string_view named) {
+  auto const id = parse_ticket_id(named);
+  if (!id) return refuse(refusal_code::invalid_field, "ticket_id");
+  return find_order(c, id->order, std::nullopt)
+      .then([pass, id = *id](order_view const& order) -> result<ticket_id> {
+        auto const use =
+            id.index < order.tickets.size() ? order.tickets[id.index].offer->pass : std::nullopt;
+        if (!use || use->pass != pass) return refuse(refusal_code::pass_not_reserved, "ticket_id");
+        return id;
+      });
+}
+
+async_result<ticket_id> pass_ticket(request_context const& c,
+                                    contract::CheckIn const& body,
+                                    order_id pass) {
+  if (body.ticket_id) return named_pass_ticket(c, pass, *body.ticket_id);
+  auto const served = body.departure_id ? parse_departure_id(*body.departure_id) : std::nullopt;
+  if (body.departure_id && !served) return refuse(refusal_code::unknown_departure, "departure_id");
+  auto const at = body.seen_at ? body.seen_at->at : c.time.now();
+  return async_result<std::optional<ticket_id>>::from(
+             [&](auto done) { c.sales.find_pass_ticket(pass, served, at, std::move(done)); })
+      .then([](std::optional<ticket_id> const& found) -> result<ticket_id> {
+        if (!found) return refuse(refusal_code::pass_not_reserved);
+        return *found;
+      });
+}
+
 // Nothing if the order has left the engine.
 async_result<std::optional<reply>> submit_check_in(request_context const& c, command const& scan) {
   return async_result<std::optional<reply>>::from([&](auto const& done) {
@@ -141,8 +198,10 @@ async_result<check_in_response> answer_check_in(request_context const& c,
     });
   }
   auto const& order = decided->order;
+  // The repeat of a pass's scan may have found a later reservation than the one that it replays.
+  if (order.order != id.order) return refuse(refusal_code::idempotency_key_reused);
   return check_in_response{
-      boarding_ticket_json(c.schedule, order.tickets.at(id.index).departure,
+      boarding_ticket_json(c.catalog, order.tickets.at(id.index).departure,
                            checked_in_view(order, id.index), order.routes.at(id.index).current()),
       decision_headers(c, *decided)};
 }
@@ -152,20 +211,30 @@ async_result<check_in_response> check_ticket_in(request_context const& c,
                                                 result<contract::CheckIn> const& input) {
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
-  auto const claims = scanned_claims(c, body.barcode);
-  if (!claims) return refuse(refusal_code::ticket_invalid, "barcode");
-  auto const id = claims->ticket;
   auto const meaning = TRY(body_meaning(c));
-  auto const scan =
-      command{.identity = sales::identify(sales::order_source::api, c.caller,
-                                          request_key_of(key, c.request, meaning)),
-              .body = check_in{.order = id.order,
-                               .ticket = id.index,
-                               .staff = c.caller,
-                               .seen_at = body.seen_at ? body.seen_at->at : instant{}}};
-  return check_gate_departure(c, body, *claims)
-      .then([&c, scan] { return submit_check_in(c, scan); })
-      .then([&c, id](auto const& decided) { return answer_check_in(c, id, decided); });
+  auto const request =
+      sales::identify(sales::order_source::api, c.caller, request_key_of(key, c.request, meaning));
+  auto const submit = [&c, request,
+                       seen_at = body.seen_at ? body.seen_at->at : instant{}](ticket_id id) {
+    auto const scan =
+        check_in{.order = id.order, .ticket = id.index, .staff = c.caller, .seen_at = seen_at};
+    return submit_check_in(c, {.identity = request, .body = scan})
+        .then([&c, id](auto const& decided) { return answer_check_in(c, id, decided); });
+  };
+  if (auto const claims = scanned_claims(c, body.barcode)) {
+    return check_gate_departure(c, body, *claims).then([submit, id = claims->ticket] {
+      return submit(id);
+    });
+  }
+  auto const pass = open_pass_seal(c.ticket_signer.public_key(), body.barcode);
+  if (!pass) return refuse(refusal_code::ticket_invalid, "barcode");
+  auto checked_in = pass_ticket(c, body, *pass).then(submit);
+  if (body.departure_id || body.ticket_id) return checked_in;
+  // Its nearest reservation is for another day.
+  return std::move(checked_in)
+      .if_refused(refusal_code::check_in_closed, []() -> result<check_in_response> {
+        return refuse(refusal_code::pass_not_reserved);
+      });
 }
 
 }  // namespace

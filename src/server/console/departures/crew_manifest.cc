@@ -9,6 +9,7 @@
 #include "catalog/timetable/position.h"
 #include "identity/accounts/identity.h"
 #include "platform/base/order_reference.h"
+#include "sales/journeys/offer_text.h"
 
 namespace chepiao::api {
 namespace {
@@ -23,20 +24,6 @@ std::string manifest_clock(instant at, std::int32_t utc_offset_s, service_day da
   auto const days = std::chrono::floor<std::chrono::days>(local).time_since_epoch().count();
   auto const time = to_rfc3339(at, seconds{utc_offset_s}).substr(11, 5);
   return days == day.days ? time : fmt::format("{} {:+}", time, days - day.days);
-}
-
-char const* manifest_passenger_type(crew_manifest const& m, passenger_type type) {
-  switch (type) {
-    case passenger_type::adult:
-      return m.word("成人", "Adult");
-    case passenger_type::child:
-      return m.word("儿童", "Child");
-    case passenger_type::student:
-      return m.word("学生", "Student");
-    case passenger_type::disabled:
-      return m.word("残疾军人", "Disabled veteran");
-  }
-  std::unreachable();
 }
 
 void add_manifest_stops(crew_manifest& m, departure_record const& d) {
@@ -71,7 +58,9 @@ crew_manifest::line manifest_line(crew_manifest const& m,
     out.place_class = m.language == sheets::language::zh ? shown.name_zh : shown.name_en;
   }
   out.reference = to_text(reference_of(each.booking));
-  out.passenger_type = manifest_passenger_type(m, t.type);
+  auto const words = offer_text{m.language == sheets::language::zh};
+  out.passenger_type = words.passenger(t.type, t.offer->passenger);
+  out.products = fmt::format("{}", fmt::join(words.products(*t.offer), m.word("，", ", ")));
   if (each.state == chart_ticket_state::checked_in) {
     out.remark = m.word("已检票", "Checked in");
   }
@@ -144,7 +133,12 @@ result<std::string> manifest_sheet(crew_manifest const& m,
     add("姓名", "Name", 24);
     add("证件号码", "Document", 22);
   }
-  table.next = [&m, next = std::size_t{0}](sheets::row& row) mutable {
+  auto const has_products =
+      std::ranges::any_of(m.lines, [](auto const& line) { return !line.products.empty(); });
+  if (has_products) {
+    add("票价与附加服务", "Fare and extras", 30);
+  }
+  table.next = [&m, has_products, next = std::size_t{0}](sheets::row& row) mutable {
     if (next == m.lines.size()) {
       return false;
     }
@@ -156,6 +150,9 @@ result<std::string> manifest_sheet(crew_manifest const& m,
     if (m.has_names) {
       row.emplace_back(line.name);
       row.emplace_back(line.document);
+    }
+    if (has_products) {
+      row.emplace_back(line.products);
     }
     return true;
   };

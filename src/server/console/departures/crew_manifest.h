@@ -35,6 +35,7 @@ struct crew_manifest {
     std::size_t to = 0;
     std::string reference;
     std::string passenger_type;
+    std::string products;  // the fare or pass, and the extras
     std::string name;      // empty unless has_names
     std::string document;  // masked
     std::string remark;    // checked in; a test ticket

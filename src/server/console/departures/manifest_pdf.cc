@@ -85,6 +85,9 @@ class manifest_pages {
       if (m_.has_names) {
         rows.back().insert(rows.back().begin() + 1, {line.name, line.document});
       }
+      if (!line.products.empty()) {
+        rows.push_back({line.products});
+      }
     }
     table(fmt::format("{} ({})", coach_name(lines.front().coach), lines.size()), columns, rows);
   }
@@ -138,7 +141,9 @@ class manifest_pages {
     }
     for (auto const& each : rows) {
       auto const is_first = &each == rows.data();
-      auto const needed = is_first ? kManifestHeading + 4 * kManifestRow : kManifestRow;
+      auto const has_note = &each != &rows.back() && (&each + 1)->size() == 1;
+      auto const height = has_note ? 2 * kManifestRow : kManifestRow;
+      auto const needed = is_first ? kManifestHeading + 4 * kManifestRow : height;
       auto const is_page_full = y_ + needed > kManifestBottom;
       if (is_page_full) {
         pen_.next_page();
@@ -159,6 +164,14 @@ class manifest_pages {
   void row(std::vector<manifest_column> const& columns,
            manifest_row const& cells,
            text_style style) {
+    if (cells.size() == 1) {  // a note on the row above
+      constexpr auto kIndent = 24.0;
+      pen_.text(kManifestMargin + kIndent, y_ - 2,
+                pen_.fit(cells.front(), {.size = style.size, .bold = true},
+                         {kManifestWidth - kIndent, kManifestRow}));
+      y_ += kManifestRow;
+      return;
+    }
     auto shares = 0.0;
     for (auto const& each : columns) {
       shares += each.share;

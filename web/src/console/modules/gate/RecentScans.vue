@@ -17,7 +17,7 @@ const tones = { admit: 'good', refuse: 'danger', check: 'warn', unchecked: 'neut
         <span class="w-8 shrink-0 text-muted">{{ number }}</span>
         <template v-if="verdict">
           <StatusTag :tone="tones[verdict.kind]">{{ $t(`c.gate.verdicts.${verdict.kind}`) }}</StatusTag>
-          <span>{{ 'problem' in verdict ? text.reason(verdict.problem) : `${verdict.ticket.service} · ${text.place(verdict.ticket)}` }}</span>
+          <span>{{ 'problem' in verdict ? text.reason(verdict.problem) : [verdict.ticket.service, text.place(verdict.ticket), text.extras(verdict.ticket)].filter(Boolean).join(' · ') }}</span>
         </template>
         <span v-else class="text-muted">{{ $t('c.gate.checking') }}</span>
       </li>

@@ -36,6 +36,7 @@ const looks = {
         </p>
         <p v-if="verdict.kind === 'refuse' || verdict.kind === 'unchecked'" class="text-2xl font-semibold sm:text-4xl">{{ text.reason(verdict.problem) }}</p>
         <p v-if="verdict.kind === 'refuse' && verdict.seenAt">{{ $t('c.gate.scannedHere', { time: text.time(verdict.seenAt) }) }}</p>
+        <p v-if="verdict.kind === 'refuse' && verdict.listedAt">{{ $t('c.gate.asListed', { time: text.time(verdict.listedAt) }) }}</p>
         <p v-if="verdict.kind === 'check'" class="font-semibold">
           {{ verdict.listedAt ? $t('c.gate.notListed', { time: text.time(verdict.listedAt) }) : $t('c.gate.noList') }}
         </p>
@@ -43,7 +44,7 @@ const looks = {
           <p :class="{ 'text-3xl font-semibold sm:text-5xl': verdict.kind === 'admit' }">{{ text.place(ticket) }}</p>
           <p>{{ text.train(ticket) }}</p>
           <p>{{ text.route(ticket) }}</p>
-          <p>{{ text.className(ticket) }} · {{ $t(`passenger.types.${ticket.passenger_type}`) }}</p>
+          <p>{{ [text.className(ticket), text.passenger(ticket), text.fare(ticket)].filter(Boolean).join(' · ') }}</p>
         </template>
         <button v-if="verdict.kind === 'check'" type="button" class="mt-2 min-h-14 rounded-[9px] bg-[#1b2420] px-6 text-xl font-semibold text-[#fff]" @click="$emit('admit')">
           {{ $t('c.gate.admitAnyway') }}
@@ -51,8 +52,9 @@ const looks = {
       </div>
       <template v-if="verdict.kind === 'admit'">
         <p v-if="verdict.ticket.test" class="bg-[#b3261e] px-4 py-3 text-xl font-semibold sm:px-8 sm:text-2xl">{{ $t('ticket.test') }}</p>
-        <p v-if="verdict.ticket.passenger_type !== 'adult'" class="bg-[#f5c242] px-4 py-3 text-xl font-semibold text-[#1b2420] sm:px-8 sm:text-2xl">
-          {{ $t('c.gate.reduced', { type: $t(`passenger.types.${verdict.ticket.passenger_type}`) }) }}
+        <p v-if="verdict.ticket.extras" class="bg-[#1b2420] px-4 py-3 text-2xl font-semibold sm:px-8 sm:text-4xl">{{ text.extras(verdict.ticket) }}</p>
+        <p v-if="text.proof(verdict.ticket)" class="bg-[#f5c242] px-4 py-3 text-xl font-semibold text-[#1b2420] sm:px-8 sm:text-2xl">
+          {{ text.proof(verdict.ticket) }}
         </p>
       </template>
     </div>

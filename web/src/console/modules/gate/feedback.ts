@@ -9,7 +9,7 @@ interface Signal {
 const gapMs = 70
 const signals = {
   admit: { wave: 'sine', tones: [[1320, 130]] },
-  // Staff must look at the screen: a reduced fare, a test ticket, or no certain answer.
+  // Staff must look at the screen: a reduced fare, an extra, a test ticket, or no certain answer.
   look: { wave: 'triangle', tones: [[880, 110], [880, 110], [880, 110]] },
   refuse: { wave: 'square', tones: [[220, 300], [160, 450]] },
 } satisfies Record<string, Signal>
@@ -18,7 +18,9 @@ let audio: AudioContext | undefined
 
 function signalOf(verdict: Verdict): Signal {
   if (verdict.kind === 'refuse') return signals.refuse
-  return verdict.kind === 'admit' && verdict.ticket.passenger_type === 'adult' && !verdict.ticket.test ? signals.admit : signals.look
+  if (verdict.kind !== 'admit') return signals.look
+  const { passenger_type, proof, extras, test } = verdict.ticket
+  return passenger_type === 'adult' && !proof && !extras && !test ? signals.admit : signals.look
 }
 
 // Browsers start audio only during a click or a key press, and a camera scan is neither.

@@ -28,6 +28,10 @@ function barcode(n: number, { service = 24, key = secret } = {}) {
   return `CP1${toBase64url(new Uint8Array([...content, ...ed25519.sign(content, key)]))}`
 }
 
+const passId = `${'0'.repeat(31)}7`
+const passContent = new Uint8Array([...new Uint8Array(8), 7, ...new Uint8Array(7), 255])
+const passBarcode = `CP1${toBase64url(new Uint8Array([...passContent, ...ed25519.sign(passContent, secret)]))}`
+
 const ticket = (n: number, changes: Parameters<typeof sampleBoarding>[1] = {}) => sampleBoarding(n, { ticket_id: `${orderId}-${n}`, ...changes })
 const list: BoardingList = {
   departure: { id: '24-20261231', service: 'G101', from: ticket(1).from!, to: ticket(1).to!, departsAt: '2026-12-31T08:00:00+08:00', closesAt: departsAt + 11 * hour },
@@ -178,5 +182,49 @@ describe('offline', () => {
     await press('Upload now')
     const scans = [...stored.values()]
     expect([scans.filter((each) => each.unsent).length, scans.filter((each) => each.conflict).length]).toEqual([unsent, conflicts])
+  })
+})
+
+describe('a pass, offline', () => {
+  const named = (name_en: string) => ({ code: name_en.toLowerCase(), name: '名称', name_en })
+  const morning = ticket(5, {
+    pass_id: passId, pass_name: named('Ten trips'), arrives_at: '2026-12-31T09:00:00+08:00',
+    passenger_type: 'senior', passenger_type_name: named('Senior'), proof_en: 'ID card', extras: [named('Bicycle'), named('Bag'), named('Bag')],
+  })
+  const evening = ticket(6, { pass_id: passId, departure_id: '25-20261231', departs_at: '2026-12-31T17:00:00+08:00' })
+  const lists = [{ ...list, tickets: [ticket(1), morning] }, { ...list, departure: { ...list.departure, id: evening.departure_id }, tickets: [evening] }]
+
+  async function cutOff(kept: BoardingList[], address?: string) {
+    const page = await opened(kept, address)
+    page.checkIn.mockRejectedValue(noNetwork)
+    vi.mocked(api.permissions).mockRejectedValue(noNetwork)
+    return page
+  }
+
+  it('admits its reservation once, shows what to check, and uploads which one it was', async () => {
+    const { checkIn, scan, press } = await cutOff(lists)
+    expect(await scan(passBarcode)).toMatch(/^Valid\s*Offline.*Coach 02, 5A.*Senior · Pass: Ten trips.*Bicycle · Bag × 2.*Senior: check ID card$/s)
+    expect(await scan(passBarcode)).toContain('Already checked in')
+    expect(await scan(barcode(5))).toContain('Already checked in')
+    checkIn.mockResolvedValue(morning)
+    await press('Upload now')
+    expect(checkIn.mock.lastCall?.[0]).toMatchObject({ barcode: passBarcode, ticket_id: morning.ticket_id })
+  })
+
+  it('admits the next ride while the first is not uploaded', async () => {
+    const { scan } = await cutOff(lists)
+    await scan(passBarcode)
+    vi.setSystemTime(departsAt + 2 * hour)
+    expect(await scan(passBarcode)).toMatch(/^Valid.*Coach 02, 6A/s)
+  })
+
+  it.each([
+    ['no reservation', [list], '/gate', /^Not valid.*no seat reserved on this departure.*list of 31 Dec/s],
+    ['one on another departure', [list, lists[1]!], '/gate?departure=24-20261231', /^Not valid.*no seat reserved/s],
+    ["no list of the gate's departure", [list], '/gate?departure=25-20261231', /^Not checked/],
+  ])('admits nobody with %s', async (_, kept, address, verdict) => {
+    vi.spyOn(api, 'departure').mockRejectedValue(noNetwork)
+    expect(await (await cutOff(kept, address)).scan(passBarcode)).toMatch(verdict)
+    expect(stored.size).toBe(0)
   })
 })

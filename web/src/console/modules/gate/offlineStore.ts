@@ -9,7 +9,7 @@ import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import { toast } from '../../composables/toast'
-import { gateApi } from './api'
+import { gateApi, type BoardingTicket } from './api'
 import { gateStorage, type BoardingList, type DepartureSummary, type StoredScan } from './gateStorage'
 import { closesAfterMs } from './verdict'
 
@@ -32,16 +32,16 @@ export async function describeDeparture(id: string): Promise<DepartureSummary> {
 }
 
 // Returns the server's refusal, if there is one. Throws if the server has not judged the ticket.
-async function send({ barcode, key }: NonNullable<StoredScan['unsent']>, seenAt: string | undefined): Promise<Problem | undefined> {
+async function send(ticket: BoardingTicket, { barcode, key }: NonNullable<StoredScan['unsent']>, seenAt: string | undefined): Promise<Problem | undefined> {
   try {
-    await gateApi.checkIn({ barcode, seen_at: seenAt }, key)
+    await gateApi.checkIn({ barcode, seen_at: seenAt, ticket_id: ticket.pass_id && ticket.ticket_id }, key)
     return undefined
   } catch (error) {
     if (!(error instanceof ApiError) || !isRefusal(error.problem)) throw error
     // An earlier attempt had this key and another time, and it counted: only its response was lost.
     if (error.problem.code === 'idempotency_key_reused') return undefined
     // This device's clock is ahead.
-    if (error.problem.field === 'seen_at' && seenAt) return send({ barcode, key }, undefined)
+    if (error.problem.field === 'seen_at' && seenAt) return send(ticket, { barcode, key }, undefined)
     return error.problem
   }
 }
@@ -113,7 +113,7 @@ export const useOfflineStore = defineStore('gate', () => {
       scans.value = await gateStorage.scans()
       if (unsent.value.length === 0) await api.permissions()
       for (const { ticket, seenAt, unsent: request } of [...unsent.value].sort((a, b) => a.seenAt.localeCompare(b.seenAt))) {
-        const conflict = await send(request!, seenAt)
+        const conflict = await send(ticket, request!, seenAt)
         // An unpaid change is soon paid or expires, and the ticket can be judged then.
         if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
       }

@@ -5,7 +5,7 @@ import { ApiError, asProblem, networkProblem } from '@/api/problem'
 import { gateApi, type BoardingTicket } from './api'
 import { isRefusal, useOfflineStore, wasReached } from './offlineStore'
 import { verifyTicket } from './ticketSignature'
-import { judgeOffline, refusal, type Verdict } from './verdict'
+import { judgeOffline, refusal, reservationOf, type Verdict } from './verdict'
 
 export interface Scan {
   number: number
@@ -31,6 +31,15 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   let count = 0
 
   const claimsOf = (barcode: string) => verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
+  const state = () => ({ lists: offline.lists, scans: offline.scans, served: served(), now: offline.now() })
+
+  // The barcode of a pass is the same for every ride, so its scans are compared by their reservations.
+  function unsentScanOf(barcode: string) {
+    const claims = offline.unsent.length > 0 ? claimsOf(barcode) : undefined
+    if (!claims) return offline.unsent.find(({ unsent }) => unsent?.barcode === barcode)
+    const ticketId = 'passId' in claims ? reservationOf(claims, state())?.ticket_id : claims.ticketId
+    return offline.unsent.find(({ ticket }) => ticket.ticket_id === ticketId)
+  }
 
   async function askServer({ barcode, key }: Scan): Promise<Verdict> {
     const request = gateApi.checkIn({ barcode, departure_id: served() }, key)
@@ -60,7 +69,7 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   }
 
   async function judgeLocally(scan: Scan): Promise<Verdict> {
-    const verdict = judgeOffline(claimsOf(scan.barcode), offline.lists, served(), offline.now())
+    const verdict = judgeOffline(claimsOf(scan.barcode), state())
     if (verdict.kind === 'admit') return admitOffline(scan, verdict.ticket)
     const earlier = verdict.kind === 'check' && offline.scans.find(({ ticket }) => ticket.ticket_id === verdict.ticket.ticket_id)
     return earlier ? refusal('already_checked_in', earlier.ticket, earlier.seenAt) : verdict
@@ -70,8 +79,7 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     if (scan.barcode.length > barcodeMax) return refusal('ticket_invalid')
     await offline.ready
     // The server does not know of these yet, and would admit the ticket again.
-    const ticketId = offline.unsent.length > 0 && claimsOf(scan.barcode)?.ticketId
-    const earlier = offline.unsent.find(({ ticket, unsent }) => unsent?.barcode === scan.barcode || ticket.ticket_id === ticketId)
+    const earlier = unsentScanOf(scan.barcode)
     if (earlier) return refusal('already_checked_in', earlier.ticket, earlier.seenAt)
     const hasLists = offline.lists.length > 0
     if (hasLists && !offline.isOnline) return judgeLocally(scan)

@@ -1,11 +1,11 @@
 import { networkProblem, type Problem } from '@/api/problem'
 import type { BoardingTicket } from './api'
-import type { BoardingList } from './gateStorage'
-import type { TicketClaims } from './ticketSignature'
+import type { BoardingList, StoredScan } from './gateStorage'
+import type { PassClaims, TicketClaims } from './ticketSignature'
 
 export type Verdict =
   | { kind: 'admit'; ticket: BoardingTicket; offline?: boolean }
-  | { kind: 'refuse'; problem: Problem; ticket?: BoardingTicket; seenAt?: string }
+  | { kind: 'refuse'; problem: Problem; ticket?: BoardingTicket; seenAt?: string; listedAt?: string }
   // A genuine ticket that the device cannot judge: staff decide. `listedAt` is the age of its list, if there is one.
   | { kind: 'check'; ticket: BoardingTicket; listedAt?: string }
   // Neither the server nor a list could be asked.
@@ -29,16 +29,49 @@ function ticketOf(claims: TicketClaims, lists: readonly BoardingList[]): Boardin
   }
 }
 
-// Judges a ticket by the downloaded lists. `served` is the gate's departure, if it serves only one.
-export function judgeOffline(claims: TicketClaims | undefined, lists: readonly BoardingList[], served: string | undefined, now: number): Verdict {
+// What the device knows. `served` is the gate's departure, if it serves only one.
+export interface GateState {
+  lists: readonly BoardingList[]
+  scans: readonly StoredScan[]
+  served: string | undefined
+  now: number
+}
+
+// The reservation that a pass stands for, by the server's rule: the one that leaves nearest to now. Rides that are over come last.
+export function reservationOf({ passId }: PassClaims, { lists, scans, served, now }: GateState): BoardingTicket | undefined {
+  const isUsed = (ticket: BoardingTicket) => ticket.checked_in || scans.some((scan) => scan.ticket.ticket_id === ticket.ticket_id)
+  const isOver = (ticket: BoardingTicket) => Number(isUsed(ticket) && Date.parse(ticket.arrives_at ?? '') <= now)
+  const distance = ({ departs_at }: BoardingTicket) => (departs_at ? Math.abs(Date.parse(departs_at) - now) : 0)
+  return lists
+    .flatMap(({ tickets }) => tickets)
+    .filter(({ pass_id, departure_id }) => pass_id === passId && (!served || served === departure_id))
+    .sort((a, b) => isOver(a) - isOver(b) || distance(a) - distance(b))[0]
+}
+
+function refusalOf(ticket: BoardingTicket, { lists, served, now }: GateState, departsAt = now): Verdict | undefined {
+  const list = lists.find(({ departure }) => departure.id === ticket.departure_id)
+  if (served && served !== ticket.departure_id) return refusal('other_departure', ticket)
+  if (ticket.checked_in) return refusal('already_checked_in', ticket)
+  const opensAt = (ticket.departs_at ? Date.parse(ticket.departs_at) : departsAt) - opensBeforeMs
+  return now < opensAt || (list && now >= list.departure.closesAt) ? refusal('check_in_closed', ticket) : undefined
+}
+
+function judgePass(claims: PassClaims, gate: GateState): Verdict {
+  const ticket = reservationOf(claims, gate)
+  if (ticket) return refusalOf(ticket, gate) ?? { kind: 'admit', ticket, offline: true }
+  const oldest = gate.lists.find(({ departure }) => !gate.served || gate.served === departure.id)
+  if (!oldest) return { kind: 'unchecked', problem: networkProblem }
+  return { kind: 'refuse', problem: { ...networkProblem, code: 'pass_not_reserved' }, listedAt: oldest.downloadedAt }
+}
+
+// Judges a ticket or a pass by the downloaded lists.
+export function judgeOffline(claims: TicketClaims | PassClaims | undefined, gate: GateState): Verdict {
   if (!claims) return refusal('ticket_invalid')
+  if ('passId' in claims) return judgePass(claims, gate)
+  const { lists } = gate
   // By its id, since a new timetable may have given the departure another id than the barcode has.
   const listed = lists.flatMap(({ tickets }) => tickets).find(({ ticket_id }) => ticket_id === claims.ticketId)
   const ticket = listed ?? ticketOf(claims, lists)
   const list = lists.find(({ departure }) => departure.id === ticket.departure_id)
-  if (served && served !== ticket.departure_id) return refusal('other_departure', ticket)
-  if (ticket.checked_in) return refusal('already_checked_in', ticket)
-  const departsAt = ticket.departs_at ? Date.parse(ticket.departs_at) : claims.departsAt
-  if (now < departsAt - opensBeforeMs || (list && now >= list.departure.closesAt)) return refusal('check_in_closed', ticket)
-  return listed ? { kind: 'admit', ticket, offline: true } : { kind: 'check', ticket, listedAt: list?.downloadedAt }
+  return refusalOf(ticket, gate, claims.departsAt) ?? (listed ? { kind: 'admit', ticket, offline: true } : { kind: 'check', ticket, listedAt: list?.downloadedAt })
 }

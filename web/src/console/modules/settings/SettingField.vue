@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { locale } from '@/i18n'
+import ListInput from '../pricing/form/ListInput.vue'
 import NumberInput from '../pricing/form/NumberInput.vue'
 import RowList from '../pricing/form/RowList.vue'
 import SelectInput from '../pricing/form/SelectInput.vue'
@@ -43,7 +44,7 @@ const facts = computed(() =>
     setting.default !== null && !Array.isArray(setting.default) && t('c.settings.default', { value: valueText(setting, setting.default) }),
   ].filter(Boolean).join(' · '),
 )
-const isRepeated = (rate: TaxRate) => rates.value?.find(({ from }) => from === rate.from) !== rate && t('c.settings.repeatedDate')
+const isRepeated = (rate: TaxRate) => rates.value?.find(({ from, products }) => from === rate.from && String(products) === String(rate.products)) !== rate && t('c.settings.repeatedDate')
 </script>
 
 <template>
@@ -54,6 +55,7 @@ const isRepeated = (rate: TaxRate) => rates.value?.find(({ from }) => from === r
       <div class="grid grid-cols-[minmax(0,3fr)_minmax(0,2fr)] gap-2">
         <TextInput v-model="row.from" type="date" :path="`${setting.name}[${index}].from`" :label="$t('c.ui.from')" :error="isRepeated(row)" required />
         <NumberInput v-model="row.permille" :path="`${setting.name}[${index}].permille`" :label="$t('c.settings.rate')" :decimals="1" :max="setting.max" required />
+        <div class="col-span-2"><ListInput v-model="row.products" :path="`${setting.name}[${index}].products`" :label="$t('c.settings.rateProducts')" /></div>
       </div>
     </RowList>
     <div v-else>

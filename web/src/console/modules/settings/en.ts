@@ -20,6 +20,7 @@ export default {
   overridden: 'Overridden',
   overriddenBy: 'The server was started with {source}, so the value in effect is: {value}.',
   rate: 'Rate (%)',
+  rateProducts: 'Only for these product codes (optional)',
   rateFrom: '{percent}% from {from}',
   addRate: 'Add a rate',
   repeatedDate: 'An earlier rate has this date',

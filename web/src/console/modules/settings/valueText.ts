@@ -10,7 +10,7 @@ export function useValueText() {
   const { t } = useI18n()
   const format = useFormat()
   return (setting: Setting | undefined, value: SettingValue): string => {
-    if (Array.isArray(value)) return value.map(({ from, permille }) => t('c.settings.rateFrom', { percent: permille / 10, from })).join('; ') || t('c.settings.none')
+    if (Array.isArray(value)) return value.map(({ from, permille, products }) => t('c.settings.rateFrom', { percent: permille / 10, from }) + (products ? ` (${products.join(', ')})` : '')).join('; ') || t('c.settings.none')
     if (typeof value === 'number') return setting?.unit ? t(`c.settings.amount.${setting.unit}`, { n: format.number(value) }, value) : format.number(value)
     const choice = setting?.choices?.find((each) => each.value === value)
     return choice ? inLanguage(choice.title) : (value ?? t('c.settings.none'))
