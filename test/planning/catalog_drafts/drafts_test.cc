@@ -35,8 +35,7 @@ struct sample {
 
 // An entity of each collection.
 constexpr auto kSamples = std::to_array<sample>({
-    {"network", "", R"({"name":"Coast \"line\"\\","currency":"EUR","zone":"Europe/Berlin",
-       "preset":"china-railway"})"},
+    {"network", "", R"({"name":"Coast \"line\"\\","currency":"CNY","zone":"Europe/Berlin"})"},
     {"stations", "A",
      R"({"name":"Aton","other_names":["阿顿"],"latitude":52.52513,"longitude":13.4})"},
     {"stations", "B~2F\"1~2C", R"({"name":"Bton","zone":"Europe/London"})"},

@@ -1,7 +1,8 @@
 // A new operator goes from an empty folder to a line on sale, with reloads and second thoughts on the way.
 import assert from 'node:assert/strict'
 import { zip } from '../../../test/drill/zip-writer.mjs'
-import { activate, coastCoaches, continueToReview, createAdministrator, describeOperator, fillLine, firstLine, openSetupLink } from './setup.steps.mjs'
+import { signInToApi } from './harness.mjs'
+import { activate, administrator, coastCoaches, continueToReview, createAdministrator, describeOperator, fillLine, firstLine, openSetupLink } from './setup.steps.mjs'
 
 export const server = { empty: true }
 export const variants = ['en-phone', 'zh-desktop']
@@ -50,8 +51,9 @@ export default async function ({ open, step, t, server, language }) {
     await continueToReview(owner)
     assert.match(await page.locator('main dl').innerText(), /Coast Coaches[^]*EUR[^]*Europe\/Zurich/)
     await page.locator('main dl').getByText(t('c.setup.preset.names.rail')).waitFor()
-    const { drafts: [{ id }] } = await owner.api('GET', '/admin/catalog/drafts')
-    const formations = await owner.api('GET', `/admin/catalog/drafts/${id}/formations`)
+    const { api } = await signInToApi(server.url, administrator.username, administrator.password)
+    const { drafts: [{ id }] } = await api('GET', '/admin/catalog/drafts')
+    const formations = await api('GET', `/admin/catalog/drafts/${id}/formations`)
     assert.deepEqual(formations.items.map(({ key }) => key), ['bus45', 'bus49', 'standard'])
   })
   await step('the operator drops the upload and types a line, which outlives a reload', async () => {
