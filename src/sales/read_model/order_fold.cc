@@ -95,9 +95,11 @@ void order_fold::begin() {
 }
 
 void order_fold::fold(record const& r) {
+  ride_steps_.clear();
   for (auto const& each : r.events) {
     std::visit([&](auto const& e) { on(r.at, e); }, each);
   }
+  update_passes();
 }
 
 void order_fold::write() {
@@ -317,9 +319,17 @@ void order_fold::on(instant at, voucher_redeemed const& e) {
 }
 
 void order_fold::count_ride(held_ticket const& ticket, int step) {
-  auto const& use = ticket.offer->pass;
-  if (auto* const pass = use && use->takes_ride ? orders_.find(use->pass) : nullptr) {
-    pass->rides_used = step > 0 ? pass->rides_used + 1 : pass->rides_used - 1;
+  if (auto const& use = ticket.offer->pass; use && use->takes_ride) {
+    ride_steps_.emplace_back(use->pass, step);
+  }
+}
+
+// Only after a record, because finding a pass closes the row of the ticket's order.
+void order_fold::update_passes() {
+  for (auto const& [id, step] : ride_steps_) {
+    if (auto* const pass = orders_.find(id)) {
+      pass->rides_used = step > 0 ? pass->rides_used + 1 : pass->rides_used - 1;
+    }
   }
 }
 

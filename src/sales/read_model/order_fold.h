@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <stdexcept>
+#include <utility>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -88,6 +89,7 @@ class order_fold {
   void on(instant, voucher_redeemed const&);
   void on(instant, voucher_adjusted const&) {}
   void count_ride(held_ticket const&, int step);
+  void update_passes();
 
   // The fields of a notice that its order does not give.
   struct notice_details {
@@ -110,6 +112,7 @@ class order_fold {
   void notify(order_record const&, notice_details const&);
 
   order_buffer orders_;
+  std::vector<std::pair<order_id, int>> ride_steps_;  // by pass, of the record being folded
   booking_links links_;
   provider_fold provider_;
   route_fold routes_;
