@@ -12,6 +12,7 @@
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/promo_discount.h"
+#include "sales/command/refusals.h"
 #include "sales/journeys/connection.h"
 
 namespace chepiao {
@@ -98,12 +99,8 @@ class party_discounts {
     for (auto leg = std::size_t{0}; leg < at_.places.size(); ++leg) {
       auto const percent = group_percent(leg);
       for (auto& t : tickets_) {
-        if (percent > 0 && t.leg == leg && is_eligible(t)) {
-          reduce(t, percent,
-                 {.kind = discount_kind::group,
-                  .bundle = t.leg,
-                  .part = member_of(t),
-                  .parts_min = static_cast<std::uint8_t>(products_.groups.front().passengers_min)});
+        if (t.leg == leg && is_eligible(t)) {
+          add_group_steps(t, percent);
         }
       }
     }
@@ -116,7 +113,7 @@ class party_discounts {
                is_eligible(other);
       };
       if (is_eligible(t) && std::ranges::any_of(tickets_, is_other_way)) {
-        reduce(t, products_.return_percent,
+        reduce(t, t.price, products_.return_percent,
                {.kind = discount_kind::return_trip,
                 .bundle = member_of(t),
                 .part = static_cast<std::uint8_t>(t.leg < turn ? 0 : 1),
@@ -144,8 +141,29 @@ class party_discounts {
         })));
   }
 
-  void reduce(held_ticket& t, std::int32_t percent, bundle_discount discount) const {
-    discount.amount = t.price - share_of_fare(at_.rules.prices, t.price, 100 - percent);
+  // Each step is a bundle of its own, so a shrinking group loses only the steps above its size.
+  void add_group_steps(held_ticket& t, std::int32_t percent) const {
+    auto const fare = t.price;
+    auto bundle = std::uint16_t{t.leg};
+    for (auto const& step : products_.groups) {
+      if (step.percent <= percent) {
+        reduce(t, fare, step.percent,
+               {.kind = discount_kind::group,
+                .bundle = bundle,
+                .part = member_of(t),
+                .parts_min = static_cast<std::uint8_t>(step.passengers_min)});
+      }
+      bundle += book::kTicketsPerOrderMax;
+    }
+  }
+
+  // Down to `percent` off `fare`.
+  void reduce(held_ticket& t,
+              minor_units fare,
+              std::int32_t percent,
+              bundle_discount discount) const {
+    discount.amount =
+        t.price - std::min(t.price, share_of_fare(at_.rules.prices, fare, 100 - percent));
     take_off(t, discount);
   }
 
@@ -230,6 +248,7 @@ void carry_bundle_discounts(pricing const& at,
                             passenger_ref const& who,
                             ticket_set const& old,
                             bool inherits,
+                            std::size_t together,
                             std::uint16_t new_bundle,
                             std::span<held_ticket> tickets) {
   auto bundles = bundle_states{};
@@ -255,24 +274,31 @@ void carry_bundle_discounts(pricing const& at,
     auto const is_transfer = key.first == discount_kind::transfer;
     auto const base = std::exchange(old_fares, old_fares - bundle.amount);
     bundle.amount = is_transfer || takes_discounts ? bundle.amount : minor_units{};
-    if (inherits && (!is_transfer || !bundle.is_whole())) {
+    auto const leaves_group = key.first == discount_kind::group && together < bundle.parts_min;
+    if (inherits && !leaves_group && (!is_transfer || !bundle.is_whole())) {
       inherit(key, bundle, base, tickets);
     }
   }
 }
 
-minor_units discounts_to_reclaim(book const& b, std::uint32_t slot, bundle_removal const& removal) {
+result<minor_units> discounts_to_reclaim(book const& b,
+                                         std::uint32_t slot,
+                                         bundle_removal const& removal) {
   auto const has_discount = [&](ticket_id id) {
     return !has_ticket(removal.excused, id) && !b.offer(b.ticket(id))->discounts.empty();
   };
   if (!b.has_offers() || std::ranges::none_of(ticket_ids_in(removal.removed), has_discount)) {
-    return {};
+    return minor_units{};
   }
   auto before = bundle_states{};
   auto after = bundle_states{};
   auto reclaimed = minor_units{};
   for (auto const each : booking_slots(b, slot)) {
     auto const& o = b.order(each);
+    // Its fee was worked out with these tickets still there.
+    if (o.status == order_status::reserved && !b.supplement(each).keeps_places) {
+      return refuse(refusal_code::change_pending);
+    }
     reclaimed += b.supplement(each).reclaimed;
     for (auto i = std::uint8_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
       if ((b.refunded(each) & ticket_bit(i)) != 0 || has_ticket(removal.excused, {o.id, i})) {

@@ -15,11 +15,13 @@ void add_bundle_discounts(pricing const&, std::span<passenger_ref const>, std::s
 
 // For one passenger's new legs in a change, which are one journey. They take over the discounts of
 // the tickets `old` as a share of their fare if `inherits`. Transfer fares are worked out anew,
-// unless a part of the old journey stays. `new_bundle` is a number that the booking has not used.
+// unless a part of the old journey stays. A group discount needs enough passengers `together`.
+// `new_bundle` is a number that the booking has not used.
 void carry_bundle_discounts(pricing const&,
                             passenger_ref const&,
                             ticket_set const& old,
                             bool inherits,
+                            std::size_t together,
                             std::uint16_t new_bundle,
                             std::span<held_ticket>);
 // Numbers from this one on are not used by add_bundle_discounts.
@@ -31,6 +33,7 @@ struct bundle_removal {
   std::span<held_ticket const> added = {};
 };
 // What the other tickets of the booking lose of their discounts, and has not been paid back yet.
-minor_units discounts_to_reclaim(book const&, std::uint32_t slot, bundle_removal const&);
+// Refusal: change_pending, if that depends on a change that awaits payment.
+result<minor_units> discounts_to_reclaim(book const&, std::uint32_t slot, bundle_removal const&);
 
 }  // namespace chepiao

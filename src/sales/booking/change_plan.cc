@@ -144,7 +144,7 @@ class change_planner {
       TRY(add_cost(i));
     }
     TRY(check_capacity(book_, sale_.rules, tickets, given_back_));
-    reclaim_discounts();
+    TRY(reclaim_discounts());
     plan_.cost.fee = plan_.replaces.fee + plan_.replaces.difference_fee;
     auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = plan_.cost.fee};
     plan_.cost.to_pay = row.due(total_price(tickets));
@@ -233,23 +233,30 @@ class change_planner {
     auto const at = terms();
     auto const products = changed_products{at, old, given_back_};
     auto own = tickets_of(passenger);
-    TRY(products.set_fares(legs_, party_.size(), own));
+    TRY(products.set_fares(legs_, party_.size(), keeps_fare(passenger), own));
     auto const orders = booking_slots(book_, book_.slot_of(plan_.replaces.order)).size();
     auto const is_same_way = fresh_.from == old.terms.from && fresh_.to == old.terms.to;
+    auto const is_owed = now_ < old.free_until;
+    auto const stays_with_group = is_owed || plan_.places.front().id == old.legs.front().departure;
     carry_bundle_discounts(
-        at, party_[passenger], products.old_tickets(), is_same_way || now_ < old.free_until,
+        at, party_[passenger], products.old_tickets(), is_same_way || is_owed,
+        stays_with_group ? kPartyMax : party_.size(),
         static_cast<std::uint16_t>(kFirstBundleOfChanges + orders * kPartyMax + passenger), own);
     set_tickets(passenger, std::move(own));
     return {};
   }
 
-  void reclaim_discounts() {
-    auto const reclaimed =
+  result<void> reclaim_discounts() {
+    if (std::ranges::all_of(old_, [&](auto const& one) { return now_ < one.free_until; })) {
+      return {};
+    }
+    auto const reclaimed = TRY(
         discounts_to_reclaim(book_, book_.slot_of(plan_.replaces.order),
-                             {.removed = given_back_, .excused = {}, .added = plan_.cost.tickets});
+                             {.removed = given_back_, .excused = {}, .added = plan_.cost.tickets}));
     plan_.cost.reclaimed = reclaimed;
     plan_.cost.lines.front().fee += reclaimed;
     plan_.replaces.fee += reclaimed;
+    return {};
   }
 
   // An upgrade to another fare is the passenger's choice, also when the change itself is owed.

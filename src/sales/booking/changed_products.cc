@@ -42,13 +42,15 @@ minor_units changed_products::old_extras_price() const {
 
 result<void> changed_products::set_fares(std::span<leg_request const> legs,
                                          std::size_t party_size,
+                                         bool is_route_owed,
                                          std::span<held_ticket> tickets) const {
   auto const& products = *at_.rules.products;
   for (auto& t : tickets) {
     auto const& old = old_offer(t.leg);
     auto const& place = at_.places[t.leg];
     auto const* const pass = old.pass ? find_open_pass(at_.state, old.pass->pass) : nullptr;
-    if (pass != nullptr && (is_owed() || is_pass_valid(pass->terms, at_.rules.schedule, place))) {
+    if (pass != nullptr &&
+        (is_route_owed || is_pass_valid(pass->terms, at_.rules.schedule, place))) {
       pay_with_pass(at_, old.pass->pass, t);
       t.offer.edit().pass->takes_ride = !is_owed() || t.leg < old_.legs.size();
       continue;

@@ -15,10 +15,12 @@ class changed_products {
   // All arguments must outlive it. `given_back` are the live tickets of the whole party.
   changed_products(pricing const&, replaced_legs const&, ticket_set const& given_back);
 
-  // The pass where it is valid; else the fare that the leg names; else the old fare if it is to be
-  // had for the whole party; else the default one. Refusals: unknown_product, product_not_offered.
+  // The pass where it is valid or `is_route_owed`; else the fare that the leg names; else the old
+  // fare if it is to be had for the whole party; else the default one. Refusals: unknown_product,
+  // product_not_offered.
   result<void> set_fares(std::span<leg_request const>,
                          std::size_t party_size,
+                         bool is_route_owed,
                          std::span<held_ticket> tickets) const;
 
   // Every new leg gets the extras that any old one had. Refusal: product_not_offered.

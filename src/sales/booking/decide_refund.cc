@@ -108,7 +108,7 @@ result<refund_plan> plan(
       add_to(excused, order_tickets{id.order, ticket_bit(id.index)});
     }
   }
-  auto to_reclaim = discounts_to_reclaim(b, slot, {.removed = tickets, .excused = excused});
+  auto to_reclaim = TRY(discounts_to_reclaim(b, slot, {.removed = tickets, .excused = excused}));
   for (auto const id : ids) {
     auto const fee = TRY(asked.waived || has_ticket(without_fee, id)
                              ? fee_if_waived(b, b.ticket(id))

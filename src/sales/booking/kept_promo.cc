@@ -1,11 +1,18 @@
 #include "sales/booking/kept_promo.h"
 
+#include <algorithm>
+
 #include "sales/booking/booking_orders.h"
 #include "sales/booking/promo_discount.h"
 #include "sales/booking/wanted_tickets.h"
 
 namespace chepiao {
 namespace {
+
+// A promo code does not reduce extras.
+minor_units discounted_fare(book const& b, ticket_row const& t) {
+  return t.price() - b.offer(t)->extras_price();
+}
 
 // Of the booking's other live tickets, before their discount.
 minor_units fares_that_stay(book const& b, ticket_set const& replaced) {
@@ -29,12 +36,14 @@ std::optional<promo_use> promo_share(book const& b, ticket_set const& tickets) {
     if (!use) continue;
     auto const& o = b.order(part.order);
     // A code that has paid for everything leaves no prices to go by.
-    auto const by_price = b.total(o) > minor_units{};
+    auto const by_price = std::ranges::any_of(ticket_indices(all_tickets(o)), [&](std::uint8_t i) {
+      return discounted_fare(b, b.ticket(o, i)) > minor_units{};
+    });
     auto own = wide{0};
     auto all = wide{0};
     for (auto i = std::size_t{0}; i < o.tickets; ++i) {
       auto const t = b.ticket(o, i);
-      auto const weight = count(by_price ? t.price() : t.public_price());
+      auto const weight = count(by_price ? discounted_fare(b, t) : t.public_price());
       all += weight;
       own += (part.tickets >> i & 1U) != 0 ? weight : 0;
     }

@@ -10,6 +10,7 @@
 #include "contract/schemas/TicketExtra.h"
 #include "contract/schemas/TicketPass.h"
 #include "sales/command/reply.h"
+#include "sales/event/discounts_by_kind.h"
 
 // Products, and what was sold of them, in the API's types.
 
@@ -30,11 +31,9 @@ void set_offer_fields(Ticket& out, ticket_offer const& offer, currency money) {
   for (auto const& unit : offer.extras) {
     (out.extras ? *out.extras : out.extras.emplace()).push_back(extra_json(unit, money));
   }
-  for (auto const& discount : offer.discounts) {
-    if (discount.amount > minor_units{}) {
-      (out.discounts ? *out.discounts : out.discounts.emplace())
-          .push_back(discount_json(discount, money));
-    }
+  for (auto const& discount : discounts_by_kind(offer)) {
+    (out.discounts ? *out.discounts : out.discounts.emplace())
+        .push_back(discount_json(discount, money));
   }
   if (offer.pass) {
     auto const& name = offer.pass->name;

@@ -59,6 +59,14 @@ TEST_F(passes, are_only_for_their_holder_route_and_days) {
   EXPECT_EQ(ask(ride(1, leg(0, 0, 1), 3)), "ok");
 }
 
+TEST_F(passes, pay_for_no_other_route_after_a_delay) {
+  buy_pass("two");
+  buy(ride(1, leg(0, 0, 1)));
+  ASSERT_EQ(ask(delay_departure{leg(0, 0, 1).departure, {{.stop = {}, .delay = 2h}}}), "ok");
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
+  EXPECT_EQ(count(order(2).due), 2'000);
+}
+
 TEST_F(passes, do_not_reserve_two_seats_at_once) {
   buy_pass("week");
   buy(ride(1, leg(0, 0, 2)));

@@ -175,6 +175,19 @@ class extras : public test::product_test {
   }
 };
 
+TEST_F(extras, give_their_ticket_no_larger_share_of_a_promo_code) {
+  ASSERT_EQ(
+      ask(create_promo_code{"FOUR", {.amount_off = minor_units{400}, .money = timetable{}.money}}),
+      "ok");
+  auto hold = with_extra(hold_of(1, {leg(0, 0, 2)}, 2), "bike");
+  hold.promo = promo_claim{"FOUR"};
+  buy(hold);
+  auto later = change(1, 2, leg(1, 0, 2));
+  later.tickets = {0};
+  ASSERT_EQ(ask(later), "ok");
+  EXPECT_EQ(count(order(2).total), 1'800 + 300);
+}
+
 TEST_F(extras, are_part_of_the_price_and_of_the_refund) {
   EXPECT_EQ(count(buy(with_extra(hold_of(1, {leg(0, 0, 2)}), "bag", 2)).total), 2'200);
   EXPECT_EQ(refund(1), 2'200);
