@@ -1,5 +1,5 @@
 # The product's own code against a naive model, with faults: ./dev sim
-file(GLOB sources CONFIGURE_DEPENDS *.cc catalog/*.cc)
+file(GLOB sources CONFIGURE_DEPENDS *.cc catalog/*.cc products/*.cc)
 chepiao_program(chepiao_sim DOMAIN sales SOURCES ${sources} ../test/platform/journal/memory_vfs.cc
                 LINKS domain_sales SQLite::SQLite3)
 

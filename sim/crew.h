@@ -15,8 +15,8 @@
 
 namespace chepiao::sim {
 
-// The fixed railway, and the two whose catalog changes.
-enum class scenarios : std::uint8_t { all, fixed, catalog, journeys };
+// The fixed railway, and the three whose catalog changes.
+enum class scenarios : std::uint8_t { all, fixed, catalog, journeys, products };
 
 struct job {
   std::uint64_t first = 1;
@@ -40,6 +40,9 @@ inline std::optional<catalog::story> catalog_story(job const& j, std::uint64_t s
   }
   if (j.played == scenarios::journeys || (j.played == scenarios::all && seed % 100 == 98)) {
     return catalog::whole_story(catalog::theme::journeys, seed, j.wishes);
+  }
+  if (j.played == scenarios::products || (j.played == scenarios::all && seed % 4 == 1)) {
+    return catalog::whole_story(catalog::theme::products, seed, j.wishes);
   }
   return std::nullopt;
 }

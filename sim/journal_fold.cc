@@ -1,5 +1,9 @@
 #include "sim/journal_fold.h"
 
+#include <memory>
+#include <utility>
+#include <vector>
+
 #include "platform/base/bytes.h"
 #include "sales/booking/book.h"
 #include "sales/engine/engine.h"
@@ -24,6 +28,17 @@ void for_each_record(journal::log& log, std::function<void(record const&)> const
       }
     }
   });
+}
+
+void catch_up(order_store& store, journal::log& log) {
+  auto batches = std::vector<order_store::batch>{};
+  log.read_after(store.applied_seq(), [&](journal::row const& row) {
+    auto records =
+        row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
+    batches.push_back({.seq = row.seq,
+                       .records = std::make_shared<std::vector<record> const>(std::move(records))});
+  });
+  store.apply(batches);
 }
 
 std::uint64_t records_in(journal::log& log) {

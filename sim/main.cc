@@ -160,6 +160,7 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
       {"fixed", scenarios::fixed},
       {"catalog", scenarios::catalog},
       {"journeys", scenarios::journeys},
+      {"products", scenarios::products},
   };
   auto range = std::string{};
   auto seed = std::uint64_t{0};

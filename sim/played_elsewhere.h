@@ -6,8 +6,8 @@
 #include "sales/event/event.h"
 
 // The commands and events that never occur on the fixed railway. sim/money covers real providers
-// and waiting rooms, and sim/catalog covers catalog versions and operations on the day. Promo codes
-// are not simulated: see test/sales/engine/promo_codes_test.cc.
+// and waiting rooms, and sim/catalog covers catalog versions and operations on the day, and
+// sim/products covers extras, cards, vouchers and promo codes.
 
 namespace chepiao::sim {
 
@@ -35,6 +35,11 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          create_promo_code,
                                          edit_promo_code,
                                          enable_promo_code,
+                                         order_card,
+                                         redeem_voucher,
+                                         issue_voucher,
+                                         void_voucher,
+                                         change_extras,
                                          follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,
@@ -55,6 +60,12 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           departure_revised,
                                           departure_status_set,
                                           seats_blocked,
+                                          card_ordered,
+                                          card_issued,
+                                          card_refunded,
+                                          card_closed,
+                                          voucher_redeemed,
+                                          voucher_adjusted,
                                           promo_code_defined>;
 
 }  // namespace chepiao::sim

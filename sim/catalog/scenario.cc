@@ -23,6 +23,7 @@
 #include "sim/catalog/view_check.h"
 #include "sim/demand.h"
 #include "sim/journal_fold.h"
+#include "sim/products/scenario.h"
 #include "sim/steps.h"
 #include "test/sales/verify/resumed_audit.h"
 
@@ -512,6 +513,9 @@ story whole_story(theme about, std::uint64_t seed, std::uint64_t steps) {
 }
 
 history play(story const& told, bool prints) {
+  if (told.about == theme::products) {
+    return products::play(told, prints);
+  }
   auto played = scenario{told.about, told.seed, prints};
   for (auto const number : told.steps) {
     played.play_step(number);

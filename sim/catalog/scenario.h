@@ -9,8 +9,9 @@
 
 namespace chepiao::sim::catalog {
 
-// What most steps are about: versions, or bookings with several legs and their disruptions.
-enum class theme : std::uint8_t { catalog, journeys };
+// What most steps are about: versions, bookings with several legs and their disruptions, or
+// products (sim/products).
+enum class theme : std::uint8_t { catalog, journeys, products };
 
 // Each step draws from a generator of its own, so any steps can be left out of a story.
 struct story {

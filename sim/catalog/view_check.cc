@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <memory>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "sales/read_model/order_view.h"
 #include "sim/demand.h"
+#include "sim/journal_fold.h"
 
 namespace chepiao::sim::catalog {
 namespace {
@@ -119,17 +119,6 @@ void check_published(model const& expected, availability const& published) {
   }
 }
 
-void read_model_check::catch_up(journal::log& log) {
-  auto batches = std::vector<order_store::batch>{};
-  log.read_after(store_.applied_seq(), [&](journal::row const& row) {
-    auto records =
-        row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
-    batches.push_back({.seq = row.seq,
-                       .records = std::make_shared<std::vector<record> const>(std::move(records))});
-  });
-  store_.apply(batches);
-}
-
 void read_model_check::check_booking(sales_state const& sales, order_id id) {
   auto const stored = store_.find_booking(id).value_or(stored_booking{});
   auto const& members = sales.bookings.at(sales.orders.at(id).booking);
@@ -149,7 +138,7 @@ void read_model_check::check_booking(sales_state const& sales, order_id id) {
 void read_model_check::check_changes(model const& expected,
                                      engine const& machine,
                                      journal::log& log) {
-  catch_up(log);
+  catch_up(store_, log);
   for (auto const& [id, order] : expected.state().orders) {
     auto live = machine.find_order(id);
     if (!live || is_same_order(*live, compared_[id]) || !machine.find_order(order.booking)) {
@@ -164,7 +153,7 @@ void read_model_check::check_changes(model const& expected,
 }
 
 void read_model_check::check_all(model const& expected, journal::log& log) {
-  catch_up(log);
+  catch_up(store_, log);
   for (auto const& [id, members] : expected.state().bookings) {
     check_booking(expected.state(), id);
   }

@@ -27,7 +27,6 @@ class read_model_check {
   void check_all(model const&, journal::log&);
 
  private:
-  void catch_up(journal::log&);
   void check_booking(sales_state const&, order_id);
 
   test::temporary_folder folder_;

@@ -1,0 +1,527 @@
+#include "sim/products/model.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "sim/demand.h"
+#include "sim/products/fee_check.h"
+
+namespace chepiao::sim::products {
+namespace {
+
+void add_use(usage& to, held_ticket const& t, int step) {
+  if (t.offer->pass) {
+    to[{chepiao::to_text(t.offer->pass->pass), {}, 0}] += step;
+  }
+  if (t.place == ticket_place::none) {
+    return;
+  }
+  if (!t.offer->product.code.empty() && !t.offer->is_outside_contingent) {
+    to[{t.offer->product.code, t.departure, 0}] += step;
+  }
+  for (auto const& unit : t.offer->extras) {
+    for (auto at = int{std::to_underlying(t.from)}; at < std::to_underlying(t.to); ++at) {
+      to[{unit.name.code, t.departure, at}] += step;
+    }
+  }
+}
+
+ledger_account account_of(payment_method method) {
+  return method == payment_method::stripe    ? ledger_account::stripe
+         : method == payment_method::counter ? ledger_account::counter
+                                             : ledger_account::sandbox;
+}
+
+// Takes up to `amount` from the latest funds first.
+std::vector<funds> take_funds(std::vector<funds>& from, cents amount) {
+  auto out = std::vector<funds>{};
+  for (auto each = from.rbegin(); each != from.rend(); ++each) {
+    auto const taken = std::min(each->left, amount);
+    each->left -= taken;
+    amount -= taken;
+    out.push_back({each->voucher, taken});
+  }
+  return out;
+}
+
+}  // namespace
+
+cents sum_of(std::span<held_ticket const> tickets) {
+  auto sum = cents{0};
+  for (auto const& t : tickets) {
+    sum += count(t.price);
+  }
+  return sum;
+}
+
+cents discounts_of(held_ticket const& t) {
+  auto sum = cents{0};
+  for (auto const& each : t.offer->discounts) {
+    sum += count(each.amount);
+  }
+  return sum;
+}
+
+cents undiscounted_fare(held_ticket const& t) {
+  auto fare = count(t.price) + discounts_of(t);
+  for (auto const& unit : t.offer->extras) {
+    fare -= count(unit.price);
+  }
+  return fare;
+}
+
+fee_terms fees_of(held_ticket const& t) {
+  return fees_of(t.offer->pass ? t.offer->pass->name.code : t.offer->product.code);
+}
+
+void model::fold(record const& r) {
+  for (auto const& one : r.events) {
+    std::visit([this](auto const& e) { this->on(e); }, one);
+  }
+  for (auto const id : std::exchange(touched_, {})) {
+    check_booking(booking_of(id));
+  }
+}
+
+// --- capacity
+
+usage model::in_use() const {
+  auto out = usage{};
+  for (auto const& [id, o] : orders_) {
+    for (auto const& t : o.tickets) {
+      if (t.is_live) {
+        add_use(out, t.held, 1);
+      }
+    }
+  }
+  return out;
+}
+
+std::optional<int> model::capacity_of(std::string const& key) const {
+  if (auto const pass = parse_order_id(key)) {
+    auto const rides = order(*pass).card.value().rides;
+    return rides > 0 ? std::optional<int>{rides} : std::nullopt;
+  }
+  auto const* const planned = in_force().find(key);
+  return planned != nullptr ? planned->capacity : std::nullopt;
+}
+
+// A later version may have lowered a capacity below what is in use, so only growth counts.
+bool model::has_room(std::span<held_ticket const> tickets,
+                     std::span<held_ticket const> replaced) const {
+  auto growth = usage{};
+  for (auto const& t : tickets) {
+    add_use(growth, t, 1);
+  }
+  for (auto const& t : replaced) {
+    add_use(growth, t, -1);
+  }
+  auto used = in_use();
+  return std::ranges::all_of(growth, [&](auto const& each) {
+    auto const capacity = capacity_of(std::get<0>(each.first));
+    return each.second <= 0 || !capacity || used[each.first] + each.second <= *capacity;
+  });
+}
+
+std::vector<held_ticket> model::tickets_in(ticket_set const& set) const {
+  auto out = std::vector<held_ticket>{};
+  for (auto const id : ticket_ids_in(set)) {
+    out.push_back(order(id.order).tickets.at(id.index).held);
+  }
+  return out;
+}
+
+std::vector<held_ticket> model::rides_of(order_id pass) const {
+  auto out = std::vector<held_ticket>{};
+  for (auto const& [id, o] : orders_) {
+    for (auto const& t : o.tickets) {
+      if (t.is_live && t.held.offer->pass && t.held.offer->pass->pass == pass) {
+        out.push_back(t.held);
+      }
+    }
+  }
+  return out;
+}
+
+// --- seats
+
+catalog::coach_plan const& model::coach_of(departure_id id, place_class_id place_class) const {
+  auto const& railway = in_force().railway;
+  auto const named = restocked_.find(id);
+  auto const& made_up = named != restocked_.end() && !named->second.empty()
+                            ? *railway.formation_called(named->second)
+                            : railway.formations.at(railway.running(id)->formation);
+  return made_up.coaches.at(std::to_underlying(place_class));
+}
+
+std::vector<std::string> model::free_seats(departure_id id,
+                                           place_class_id place_class,
+                                           stop_index from,
+                                           stop_index to) const {
+  auto const& coach = coach_of(id, place_class);
+  auto out = std::vector<std::string>{};
+  for (auto seat = std::uint16_t{0}; seat < coach.seats; ++seat) {
+    out.push_back(coach.label(seat));
+  }
+  for (auto const& [number, o] : orders_) {
+    for (auto const& t : o.tickets) {
+      if (t.is_live && t.held.place == ticket_place::seat && t.held.departure == id &&
+          t.held.place_class == place_class && t.held.from < to && from < t.held.to) {
+        std::erase(out, t.held.label);
+      }
+    }
+  }
+  return out;
+}
+
+void model::check_seats() const {
+  auto taken = std::set<std::tuple<departure_id, place_class_id, std::string, int>>{};
+  for (auto const& [id, o] : orders_) {
+    if (o.borrows_seats()) {
+      auto const seat_of = [](held_ticket const& t) { return std::tie(t.place, t.label); };
+      demand(std::ranges::equal(o.tickets, tickets_in(o.replaces.value().parts()),
+                                [&](sold_ticket const& fresh, held_ticket const& old) {
+                                  return seat_of(fresh.held) == seat_of(old);
+                                }),
+             "the change of extras {} has other seats than its old tickets", id);
+      continue;
+    }
+    for (auto const& t : o.tickets) {
+      auto const end = t.is_live && t.held.place == ticket_place::seat ? t.held.to : t.held.from;
+      for (auto at = int{std::to_underlying(t.held.from)}; at < std::to_underlying(end); ++at) {
+        demand(taken.emplace(t.held.departure, t.held.place_class, t.held.label, at).second,
+               "the seat of {} is taken twice", id);
+      }
+    }
+  }
+}
+
+void model::set_place(order_id id,
+                      std::uint8_t ticket,
+                      ticket_place place,
+                      std::string const& label) {
+  auto& held = orders_.at(id).tickets.at(ticket).held;
+  held.place = place;
+  held.label = label;
+  edit_booking(id).is_disrupted |= place == ticket_place::none;
+}
+
+// --- the operator
+
+void model::on(catalog_activated const& e) {
+  serial_ = catalog::serial_of(e.digest);
+}
+
+void model::on(departure_cancelled const& e) {
+  for (auto const& [id, o] : orders_) {
+    edit_booking(id).is_disrupted |= std::ranges::any_of(o.tickets, [&](sold_ticket const& t) {
+      return t.is_live && t.held.departure == e.departure;
+    });
+  }
+}
+
+void model::on(departure_restocked const& e) {
+  restocked_[e.departure] = e.formation;
+  for (auto const& each : e.places) {
+    set_place(each.order, each.ticket, each.place, each.label);
+  }
+}
+
+void model::on(departure_revised const& e) {
+  restocked_[e.departure] = e.formation;
+  for (auto const& each : e.tickets) {
+    set_place(each.order, each.ticket, each.place, each.label);
+  }
+}
+
+void model::on(order_affected const& e) {
+  edit_booking(e.order).is_disrupted |= !e.fee_free.empty();
+}
+
+// --- orders
+
+sold_order& model::add_order(order_id id, order_id booking) {
+  bookings_.try_emplace(booking, sold_booking{.orders = {}, .serial = serial_})
+      .first->second.orders.push_back(id);
+  return orders_[id] = sold_order{.booking = booking};
+}
+
+void model::inherit(sold_order& fresh, exchange const& change) {
+  auto const ids = ticket_ids_in(change.parts());
+  auto const& booking = booking_of(change.order);
+  auto const& groups = lists_->at(booking.serial).group_percents;
+  auto const is_group =
+      !groups.empty() && std::cmp_greater_equal(ids.size(), groups.begin()->first);
+  auto expected = change_fees{};
+  demand(ids.size() == fresh.tickets.size(), "a change of {} loses a passenger", change.order);
+  for (auto i = std::size_t{0}; i < ids.size(); ++i) {
+    auto const& old = order(ids[i].order).tickets.at(ids[i].index);
+    auto& t = fresh.tickets[i];
+    auto const fees =
+        change.keeps_places ? fees_of_extras(old, t.held) : fees_of_change(old, t.held);
+    expected.fee += fees.fee;
+    expected.difference_fee += fees.difference_fee;
+    t.forfeit = booking.is_disrupted ? 0 : fees.forfeit;
+    t.sold_leg = old.sold_leg;
+    t.is_bundled = old.is_bundled && stays_in_bundle(old.held, t.held, is_group);
+    t.lowest_fare = std::min(t.lowest_fare, old.lowest_fare);
+    check_extras_follow(old.held, t.held, change.keeps_places);
+  }
+  fresh.reclaimed = count(change.fee) - expected.fee;
+  demand(booking.is_disrupted ||
+             (fresh.reclaimed >= 0 && count(change.difference_fee) == expected.difference_fee),
+         "a change of {} costs {} and {} on the difference, instead of {} and {}", change.order,
+         count(change.fee), count(change.difference_fee), expected.fee, expected.difference_fee);
+}
+
+void model::on(order_reserved const& e) {
+  auto const replaced = e.replaces ? tickets_in(e.replaces->parts()) : std::vector<held_ticket>{};
+  demand(has_room(e.tickets, replaced), "{} overuses a contingent, an extra or a pass", e.order);
+  auto& o = add_order(e.order, e.replaces ? order(e.replaces->order).booking : e.order);
+  for (auto const& t : e.tickets) {
+    o.tickets.push_back({.held = t, .sold_leg = t.leg, .lowest_fare = undiscounted_fare(t)});
+  }
+  o.replaces = e.replaces;
+  o.price = sum_of(e.tickets);
+  edit_booking(e.order).has_promo |= e.promo.has_value();
+  if (e.replaces) {
+    inherit(o, *e.replaces);
+    auto const fees = count(e.replaces->fee + e.replaces->difference_fee);
+    o.price = std::max(o.price + fees - sum_of(replaced), cents{0});
+  }
+}
+
+void model::on(order_waitlisted const& e) {
+  auto& o = add_order(e.order, e.order);
+  o.status = order_status::init;
+  o.price = count(e.deposit);
+  edit_booking(e.order).has_promo = e.promo.has_value();
+}
+
+// The scenario's requests have one wish, so the deposit is its price.
+void model::on(order_granted const& e) {
+  auto& o = orders_.at(e.order);
+  demand(sum_of(e.tickets) == o.price && e.returned == minor_units{},
+         "{} gets seats at another price than it waited for", e.order);
+  for (auto const& t : e.tickets) {
+    o.tickets.push_back({.held = t, .lowest_fare = undiscounted_fare(t)});
+  }
+  o.status = order_status::ticketed;
+}
+
+void model::give_up(order_id id, order_status next) {
+  auto& o = orders_.at(id);
+  pay_back(id, o.status == order_status::paid ? o.price : o.redeemed);
+  o.status = next;
+  for (auto& t : o.tickets) {
+    t.is_live = false;
+  }
+}
+
+void model::on(tickets_changed const& e) {
+  auto& o = orders_.at(e.order);
+  auto const& change = o.replaces.value();
+  auto const fees = count(change.fee + change.difference_fee);
+  auto left_over = -fees;
+  for (auto const& part : change.parts()) {
+    auto const credit = sum_of(tickets_in({part}));
+    left_over += credit;
+    std::ranges::copy(take_funds(orders_.at(part.order).paid_with, credit),
+                      std::back_inserter(o.paid_with));
+  }
+  for (auto const id : ticket_ids_in(change.parts())) {
+    demand(std::exchange(orders_.at(id.order).tickets.at(id.index).is_live, false),
+           "a ticket of {} is changed after it has gone", id.order);
+  }
+  for (auto const& t : o.tickets) {
+    left_over -= count(t.held.price);
+  }
+  demand(count(e.returned) == std::max(left_over, cents{0}), "{} returns {} instead of {}", e.order,
+         count(e.returned), left_over);
+  pay_back(e.order, count(e.returned));
+  moved_[ledger_account::fees] += fees;
+  edit_booking(e.order).reclaimed += o.reclaimed;
+  touched_.push_back(e.order);
+}
+
+void model::on(tickets_refunded const& e) {
+  auto& booking = edit_booking(e.order);
+  auto worth = cents{0};
+  auto fee = cents{0};
+  for (auto const index : e.tickets) {
+    auto& t = orders_.at(e.order).tickets.at(index);
+    demand(std::exchange(t.is_live, false), "a ticket of {} is refunded twice", e.order);
+    worth += count(t.held.price);
+    if (e.cause == refund_cause::asked && !booking.is_disrupted) {
+      fee += refund_fee_of(t);
+    }
+  }
+  demand(count(e.amount + e.fee) == worth, "a refund of {} is not for its tickets' price", e.order);
+  demand(
+      (booking.is_disrupted && e.cause == refund_cause::asked) || count(e.fee - e.reclaimed) == fee,
+      "a refund of {} keeps {} instead of {}", e.order, count(e.fee - e.reclaimed), fee);
+  pay_back(e.order, count(e.amount), e.voucher);
+  moved_[ledger_account::fees] += count(e.fee);
+  booking.reclaimed += count(e.reclaimed);
+  booking.is_excused |= e.cause != refund_cause::asked || e.amount == minor_units{};
+  touched_.push_back(e.order);
+}
+
+// --- cards
+
+void model::on(card_ordered const& e) {
+  auto& o = add_order(e.order, e.order);
+  o.card = e.card;
+  o.price = count(e.card.price);
+}
+
+void model::on(card_issued const& e) {
+  auto& o = orders_.at(e.order);
+  o.status = order_status::ticketed;
+  if (o.card.value().kind == product_kind::gift_card) {
+    demand(o.redeemed == 0, "a voucher has paid for the gift card {}", e.order);
+    o.gift_voucher = e.voucher;
+    change_voucher(e.voucher, o.price);
+  }
+}
+
+void model::on(card_refunded const& e) {
+  auto& o = orders_.at(e.order);
+  demand(std::exchange(o.status, order_status::refunded) == order_status::ticketed,
+         "the card {} is refunded without being paid for", e.order);
+  if (o.gift_voucher != voucher_id{}) {
+    change_voucher(o.gift_voucher, -o.price);
+  }
+  o.card_used = o.price - count(e.amount + e.fee);
+  pay_back(e.order, count(e.amount), e.voucher);
+  moved_[ledger_account::fees] += count(e.fee);
+  touched_.push_back(e.order);
+}
+
+// --- money
+
+void model::change_voucher(voucher_id id, cents by) {
+  demand((vouchers_[id] += by) >= 0, "a voucher is overdrawn by {}", -vouchers_[id]);
+}
+
+void model::pay_back(order_id id, cents amount, voucher_id credit) {
+  auto& booking = edit_booking(id);
+  booking.returned += amount;
+  if (credit != voucher_id{}) {
+    change_voucher(credit, amount);
+    return;
+  }
+  for (auto const& part : take_funds(orders_.at(id).paid_with, amount)) {
+    amount -= part.left;
+    if (part.voucher != voucher_id{}) {
+      change_voucher(part.voucher, part.left);
+    } else {
+      moved_[ledger_account::payouts] += part.left;
+    }
+  }
+  moved_[ledger_account::sandbox] += amount;
+  demand((booking.paid_in_sandbox -= amount) >= 0, "{} gets back money that nobody paid", id);
+}
+
+void model::on(payment_begun const& e) {
+  payments_.emplace(e.payment, e);
+  orders_.at(e.order).open_payment = e;
+}
+
+void model::on(payment_received const& e) {
+  auto const& begun = payments_.at(e.payment);
+  orders_.at(begun.order).open_payment.reset();
+  if (!e.pays_for) {
+    moved_[account_of(begun.method)] -= count(begun.amount);
+    moved_[ledger_account::payouts] += count(begun.amount);
+  }
+}
+
+void model::on(payment_captured const& e) {
+  auto& o = orders_.at(e.order);
+  auto const amount = count(e.amount);
+  demand(o.is_unpaid() && amount + o.redeemed == o.price, "{} costs {}, but {} is paid", e.order,
+         o.price, amount + o.redeemed);
+  o.status = order_status::paid;
+  moved_[account_of(e.method)] -= amount;
+  edit_booking(e.order).paid += amount;
+  if (e.method == payment_method::sandbox) {
+    edit_booking(e.order).paid_in_sandbox += amount;
+  } else {
+    o.paid_with.push_back({.left = amount});
+  }
+}
+
+void model::on(voucher_redeemed const& e) {
+  auto& o = orders_.at(e.order);
+  auto const amount = count(e.amount);
+  demand(o.is_unpaid() && amount == std::min(vouchers_[e.voucher], o.price - o.redeemed),
+         "a voucher with {} pays {} of {}", vouchers_[e.voucher], amount, o.price - o.redeemed);
+  change_voucher(e.voucher, -amount);
+  o.redeemed += amount;
+  o.paid_with.push_back({e.voucher, amount});
+  edit_booking(e.order).paid += amount;
+}
+
+void model::on(voucher_adjusted const& e) {
+  change_voucher(e.voucher, count(e.amount));
+  moved_[ledger_account::goodwill] -= count(e.amount);
+}
+
+cents model::earned_by(sold_order const& o) const {
+  if (o.status != order_status::ticketed) {
+    return o.card_used;
+  }
+  auto sum = o.card && o.card->kind == product_kind::pass ? o.price : 0;
+  for (auto const& t : o.tickets) {
+    sum += t.is_live ? count(t.held.price) : 0;
+  }
+  return sum;
+}
+
+std::map<ledger_account, cents> model::balances() const {
+  auto out = moved_;
+  for (auto const& [id, o] : orders_) {
+    out[ledger_account::revenue] += earned_by(o);
+    out[ledger_account::customer_funds] += o.is_unpaid()                    ? o.redeemed
+                                           : o.status == order_status::paid ? o.price
+                                                                            : 0;
+  }
+  for (auto const& [id, balance] : vouchers_) {
+    out[ledger_account::vouchers] += balance;
+  }
+  return out;
+}
+
+void model::on(day_closed const& e) const {
+  auto expected = balances();
+  for (auto const& line : e.balances) {
+    auto const own = std::exchange(expected[ledger_account{line.account}], 0);
+    demand(count(line.balance) == own, "ledger account {} closes with {} instead of {}",
+           line.account, count(line.balance), own);
+  }
+  demand(std::ranges::all_of(expected, [](auto const& each) { return each.second == 0; }),
+         "a day closes without one of its ledger accounts");
+}
+
+void model::check_booking(sold_booking const& booking) const {
+  auto earned = cents{0};
+  auto live = std::vector<sold_ticket>{};
+  for (auto const id : booking.orders) {
+    earned += earned_by(order(id));
+    if (order(id).status == order_status::ticketed) {
+      std::ranges::copy_if(order(id).tickets, std::back_inserter(live), &sold_ticket::is_live);
+    }
+  }
+  demand(booking.paid - booking.returned >= earned, "the booking {} has made a profit of {}",
+         booking.orders.front(), earned + booking.returned - booking.paid);
+  if (!booking.is_disrupted && !booking.is_excused && !booking.has_promo) {
+    auto const unearned = unearned_discounts(lists_->at(booking.serial), live);
+    demand(booking.reclaimed >= unearned,
+           "what is left of the booking {} is {} cheaper than buying it alone",
+           booking.orders.front(), unearned - booking.reclaimed);
+  }
+}
+
+}  // namespace chepiao::sim::products

@@ -1,0 +1,150 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "sales/booking/ledger.h"
+#include "sales/event/record.h"
+#include "sim/products/price_list.h"
+
+// What the journal says of products and money, folded by simple rules that share no code with the
+// engine. Whatever finds a record or a state wrong throws `wrong`.
+
+namespace chepiao::sim::products {
+
+// A ticket, and what it has inherited from those that it replaces.
+struct sold_ticket {
+  held_ticket held;
+  bool is_live = true;     // held, sold or travelled
+  cents forfeit = 0;       // what an earlier fare would have kept
+  int sold_leg = 0;        // in the booking's first order
+  bool is_bundled = true;  // false once it has left its return trip or group
+  cents lowest_fare = 0;   // of itself and its predecessors, before discounts
+};
+
+// Money that paid for an order and can still go back.
+struct funds {
+  voucher_id voucher{};  // 0: a provider or the counter
+  cents left = 0;
+};
+
+struct sold_order {
+  order_id booking;
+  order_status status = order_status::reserved;
+  std::vector<sold_ticket> tickets{};
+  std::optional<exchange> replaces{};
+  std::optional<card_terms> card{};
+  cents price = 0;  // what is to be paid, vouchers included
+  cents redeemed = 0;
+  cents reclaimed = 0;  // the part of a change's fee that is for lost discounts
+  cents card_used = 0;  // of a refunded pass
+  voucher_id gift_voucher{};
+  std::vector<funds> paid_with{};  // without the sandbox
+  std::optional<payment_begun> open_payment{};
+
+  bool is_unpaid() const {
+    return status == order_status::reserved || status == order_status::init;
+  }
+  bool borrows_seats() const {
+    return status == order_status::reserved && replaces && replaces->keeps_places;
+  }
+};
+
+struct sold_booking {
+  std::vector<order_id> orders;
+  std::size_t serial = 0;  // of the price list that it was bought from
+  cents paid = 0;
+  cents paid_in_sandbox = 0;  // and not returned
+  cents returned = 0;         // as money or credit
+  cents reclaimed = 0;
+  bool has_promo = false;
+  bool is_disrupted = false;  // so its fees may be lower; sim/catalog checks those rights
+  bool is_excused = false;    // a fee was waived, or a refund was too small to reclaim from
+};
+
+// Units in use: of a fare on a departure (segment 0), of an extra on a segment, or of a pass.
+using usage = std::map<std::tuple<std::string, departure_id, int>, int>;
+
+cents sum_of(std::span<held_ticket const>);
+cents discounts_of(held_ticket const&);
+cents undiscounted_fare(held_ticket const&);  // without extras; net of a promo code
+fee_terms fees_of(held_ticket const&);
+
+class model {
+ public:
+  // By serial; they outlive the model.
+  explicit model(std::vector<price_list> const& lists) : lists_{&lists} {}
+
+  void fold(record const&);
+
+  price_list const& in_force() const { return lists_->at(serial_); }
+  std::map<order_id, sold_order> const& orders() const { return orders_; }
+  sold_order const& order(order_id id) const { return orders_.at(id); }
+  sold_booking const& booking_of(order_id id) const { return bookings_.at(order(id).booking); }
+  std::map<voucher_id, cents> const& vouchers() const { return vouchers_; }
+  std::map<ledger_account, cents> balances() const;
+
+  usage in_use() const;
+  // Whether limited products have room for the tickets, if `replaced` are given back.
+  bool has_room(std::span<held_ticket const>, std::span<held_ticket const> replaced = {}) const;
+  std::vector<held_ticket> tickets_in(ticket_set const&) const;
+  std::vector<held_ticket> rides_of(order_id pass) const;
+  // The names of the seats that nobody has on the stretch.
+  std::vector<std::string> free_seats(departure_id, place_class_id, stop_index, stop_index) const;
+  catalog::coach_plan const& coach_of(departure_id, place_class_id) const;
+  // No seat is taken twice, and pending changes of extras have their old tickets' seats.
+  void check_seats() const;
+
+ private:
+  void on(auto const&) {}
+  void on(catalog_activated const&);
+  void on(departure_cancelled const&);
+  void on(departure_restocked const&);
+  void on(departure_revised const&);
+  void on(order_affected const&);
+  void on(order_reserved const&);
+  void on(order_waitlisted const&);
+  void on(order_granted const&);
+  void on(order_cancelled const& e) { give_up(e.order, order_status::cancelled); }
+  void on(order_expired const& e) { give_up(e.order, order_status::expired); }
+  void on(order_ticketed const& e) { orders_.at(e.order).status = order_status::ticketed; }
+  void on(payment_begun const&);
+  void on(payment_received const&);
+  void on(payment_captured const&);
+  void on(tickets_changed const&);
+  void on(tickets_refunded const&);
+  void on(card_ordered const&);
+  void on(card_issued const&);
+  void on(card_refunded const&);
+  void on(voucher_redeemed const&);
+  void on(voucher_adjusted const&);
+  void on(day_closed const&) const;
+
+  sold_order& add_order(order_id, order_id booking);
+  sold_booking& edit_booking(order_id id) { return bookings_.at(order(id).booking); }
+  void inherit(sold_order& fresh, exchange const&);
+  void set_place(order_id, std::uint8_t ticket, ticket_place, std::string const& label);
+  void give_up(order_id, order_status);
+  void pay_back(order_id, cents, voucher_id credit = {});
+  void change_voucher(voucher_id, cents);
+  std::optional<int> capacity_of(std::string const& key) const;
+  cents earned_by(sold_order const&) const;
+  void check_booking(sold_booking const&) const;
+
+  std::vector<price_list> const* lists_;
+  std::size_t serial_ = 0;
+  std::map<order_id, sold_order> orders_;
+  std::map<order_id, sold_booking> bookings_;
+  std::vector<order_id> touched_;  // orders whose tickets the current record has ended
+  std::map<departure_id, std::string> restocked_;
+  std::map<payment_id, payment_begun> payments_;
+  std::map<voucher_id, cents> vouchers_;
+  std::map<ledger_account, cents> moved_;  // the accounts that do not follow from the state above
+};
+
+}  // namespace chepiao::sim::products
