@@ -35,7 +35,7 @@ operations:
     parameters: []
     body: NewPassenger
     responses:
-      201: {description: Saved. The same person is not added twice. `on_lap` is ignored., schema: KnownTraveller}
+      201: {description: "Saved. The same person is not added twice. `on_lap` is ignored, and `extras` and `pass_id` are refused.", schema: KnownTraveller}
     errors: [BadRequest, Unauthenticated, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   removeTraveller:

@@ -159,7 +159,7 @@ schemas:
         type: boolean
         description: If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any
           order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the
-          job orders nothing else. Ignored with `only_tell` or `dry`.
+          job orders nothing else. Ignored with `only_tell` or `dry`. Not with extras, or a fare with a contingent.
       dry:
         type: boolean
         description: "Dry run: do everything except place the order, once. The job then ends as `TOLD`, with `tried` in `news`."
@@ -181,8 +181,14 @@ schemas:
         pattern: ^[0-2][0-9]:[0-5][0-9]$
         description: If earlier than `leaves_from`, the window ends on the morning after each date.
       duration_max_minutes: {type: integer, maximum: 20160, minimum: 1, description: Of the journey.}
-      price_max: {type: integer, maximum: 10000000000, minimum: 1, description: "Of an adult's ticket, in the currency's minor unit"}
-      passengers: {type: array, maxItems: 60, items: {$ref: NewPassenger, x-unchecked: [type]}, minItems: 1, description: Lap children are not allowed.}
+      price_max: {type: integer, maximum: 10000000000, minimum: 1, description: "Of an adult's ticket without extras and discounts, in the currency's minor unit"}
+      product: {type: string, x-max-bytes: 64, description: "The code of a fare. The job takes no other. Left out: the default fare."}
+      promo_code:
+        type: string
+        maxLength: 256
+        x-empty: allowed
+        description: It must exist. If it is refused when there are seats, the job orders without it, and `news` has the reason.
+      passengers: {type: array, maxItems: 60, items: {$ref: NewPassenger, x-unchecked: [type]}, minItems: 1, description: "Without `on_lap` and `pass_id`. Their `extras` are for all legs."}
       fewest:
         type: integer
         minimum: 1
@@ -287,6 +293,9 @@ schemas:
           price_max: {type: integer, minimum: 0, description: "Of an adult's ticket, in the currency's minor unit; 0: any"}
           passengers: {type: integer, minimum: 1}
           fewest: {type: integer, minimum: 0, description: "0: only for all"}
+          product: {type: string, description: Absent for the default fare.}
+          extras: {type: array, items: {$ref: WatchedExtra}, description: Absent without any.}
+          promo_code: {type: string, description: Absent without one.}
         additionalProperties: false
       news:
         type: array
@@ -314,6 +323,14 @@ schemas:
             service: {type: string}
             date: {type: string, description: Of the train's first stop; empty where no train is meant.}
             class: {type: string}
+
+  WatchedExtra:
+    type: object
+    required: [passenger, code, quantity]
+    properties:
+      passenger: {type: integer, minimum: 0, description: Position in the job's passengers.}
+      code: {type: string}
+      quantity: {type: integer, minimum: 1}
 
   WatchJobs:
     type: object

@@ -210,6 +210,7 @@ async function checkPlain(check, server, descriptors, { short, skip }) {
     const shop = { grpc, http, token, call, departureOn }
     await checkDiscovery(check, grpc)
     await checkSales(check, shop)
+    await checkProducts(check, shop)
     await checkRefusals(check, shop, port)
     await checkPermissions(check, shop, server)
     await checkDeadline(check, shop, server)
@@ -225,6 +226,48 @@ async function checkPlain(check, server, descriptors, { short, skip }) {
     grpc.close()
     http.close()
   }
+}
+
+const products = `product = [
+  { code = "saver", percent = 50, capacity = 2 },
+  { code = "bike", kind = "extra", category = "bicycle", amount = 300, capacity = 1 },
+  { code = "week", kind = "pass", amount = 7000, valid_days = 7 },
+  { code = "gift", kind = "gift_card", amount = 1000 },
+]`
+
+async function checkProducts(check, { grpc, http, token, call, departureOn }) {
+  const mirrors = async (path, answer) => {
+    const missing = lost((await http.call('GET', `/api/v1${path}`, { token })).body, answer.body)
+    check(`gRPC has all of ${path.replace(/\b[0-9a-f]{32}\b/, 'ID')}`, answer.status === 'OK' && missing.length === 0, shown(missing.length ? missing : answer))
+  }
+  const departure = await departureOn(3)
+  await mirrors('/products', await grpc.call('Inventory.ListProducts'))
+  await mirrors(`/departures/${departure}/extras?from=S0&to=S2&class=second`, await grpc.call('Inventory.ListExtras', { departure_id: departure, from: 'S0', to: 'S2', class: 'second' }))
+  const types = await grpc.call('Inventory.ListPassengerTypes')
+  check("the operator's passenger types are listed", types.body?.passengerTypes.at(-1).code === 'senior', shown(types))
+
+  const gift = await call('Orders.OrderCard', { product: 'gift', price: 1000 })
+  await call('Orders.PayOrder', sandbox(gift.body.orderId))
+  const { code } = (await call('Orders.GetOrderVoucher', { order_id: gift.body.orderId })).body
+  const senior = { ...passenger(900), type_code: 'senior', extras: [{ code: 'bike', legs: [0] }] }
+  const held = await call('Orders.CreateOrder', { ...hold(departure, 900, { product: 'saver' }), passengers: [senior] })
+  const [ticket] = held.body.tickets
+  check("a senior's saver ticket with a bicycle costs 3800", held.body.total.amount === '3800' && ticket.passenger.typeCode === 'senior' && ticket.product.code === 'saver', shown(held))
+  const order_id = held.body.orderId
+  const redeemed = await call('Orders.RedeemVoucher', { order_id, code })
+  check('a gift card pays a part', redeemed.body?.due.amount === '2800' && redeemed.body.paidByVoucher.amount === '1000', shown(redeemed))
+  check('and is spent', (await call('Orders.CheckVoucher', { code })).body?.balance.amount === undefined)
+  await call('Orders.PayOrder', sandbox(order_id))
+  const without = { order_id, tickets: [{ ticket_id: ticket.ticketId }] }
+  const { quote } = (await call('Orders.QuoteExtras', without)).body
+  const reissued = await call('Orders.ChangeExtras', { ...without, quote })
+  check('an empty list removes the extras', reissued.body?.replaces.extrasOnly && reissued.body.total.amount === '3500', shown(reissued))
+
+  const pass = await call('Orders.OrderCard', { product: 'week', holder: passenger(901) })
+  await call('Orders.PayOrder', sandbox(pass.body.orderId))
+  await mirrors('/passes', await call('Orders.ListPasses', {}))
+  const ride = await call('Orders.CreateOrder', { ...hold(departure, 901), passengers: [{ ...passenger(901), pass_id: pass.body.orderId }] })
+  await mirrors(`/orders/${ride.body?.orderId}`, ride)
 }
 
 async function checkTls(check, server, descriptors, { certificate }) {
@@ -280,7 +323,7 @@ export async function drill(check, { short, skip }) {
   const plain = new Server(data, '--grpc', '127.0.0.1:0', '--unpaid-orders-per-account', '10')
   const secure = new Server(data, '--grpc', '127.0.0.1:0', '--grpc-certificate', tls.certificate, '--grpc-key', tls.key)
   try {
-    importLine(folder, { seats: 100 })
+    importLine(folder, { seats: 100, files: { 'products.toml': products, 'passengers.csv': 'type,percent\nadult,100\nsenior,70\n' } })
     const descriptors = compileProtos(folder)
     await checkPlain(check, plain, descriptors, { short, skip })
     execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=drill',

@@ -19,7 +19,7 @@ export function run(...args) {
 }
 
 // `seats` in hundreds (in coaches of 5 x `rows`, if that is given). Services X1 ..., one where nothing is said, over `stations` stations with `seats` seats of class second, every day, a yuan a kilometre.
-export function writeLine(folder, { seats, rows = 20, stations = 5, services = 1, departs = '23:50:00', code = (i) => `S${i}` }) {
+export function writeLine(folder, { seats, rows = 20, stations = 5, services = 1, departs = '23:50:00', code = (i) => `S${i}`, files = {} }) {
   mkdirSync(folder, { recursive: true })
   const put = (name, rows) => writeFileSync(join(folder, name), rows.join('\n') + '\n')
   const codes = Array.from({ length: stations }, (_, i) => code(i))
@@ -41,6 +41,7 @@ export function writeLine(folder, { seats, rows = 20, stations = 5, services = 1
   ])
   put('rates.csv', ['kind,class,minor_per_1000_km,minimum', ',second,100000,100'])
   put('passengers.csv', ['type,percent', 'adult,100'])
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
 }
 
 export function importLine(data, options) {

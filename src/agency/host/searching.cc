@@ -376,7 +376,9 @@ answer show_fares(turn const& t, std::string_view argument) {
     for (auto const& left : seats_left(t, way)) {
       auto const fare = live_fare(t.with.prices, schedule, run, way, *left.seats, counts, t.now);
       if (fare) {
-        fares.emplace(run.kind, t.letters.of(left.seats->place_class), count(fare->to_pay));
+        auto const price =
+            product_price(t.with.version->products.default_fare(), t.with.prices, fare->to_pay);
+        fares.emplace(run.kind, t.letters.of(left.seats->place_class), count(price));
       }
     }
   }

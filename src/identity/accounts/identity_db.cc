@@ -71,7 +71,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {6, kLastSignInTable},
           {7, kGuestReviewColumn},
           {8, kPendingTravellersTable},
-          {9, kSetUpColumn}};
+          {9, kSetUpColumn},
+          {10, kCategoryColumn}};
 }
 
 }  // namespace
@@ -96,9 +97,10 @@ store_definition identity_store() {
               [](std::filesystem::path const& folder, key_ring const& keys) {
                 open_identity_writer(folder / kName, keys.fingerprint);
               },
-          .additive_migrations = {{8, 9,
+          .additive_migrations = {{8, 10,
                                    "UPDATE installation SET was_set_up = "
-                                   "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"}},
+                                   "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
+                                  {9, 10}},
           .encrypted = std::move(encrypted),
           .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
           .expiring = {"invoices", "travellers"},

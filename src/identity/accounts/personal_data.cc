@@ -35,7 +35,7 @@ bool is_same_person(traveller const& one, traveller const& other) {
   // Without documents, only the type tells a child from a parent of the same name.
   return one.document == other.document && one.document_number == other.document_number &&
          (one.document != document_type::none ||
-          (one.name == other.name && one.type == other.type));
+          (one.name == other.name && one.type == other.type && one.category == other.category));
 }
 
 // Orders keep the name that they were bought with, so only a row that none uses is erased.

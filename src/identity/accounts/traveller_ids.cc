@@ -33,6 +33,9 @@ passenger_id passenger_of(key_ring const& keys, account_id account, traveller co
   message.put_text(t.document_number);
   message.put_text(t.name);
   message.put(t.type);
+  if (!t.category.empty()) {  // the others keep the ids of earlier releases
+    message.put_text(t.category);
+  }
   return passenger_id{id_of(keys.passenger, message)};
 }
 
@@ -57,7 +60,8 @@ masked_traveller masked(traveller const& t) {
   return {.name = t.name,
           .document = t.document,
           .masked_number = masked(std::string_view{t.document_number}),
-          .type = t.type};
+          .type = t.type,
+          .category = t.category};
 }
 
 }  // namespace chepiao

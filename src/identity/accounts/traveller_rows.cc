@@ -42,11 +42,12 @@ constexpr auto kOldestPending =
 traveller_rows::traveller_rows(sql::connection& db)
     : contains_{db.prepare("SELECT 1 FROM travellers WHERE passenger = ?")},
       insert_{db.prepare("INSERT INTO travellers (passenger, account, document, type, name, number,"
-                         " created_at, listing, name_key, number_key)"
-                         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
+                         " created_at, listing, name_key, number_key, category)"
+                         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       // One statement reads both tables, or it could miss a row that is being settled.
-      find_{db.prepare("SELECT document, type, name, number FROM travellers WHERE passenger = ?1"
-                       " UNION ALL SELECT document, type, name, number FROM " +
+      find_{db.prepare("SELECT document, type, name, number, category FROM travellers"
+                       " WHERE passenger = ?1"
+                       " UNION ALL SELECT document, type, name, number, '' FROM " +
                        pending_travellers_with("passenger"))},
       listed_{db.prepare("SELECT passenger FROM (SELECT passenger, created_at FROM travellers"
                          " WHERE account = ?1 AND listing != 2"
@@ -90,6 +91,7 @@ void traveller_rows::insert(passenger_id id,
       .bind(8, std::to_underlying(known_as))
       .bind(9, name_search_key(keys, t.name))
       .bind(10, number_search_key(keys, t.document_number))
+      .bind(11, t.category)
       .run();
 }
 
@@ -105,7 +107,7 @@ bool traveller_rows::append_pending(passenger_id id,
                                     instant created_at,
                                     cipher const& seals) {
   auto const last = last_pending_row();  // the numbers start again whenever the table is empty
-  if (last >= kPendingRowsMax) {
+  if (last >= kPendingRowsMax || !t.category.empty()) {
     return false;
   }
   auto const name = seals.seal(t.name, name_cell(id));
@@ -167,7 +169,8 @@ std::optional<traveller> traveller_rows::find(passenger_id id, cipher const& sea
   return traveller{.name = seals.open(find_.blob(2), name_cell(id)),
                    .document = enumerator(find_.integer(0), document_type::none),
                    .document_number = seals.open(find_.blob(3), number_cell(id)),
-                   .type = enumerator(find_.integer(1), passenger_type::disabled)};
+                   .type = enumerator(find_.integer(1), passenger_type::disabled),
+                   .category = std::string{find_.text(4)}};
 }
 
 }  // namespace chepiao

@@ -24,6 +24,9 @@ enum class listing : std::uint8_t {
 };
 inline constexpr auto kListingColumn =
     std::string_view{"ALTER TABLE travellers ADD COLUMN listing INTEGER NOT NULL DEFAULT 0;"};
+// Version 10. pending_travellers has no such column, and takes nobody with a category.
+inline constexpr auto kCategoryColumn =
+    "ALTER TABLE travellers ADD COLUMN category TEXT NOT NULL DEFAULT '';";
 
 // The table of travellers; names and numbers are sealed on the way in and opened on the way out.
 // find() and listed() also see pending_travellers. The others do not: settle() an account first.
@@ -49,7 +52,8 @@ class traveller_rows {
   void move(passenger_id, listing from, listing to);
   void erase_named(passenger_id);  // likewise
 
-  // As insert() of someone who was bought for, but into pending_travellers. False if that is full.
+  // As insert() of someone who was bought for, but into pending_travellers. False if that is full,
+  // or cannot hold this traveller.
   bool append_pending(passenger_id, account_id, traveller const&, instant, cipher const&);
   bool has_pending();
   // These move pending rows into the table, where they have no search keys yet.

@@ -151,7 +151,7 @@ void trip_feed::deliver() {
 // Also extends the subscriptions by the orders and departures that the event brings.
 void trip_feed::note(event const& happened, changes& changed) {
   auto const visitor = [&]<typename Event>(Event const& e) {
-    if constexpr (one_of<Event, order_reserved, order_waitlisted>) {
+    if constexpr (one_of<Event, order_reserved, order_waitlisted, card_ordered>) {
       for (auto [it, end] = subscriptions_.equal_range(e.account); it != end; ++it) {
         it->second->is_due = true;
         it->second->orders.insert(e.order);

@@ -12,6 +12,7 @@
 #include "platform/db/open_database.h"
 #include "platform/text/scan.h"
 #include "sales/command/expected_times.h"
+#include "sales/read_model/order_schema.h"
 
 namespace chepiao::trips {
 namespace {
@@ -47,6 +48,10 @@ std::optional<trip_candidate> candidate_of(order_record const& order, std::chron
     if (day >= (today - kLongestRide).count() && (ticket.not_run || !is_gone)) {
       first_day = std::min(first_day.value_or(day), day);
     }
+  }
+  if (!order.card.empty() && order.status == order_status::ticketed) {
+    auto const last_day = stored_card(order.card).last_day.days;  // 1970 for a gift card
+    if (last_day >= today.count() - 1) first_day = last_day;
   }
   auto const is_paid = order.status != order_status::init && order.status != order_status::reserved;
   if (!first_day && is_paid && order.status != order_status::paid) {
@@ -110,12 +115,22 @@ sort_key parse_cursor(std::string_view cursor) {
 
 }  // namespace
 
+bool is_usable_pass(card_view const& card, instant now) {
+  auto const& terms = card.terms;
+  return terms.kind == product_kind::pass && now < terms.refundable_until &&
+         (terms.rides == 0 || card.rides_used < terms.rides);
+}
+
 std::optional<instant> next_departure(stored_order const& order, instant now) {
   if (order.status == order_status::cancelled || order.status == order_status::expired) {
     return std::nullopt;
   }
   if (order.waits_for && order.tickets.empty()) {
     return first_wanted_departure(*order.waits_for);
+  }
+  if (order.card && order.status == order_status::ticketed) {
+    auto const ends = order.card->terms.refundable_until;
+    return is_usable_pass(*order.card, now) ? std::optional{ends} : std::nullopt;
   }
   auto const next = next_ticket_departure(order, now);
   return next || !is_unpaid(order) ? next : std::optional{now};

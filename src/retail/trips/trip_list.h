@@ -14,9 +14,13 @@
 
 namespace chepiao::trips {
 
+// Whether it is a pass that has not ended, and has a ride left.
+bool is_usable_pass(card_view const&, instant now);
+
 // When the next train of an order is scheduled to leave, or nothing if the order is past. An order
 // is upcoming while it is unpaid, on the waitlist, or has a ticket whose train arrived less than
-// two hours ago. That includes a ticket that was refunded because its train is cancelled.
+// two hours ago. That includes a ticket that was refunded because its train is cancelled. A pass
+// is upcoming until it ends or has no ride left. Its time is its end, so it follows its rides.
 std::optional<instant> next_departure(stored_order const&, instant now);
 
 // What a list has one entry for. A booking is upcoming while any of its orders is, and one of them

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "catalog/timetable/boarding_day.h"
+#include "retail/watch/watch_products.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_fare.h"
 #include "sales/availability/live_status.h"
@@ -24,6 +26,7 @@ class leg_room {
  public:
   leg_room(seat_finder const& by, watch_wish const& wish, watch_leg const& leg)
       : by_{by},
+        wish_{wish},
         way_{leg.way},
         run_{*by.places.schedule.find(way_.departure.service)},
         counts_{by.seats.find(way_.departure)},
@@ -42,12 +45,15 @@ class leg_room {
 
   // The most that could find room, at a first look.
   std::size_t most(std::size_t people) const {
-    return of_ == nullptr ? 0 : may_relay_ ? people : std::min(people, seated_ + standing_);
+    auto const placed =
+        of_ == nullptr ? 0 : may_relay_ ? people : std::min(people, seated_ + standing_);
+    return placed == 0 ? 0 : std::min(placed, with_products());
   }
 
   // None left for all, and it is sold.
   bool may_be_waited_for(std::size_t people, minor_units price_max) const {
-    if (of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people) {
+    if (of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people ||
+        with_products() < people) {
       return false;
     }
     auto const price = price_of({way_.from, way_.to});
@@ -69,13 +75,29 @@ class leg_room {
   }
 
  private:
+  std::size_t with_products() const {
+    auto const& schedule = by_.places.schedule;
+    return passengers_with_products(wish_, by_.products,
+                                    {schedule, run_, way_.from, way_.to, of_->place_class},
+                                    {.sold_on = schedule.today(by_.places.now),
+                                     .travel_day = boarding_day(run_, way_.departure, way_.from),
+                                     .channel = "web"},
+                                    counts_);
+  }
+
+  // A fare's fixed amount is charged once for a leg, on its first part.
   std::optional<minor_units> price_of(stretch part) const {
     auto way = way_;
     way.from = part.from;
     way.to = part.to;
     auto const price =
         live_fare(by_.prices, by_.places.schedule, run_, way, *of_, counts_, by_.places.now);
-    return price ? std::optional{price->to_pay} : std::nullopt;
+    auto const* const fare = fare_of_job(by_.products, wish_);
+    if (!price || fare == nullptr) {
+      return std::nullopt;
+    }
+    return product_price(*fare, by_.prices, price->to_pay) -
+           (part.from == way_.from ? minor_units{} : fare->amount);
   }
 
   // Nothing where it takes too many parts, or a quota keeps one of them for others. Seats that are
@@ -99,6 +121,7 @@ class leg_room {
   }
 
   seat_finder const& by_;
+  watch_wish const& wish_;
   direct_journey const& way_;
   service const& run_;
   free_counts const* counts_;

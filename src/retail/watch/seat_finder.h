@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "catalog/fare/products.h"
 #include "catalog/fare/tariff.h"
 #include "retail/watch/watch_job.h"
 #include "retail/watch/watch_options.h"
@@ -27,6 +28,7 @@ struct watch_chance {
 struct seat_finder {
   live_places places;
   tariff const& prices;
+  product_book const& products;
   availability const& seats;
 
   // The best liked option with room, at no more than the wish's price, that is on sale and was not

@@ -5,11 +5,14 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/search.h"
 #include "retail/watch/refusals.h"
 #include "retail/watch/train_wish.h"
 #include "retail/watch/watch_options.h"
+#include "retail/watch/watch_products.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 
@@ -39,9 +42,20 @@ char const* request_field_of(watch_criterion criterion) {
   std::unreachable();
 }
 
+bool travels_accompanied(catalog_snapshot const& catalog, passenger_ref const& who) {
+  auto const by_settings = who.type == passenger_type::child &&
+                           catalog.limits.children == sale_limits::child_rule::accompanied;
+  auto const* const own =
+      find_category(catalog.prices(), who.category.empty() ? passenger_name(who.type)
+                                                           : std::string_view{who.category});
+  return own != nullptr ? own->needs_companion.value_or(by_settings) : by_settings;
+}
+
 }  // namespace
 
-result<void> check_watch_party(watch_wish const& wish, sale_limits const& limits) {
+result<void> check_watch_party(watch_wish const& wish, catalog_snapshot const& catalog) {
+  auto const& limits = catalog.limits;
+  TRY(check_watch_products(wish, catalog.products));
   if (wish.only_tell) {
     return {};
   }
@@ -56,9 +70,10 @@ result<void> check_watch_party(watch_wish const& wish, sale_limits const& limits
                     fmt::format("passengers[{}].document_number", each - party.begin()));
     }
   }
-  auto const is_child = [](passenger_ref const& who) { return who.type == passenger_type::child; };
-  if (limits.children == sale_limits::child_rule::accompanied && !party.empty() &&
-      std::ranges::all_of(party, is_child)) {
+  auto const is_dependent = [&](passenger_ref const& who) {
+    return travels_accompanied(catalog, who);
+  };
+  if (!party.empty() && std::ranges::all_of(party, is_dependent)) {
     return refuse(refusal_code::child_alone, "passengers[0].type");
   }
   return {};

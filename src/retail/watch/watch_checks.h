@@ -6,15 +6,16 @@
 #include "platform/base/result.h"
 #include "retail/watch/watch_job.h"
 #include "retail/watch_rules/match_tally.h"
-#include "sales/command/sale_limits.h"
+#include "sales/live_catalog/catalog_snapshot.h"
 
 // Checks that find the watch jobs that cannot succeed, without waiting for a free seat.
 
 namespace chepiao {
 
-// The engine's rules about a party that hold on every train. A job that orders nothing passes.
-// Refusals: too_many_passengers, duplicate_passenger, child_alone.
-result<void> check_watch_party(watch_wish const&, sale_limits const&);
+// The engine's rules about a party that hold on every train. A job that orders nothing needs only
+// products that exist. Refusals: too_many_passengers, duplicate_passenger, child_alone, and those
+// of check_watch_products.
+result<void> check_watch_party(watch_wish const&, catalog_snapshot const&);
 
 // Tests every train on the job's routes and days against its criteria.
 match_tally tally_trains(timetable const&, watch_wish const&, instant now);

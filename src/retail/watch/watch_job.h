@@ -69,6 +69,8 @@ struct watch_wish {
   watch_id asks_as{};
   // The match_tally's unmatched trains and exclusions when the job was created.
   std::vector<std::string> unmatched_services = {};
+  std::string product = {};     // the code of a fare; empty: the default one
+  std::string promo_code = {};  // normalized; empty: none
 
   departure_window window() const { return {leaves_from_minute, leaves_until_minute}; }
   std::vector<service_day> boarding_days() const { return window().boarding_days(days); }

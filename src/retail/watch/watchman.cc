@@ -8,7 +8,9 @@
 #include "retail/watch/trip_search.h"
 #include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
+#include "retail/watch/watch_products.h"
 #include "retail/watch_rules/lasting_refusal.h"
+#include "sales/command/product_refusals.h"
 #include "sales/inventory/seat_wish.h"
 #include "sales/live_catalog/ride.h"
 
@@ -28,7 +30,8 @@ constexpr auto kAskingMax = std::size_t{64};
 // Refusals that last until somebody does something: that say there is no room on the train, and
 // that say the house cannot answer now. All others are the buyer's affair.
 constexpr auto kNoRoom = std::to_array<refusal_id>(
-    {refusal_code::sold_out, refusal_code::seat_taken, refusal_code::wish_not_met});
+    {refusal_code::sold_out, refusal_code::seat_taken, refusal_code::wish_not_met,
+     refusal_code::product_sold_out, refusal_code::extra_sold_out});
 constexpr auto kOfAllTrains =
     std::to_array<refusal_id>({refusal_code::unpaid_order_exists, refusal_code::too_many_orders,
                                refusal_code::too_many_cancellations});
@@ -89,7 +92,8 @@ std::vector<leg_request> legs_of(timetable const& schedule,
                                                .place_class = leg.place_class,
                                                .seats = {},
                                                .wish = liked,
-                                               .stations = stations_of(schedule, leg.way)});
+                                               .stations = stations_of(schedule, leg.way),
+                                               .product = wish.product});
     asked.standing = wish.standing ? standing_choice::if_no_seat : standing_choice::never;
     asked.relay_parts_max = chance.relay[out.size() - 1] ? kWatchRelayParts : std::uint8_t{1};
   }
@@ -177,7 +181,7 @@ void watchman::find_options(place_in_line place, live_job& job) {
   job.options = options_of(schedule, catalog_->limits, wish, now);
   job.is_outdated = false;
   departures_.insert(place, job.options);
-  if (auto const party = check_watch_party(job.what.wish, catalog_->limits); !party) {
+  if (auto const party = check_watch_party(job.what.wish, *catalog_); !party) {
     job.failure = party.error().code;
   } else if (job.options.empty()) {
     job.failure = timetable_failure(schedule, job.what, now);
@@ -265,7 +269,7 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
     return known->account == account ? result<watch_job>{*known}
                                      : refuse(refusal_code::idempotency_key_reused);
   }
-  TRY(check_watch_party(job.wish, version->limits));
+  TRY(check_watch_party(job.wish, *version));
   if (options.empty()) {
     return std::unexpected{no_train_refusal(tally.obstacle())};
   }
@@ -386,6 +390,7 @@ void watchman::look_after(place_in_line place, live_job& job) {
     auto const find =
         seat_finder{{catalog_->schedule(), catalog_->limits, catalog_->quotas.get(), now},
                     catalog_->prices(),
+                    catalog_->products,
                     with_.sales.seats()};
     if (auto const chance = find(job.what.wish, job.options)) {
       if (job.what.wish.only_tell) {
@@ -438,23 +443,29 @@ void watchman::remember_when_due(place_in_line place, live_job& job) {
   due_.emplace(next, place);
 }
 
-sales::order_request watchman::order_for(watch_job const& job,
+std::optional<promo_claim> watchman::live_job::promo() const {
+  return skips_promo ? std::nullopt : promo_of_job(what.wish);
+}
+
+sales::order_request watchman::order_for(live_job const& live,
                                          watch_option const& option,
                                          watch_chance const& chance) const {
+  auto const& job = live.what;
   auto const& people = job.wish.passengers;
   return {
       .order = order_id_for(job.id, with_.time.now()),
       .account = job.account,
       .legs = legs_of(catalog_->schedule(), option, chance, job.wish),
       .passengers = {people.begin(), people.begin() + static_cast<std::ptrdiff_t>(chance.people)},
-      .instead_of = waiting_order_of(job)};
+      .instead_of = waiting_order_of(job),
+      .promo = live.promo()};
 }
 
 void watchman::order(place_in_line place, live_job& job, watch_chance const& chance) {
   job.is_asking = true;
   ++asking_;
   // One key for the job's whole group and no content: whatever the train, it orders once.
-  orders_.place(order_for(job.what, job.options[chance.option], chance),
+  orders_.place(order_for(job, job.options[chance.option], chance),
                 {.name = to_text(asks_as(job.what))}, [this, place, chance](result<reply> told) {
                   inbox_.put({.job = place, .to = chance, .told = std::move(told)});
                   wake_();
@@ -464,7 +475,7 @@ void watchman::order(place_in_line place, live_job& job, watch_chance const& cha
 void watchman::try_out(place_in_line place, live_job& job, watch_chance const& chance) {
   job.is_asking = true;
   ++asking_;
-  orders_.quote(order_for(job.what, job.options[chance.option], chance),
+  orders_.quote(order_for(job, job.options[chance.option], chance),
                 [this, place, chance](result<quote_view> const& cost) {
                   auto told = cost ? result<reply>{} : std::unexpected{cost.error()};
                   inbox_.put({.job = place,
@@ -496,6 +507,7 @@ void watchman::take_answers() {
     }
     auto& job = found->second;
     job.is_asking = false;
+    if (each.told) job.skips_promo = false;
     if (each.is_joining && each.told) {
       take_joined(job, each.told->order, !each.told->replayed);
       look_after_all_of(each.job, job);
@@ -527,8 +539,26 @@ void watchman::take_order(place_in_line place,
   end(place, news(watch_news::step::ordered, job.options[to.option]), made.order);
 }
 
+// The seats matter more than the discount, and the owner sees the price before paying. After any
+// other refusal the code gets another chance, since it may apply to the next train.
+bool watchman::retries_without_promo(live_job& job, refusal const& why) {
+  job.skips_promo = is_promo_refusal(why);
+  if (job.skips_promo && std::exchange(job.promo_refused, why.code) != why.code) {
+    changes_.push_back({.job = job.what.id,
+                        .state = watch_state::watching,
+                        .order = {},
+                        .news = watch_news{.at = with_.time.now(),
+                                           .what = watch_news::step::refused,
+                                           .why = std::string{row_of(why.code).wire_code}}});
+  }
+  return job.skips_promo;
+}
+
 void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const& why) {
   auto const now = with_.time.now();
+  if (retries_without_promo(job, why)) {
+    return;
+  }
   if (is_temporary(why.code)) {
     job.rests_until = now + kShortRest;
     return;

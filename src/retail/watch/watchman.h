@@ -119,6 +119,10 @@ class watchman final : public durable_listener {
     std::optional<refusal_id> not_joined = {};  // why it was not let on it last
     std::optional<refusal_id> failure = {};     // why it is about to be stopped
     std::vector<watched_trip> replacements = {};  // of trips whose connection is broken
+    bool skips_promo = false;  // the code has just been refused, so the next request is without it
+    std::optional<refusal_id> promo_refused = {};  // the last reason in its news
+
+    std::optional<promo_claim> promo() const;
   };
 
   bool has_begun(milliseconds timeout) const;
@@ -134,9 +138,10 @@ class watchman final : public durable_listener {
   void take_answers();
   void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
   void take_refusal(live_job&, watch_chance const&, refusal const&);
+  bool retries_without_promo(live_job&, refusal const&);
   void stop_failed(place_in_line, live_job&);
   void look_after(place_in_line, live_job&);
-  sales::order_request order_for(watch_job const&, watch_option const&, watch_chance const&) const;
+  sales::order_request order_for(live_job const&, watch_option const&, watch_chance const&) const;
   void order(place_in_line, live_job&, watch_chance const&);
   void try_out(place_in_line, live_job&, watch_chance const&);
   void remember_when_due(place_in_line, live_job&);

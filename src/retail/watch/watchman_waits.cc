@@ -53,7 +53,9 @@ void watchman::join(place_in_line place, live_job& job, std::vector<wish_request
                            .account = job.what.account,
                            .wishes = std::move(wishes),
                            .passengers = job.what.wish.passengers,
-                           .until = {.before = catalog_->limits.waitlist.cut_offs.front()}});
+                           .until = {.before = catalog_->limits.waitlist.cut_offs.front()},
+                           .product = job.what.wish.product,
+                           .promo = job.promo()});
 }
 
 void watchman::ask_to_join() {
@@ -93,6 +95,9 @@ void watchman::take_not_joined(live_job& job, refusal const& why) {
   auto const now = with_.time.now();
   auto const is_soon = why.code == refusal_code::seats_available || is_temporary(why.code);
   job.what.waits.order.reset();
+  if (retries_without_promo(job, why)) {
+    return write_down(job);
+  }
   job.what.waits.not_before = now + (is_soon ? milliseconds{kAsksAgain} : kJoinsAgain);
   auto news = std::optional<watch_news>{};
   if (!is_soon && std::exchange(job.not_joined, why.code) != why.code) {

@@ -28,6 +28,17 @@ watched_leg read(wire::Leg const& in) {
           .number = in.number()};
 }
 
+passenger_ref read(wire::Passenger const& in) {
+  auto out = passenger_ref{.passenger = passenger_id{in.id()},
+                           .document = document_hash{in.document()},
+                           .type = static_cast<passenger_type>(in.type()),
+                           .category = in.category()};
+  for (auto const& each : in.extras()) {
+    out.extras.push_back({each.code(), static_cast<std::uint8_t>(each.quantity())});
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<std::byte> bytes_of(watch_wish const& wish) {
@@ -54,6 +65,12 @@ std::vector<std::byte> bytes_of(watch_wish const& wish) {
     added.set_id(std::to_underlying(who.passenger));
     added.set_document(std::to_underlying(who.document));
     added.set_type(std::to_underlying(who.type));
+    added.set_category(who.category);
+    for (auto const& each : who.extras) {
+      auto& extra = *added.add_extras();
+      extra.set_code(each.code);
+      extra.set_quantity(each.quantity);
+    }
   }
   out.set_standing(wish.standing);
   out.set_leaves_from_minute(static_cast<std::uint32_t>(wish.leaves_from_minute));
@@ -77,6 +94,8 @@ std::vector<std::byte> bytes_of(watch_wish const& wish) {
     write(*added.mutable_first(), trip.first);
     write(*added.mutable_then(), trip.then);
   }
+  out.set_product(wish.product);
+  out.set_promo_code(wish.promo_code);
   out.set_group(wish.group);
   out.set_asks_as(std::to_underlying(wish.asks_as));
   auto bytes = std::vector<std::byte>(out.ByteSizeLong());
@@ -111,7 +130,9 @@ watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
                         .seats = in.seats(),
                         .begins = instant{milliseconds{in.begins()}},
                         .asks_as = watch_id{in.asks_as()},
-                        .unmatched_services = texts_of(in.unmatched_services())};
+                        .unmatched_services = texts_of(in.unmatched_services()),
+                        .product = in.product(),
+                        .promo_code = in.promo_code()};
   for (auto const day : in.days()) {
     out.days.push_back({day});
   }
@@ -119,9 +140,7 @@ watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
     out.ways.push_back({.from = way.from(), .to = way.to()});
   }
   for (auto const& who : in.passengers()) {
-    out.passengers.push_back({.passenger = passenger_id{who.id()},
-                              .document = document_hash{who.document()},
-                              .type = static_cast<passenger_type>(who.type())});
+    out.passengers.push_back(read(who));
   }
   for (auto const& trip : in.trips()) {
     out.trips.push_back({.first = read(trip.first()), .then = read(trip.then())});

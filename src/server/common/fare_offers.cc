@@ -75,7 +75,7 @@ void fare_lister::of_ride(service const& run,
                           free_counts const* counts,
                           std::vector<fare_offer>& out) const {
   out.clear();
-  auto const ticket = new_ticket_terms(catalog_.schedule(), run, way);
+  auto const ticket = new_ticket(run, way);
   auto const sale =
       product_sale{.sold_on = today_, .travel_day = ticket.travel_day, .channel = channel_};
   for (auto const* const fare : fares_) {
@@ -131,13 +131,19 @@ std::string_view code_in_rules(product_book const& products, product const& fare
   return is_standard ? std::string_view{} : std::string_view{fare.name.code};
 }
 
-ticket_terms new_ticket_terms(timetable const& schedule,
-                              service const& run,
-                              direct_journey const& way) {
+instant fare_lister::day_end(station_id at, service_day day) const {
+  auto const [known, is_new] = day_ends_.try_emplace({at, day});
+  if (is_new) {
+    known->second = end_of_day(catalog_.schedule(), at, day);
+  }
+  return known->second;
+}
+
+ticket_terms fare_lister::new_ticket(service const& run, direct_journey const& way) const {
   auto const from = run.calls[std::to_underlying(way.from)].at;
   auto const travel_day = boarding_day(run, way.departure, way.from);
   return {.departs = way.departs,
-          .travel_day_ends = end_of_day(schedule, from, travel_day),
+          .travel_day_ends = day_end(from, travel_day),
           .travel_day = travel_day,
           .from = from,
           .to = run.calls[std::to_underlying(way.to)].at,

@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "catalog/fare/after_sale_periods.h"
@@ -30,7 +32,8 @@ struct fare_offer {
   void add_leg(fare_offer const&);
 };
 
-// The fares of one catalog version at one moment, through one channel. Its arguments outlive it.
+// The fares of one catalog version at one moment, through one channel. For one thread; its
+// arguments outlive it.
 class fare_lister {
  public:
   fare_lister(catalog_snapshot const&, instant now, std::string_view channel = "web");
@@ -48,17 +51,24 @@ class fare_lister {
                 std::optional<minor_units> standard_child_fare,
                 std::vector<fare_offer>& out) const;
 
+  // A new ticket for the ride, as after-sale rules see it.
+  ticket_terms new_ticket(service const&, direct_journey const&) const;
   // What an order that names no fare pays.
   minor_units default_price(minor_units standard_fare) const;
-  bool has_choice() const { return fares_.size() > 1; }
+  std::size_t size() const { return fares_.size(); }
+  bool has_choice() const { return size() > 1; }
   catalog_snapshot const& catalog() const { return catalog_; }
 
  private:
+  instant day_end(station_id, service_day) const;
+
   catalog_snapshot const& catalog_;
   instant now_;
   service_day today_;
   std::string_view channel_;
   std::vector<product const*> fares_;
+  // Asking the time zone for every journey would cost more than the rest of its fares.
+  mutable std::map<std::pair<station_id, service_day>, instant> day_ends_;
 };
 
 // The rules of a ticket that is sold on this day. `product` is a fare's or a pass's code.
@@ -69,8 +79,6 @@ after_sale_rules const& rules_of_sale(catalog_snapshot const&,
                                       std::string_view product);
 // The code by which rule sets know a fare: none for the standard fare.
 std::string_view code_in_rules(product_book const&, product const& fare);
-// A new ticket from this stop to that one, as after-sale rules see it.
-ticket_terms new_ticket_terms(timetable const&, service const&, direct_journey const&);
 
 // Whether it can be bought today for some day of travel.
 bool is_on_sale_today(product const&, service_day today, std::string_view channel);

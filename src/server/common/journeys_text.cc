@@ -19,7 +19,8 @@
 namespace chepiao::api {
 namespace {
 
-constexpr std::size_t kBytesPerJourney = 1'280;
+constexpr std::size_t kBytesPerJourney = 1'040;
+constexpr std::size_t kBytesPerFare = 400;  // in all classes of a journey
 
 // One journey with what its pieces need, so that each is looked up once.
 struct offer {
@@ -110,6 +111,7 @@ search_answer append_journeys(std::string& out,
                          .places = {schedule, limits, quotas, now},
                          .fares = fare_lister{with.catalog, now},
                          .day = date};
+  out.reserve(64 + (kBytesPerJourney + kBytesPerFare * shared.fares.size()) * ways.size());
   auto spans = std::vector<search_answer::journey_span>{};
   spans.reserve(ways.size());
   auto answer = dated_answer{schedule, limits, with.seats, quotas, now}.over(
@@ -179,7 +181,6 @@ search_answer journeys_text::operator()(std::vector<direct_journey> ways,
                                         instant now) const {
   auto const is_cut = cut_direct_journeys(ways, now);
   auto out = std::string{};
-  out.reserve(64 + kBytesPerJourney * ways.size());
   out += "{\"date\":\"";
   out += to_text(date);
   out += "\",\"journeys\":[";
@@ -202,7 +203,6 @@ search_answer journeys_text::patched(search_answer answer, instant now) const {
     return answer;
   }
   auto text = std::string{};
-  text.reserve(kBytesPerJourney * ways.size());
   auto const changed = append_journeys(text, *this, ways, ways.front().departure.day, now);
   // None has left within the answer's time span, unless a delay was taken back just now. Then
   // has_current_delays() makes the next request start again.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "catalog/fare/products.h"
 #include "catalog/fare/tariff.h"
 #include "catalog/routing/planner.h"
 #include "catalog/timetable/timetable.h"
@@ -20,6 +21,7 @@ namespace chepiao::api::wire12306 {
 struct dependencies {
   timetable const& schedule;
   tariff const& prices;
+  product const& fare;  // the default one: this protocol cannot name another
   sale_limits const& limits;
   quota_policies const* quotas;  // null: no quotas
   planner const& plan;

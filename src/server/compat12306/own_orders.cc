@@ -74,6 +74,11 @@ json::object order_of(json::object const& order) {
           {"tickets", std::move(tickets)}};
 }
 
+// Clients expect every order to have a ticket, so they are not shown passes and gift cards.
+bool is_card_order(json::object const& order) {
+  return order.contains("card");
+}
+
 std::string travel_day_of(json::object const& order) {
   auto const& tickets = order.at("tickets").get_array();
   return tickets.empty() ? ""
@@ -103,7 +108,7 @@ struct order_question {
   bool matches(json::object const& order) const {
     auto const travels = travel_day_of(order);
     auto const is_ahead = string_at(order, "status") == "TICKETED" && travels >= today;
-    return (where == "G" ? is_ahead : where != "H" || !is_ahead) &&
+    return !is_card_order(order) && (where == "G" ? is_ahead : where != "H" || !is_ahead) &&
            is_within(by_travel ? travels : date_of(string_at(order, "created_at")), first_day,
                      last_day) &&
            is_named(order, typed);
@@ -125,7 +130,7 @@ void unpaid_orders(desk const& d, asked const& a, reply_to reply) {
   with_orders(d, a, {}, std::move(reply), [](json::array const& all) {
     auto out = json::array{};
     for (auto const& each : all) {
-      if (string_at(each.get_object(), "status") == "RESERVED") {
+      if (string_at(each.get_object(), "status") == "RESERVED" && !is_card_order(each.get_object())) {
         out.push_back(order_of(each.get_object()));
       }
     }

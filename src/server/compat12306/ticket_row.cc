@@ -167,7 +167,8 @@ ticket_fields ticket_rows::operator()(direct_journey const& way,
     if (code == nullptr) {
       continue;
     }
-    auto const offer = offer_of(prices_, run, way, left, seats, places_.now);
+    auto offer = offer_of(prices_, run, way, left, seats, places_.now);
+    if (offer.price) offer.price = product_price(fare_, prices_, *offer.price);
     put_class(out, all, *code, offer.available, offer.price, !opens);
     if (known.standing_percent > 0) {
       all.add_standing(code->letter, left.standing(seats, way.from, way.to), offer.price);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "catalog/fare/products.h"
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/local_offsets.h"
 #include "catalog/timetable/search.h"
@@ -26,8 +27,8 @@ std::string row_of(ticket_fields const&);
 // For one answer, on one thread.
 class ticket_rows {
  public:
-  ticket_rows(live_places const& places, tariff const& prices, keyed_hash const& key)
-      : places_{places}, prices_{prices}, key_{key}, offsets_{places.schedule} {}
+  ticket_rows(live_places const& places, tariff const& prices, product const& fare, keyed_hash const& key)
+      : places_{places}, prices_{prices}, fare_{fare}, key_{key}, offsets_{places.schedule} {}
 
   // `counts` null: nobody ever held from the departure. `opens`: when it goes on sale, if it is
   // not.
@@ -47,6 +48,7 @@ class ticket_rows {
 
   live_places places_;
   tariff const& prices_;
+  product const& fare_;
   keyed_hash const& key_;
   local_offsets offsets_;
 };

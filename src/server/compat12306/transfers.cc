@@ -114,7 +114,7 @@ class transfer_writer {
       : c_{c},
         now_{now},
         offsets_{c.schedule},
-        trains_{{c.schedule, c.limits, c.quotas, now}, c.prices, c.accounts.signature()} {}
+        trains_{{c.schedule, c.limits, c.quotas, now}, c.prices, c.fare, c.accounts.signature()} {}
 
   json::object operator()(transfer const& t) {
     auto const& from = station_at(t.first, t.first.from);

@@ -216,7 +216,7 @@ result<contract::CustomerDetail> get_customer(request_context const& c) {
         {.name = shown.name,
          .document_type = contract::only_if(has_document, text_of(who.document)),
          .document_number = shown.masked_number,
-         .type = text_of(shown.type)});
+         .type = who.category.empty() ? text_of(who.type) : std::string_view{who.category}});
   }
   return out;
 }

@@ -18,6 +18,8 @@ namespace json = boost::json;
 using field_type = pb::FieldDescriptor;
 
 constexpr auto kSingular = -1;
+// Protobuf leaves out an empty list, which here means "remove all".
+constexpr auto kWithRequiredExtras = "chepiao.v1.ExtrasRequest.TicketExtras";
 
 // "SEAT_STATUS_": each enum starts with PREFIX_UNSPECIFIED.
 std::string_view prefix_of(pb::EnumDescriptor const& type) {
@@ -46,7 +48,10 @@ result<json::value> json_value_of(pb::Message const& message, field_type const* 
       return json::value(std::move(*inner));
     }
     case field_type::CPPTYPE_INT32:
-      return json::value(access.GetInt32(message, field));
+      return json::value(is_single ? access.GetInt32(message, field)
+                                   : access.GetRepeatedInt32(message, field, index));
+    case field_type::CPPTYPE_INT64:
+      return json::value(access.GetInt64(message, field));
     case field_type::CPPTYPE_BOOL:
       return json::value(access.GetBool(message, field));
     case field_type::CPPTYPE_ENUM: {
@@ -102,6 +107,11 @@ void store_json_value(json::value const& value, pb::Message& message, field_type
 }  // namespace
 
 std::string const& member_name(pb::FieldDescriptor const& field) {
+  // The enum `type` cannot hold an operator's own passenger types, so this string stands beside it.
+  static auto const kType = std::string{"type"};
+  if (field.name() == "type_code") {
+    return kType;
+  }
   return field.json_name() == field.camelcase_name() ? field.name() : field.json_name();
 }
 
@@ -110,6 +120,9 @@ result<json::object> to_json(pb::Message const& message) {
   auto fields = std::vector<field_type const*>{};
   access.ListFields(message, &fields);
   auto out = json::object{};
+  if (message.GetDescriptor()->full_name() == kWithRequiredExtras) {
+    out["extras"].emplace_array();
+  }
   for (auto const* const field : fields) {
     auto const& name = member_name(*field);
     if (!field->is_repeated()) {
@@ -117,7 +130,7 @@ result<json::object> to_json(pb::Message const& message) {
       if (!value) {
         return refuse(value.error().code, name + value.error().field);
       }
-      out.emplace(name, std::move(*value));
+      out.insert_or_assign(name, std::move(*value));
       continue;
     }
     auto& list = out[name].emplace_array();

@@ -12,6 +12,7 @@
 #include "platform/base/failure.h"
 #include "platform/db/sql.h"
 #include "platform/text/ascii.h"
+#include "retail/trips/trip_list.h"
 #include "retail/watch/watchman.h"
 #include "sales/command/expected_times.h"
 #include "server/common/leg_facts_text.h"
@@ -28,6 +29,10 @@ bool blocks_erasure(timetable const& schedule, order_view const& order, instant 
   if (order.status == order_status::init || order.status == order_status::reserved ||
       order.status == order_status::paid) {
     return true;
+  }
+  // A gift card does not block, because its code needs no account.
+  if (order.card && order.status == order_status::ticketed) {
+    return trips::is_usable_pass(*order.card, now);
   }
   auto still_runs = [&](ticket_route const& route) {
     auto const& leg = route.current();

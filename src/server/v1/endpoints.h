@@ -58,7 +58,7 @@ void add_ticket_file_endpoints(endpoint_table&);
 void add_waiting_room_endpoints(endpoint_table&, hall_records const&);
 void add_voucher_endpoints(endpoint_table&, promo_guesses&);
 void add_waitlist_endpoints(endpoint_table&, promo_guesses&);
-void add_watch_job_endpoints(endpoint_table&);
+void add_watch_job_endpoints(endpoint_table&, promo_guesses&);
 
 // Wraps the endpoints that guests may call, once all are added. A link then opens only its own
 // booking, places no order, and an erased guest's token opens nothing. Others pass through.

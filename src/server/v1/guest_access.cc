@@ -6,6 +6,7 @@
 
 #include "contract/booking.h"
 #include "contract/order_quotes.h"
+#include "contract/products.h"
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_refusals.h"
@@ -73,7 +74,8 @@ result<void> check_guest_call(request_context const& c) {
       c.operation.pattern.starts_with("/api/v1/bookings/{reference}")) {
     return check_link_opens(c, *grant);
   }
-  auto const is_new_order = c.operation.id == op::createOrder::kId;
+  auto const is_new_order =
+      c.operation.id == op::createOrder::kId || c.operation.id == op::orderCard::kId;
   if (!is_new_order && c.operation.id != op::quoteOrder::kId) return {};
   TRY(check_guest_checkout_on(c));
   if (grant->order) return refuse(refusal_code::account_required);

@@ -345,6 +345,19 @@ result<std::vector<traveller>> read_travellers(request_context const& c,
   return std::move(all.travellers);
 }
 
+result<new_order> read_watching_travellers(request_context const& c,
+                                           std::vector<json::value> const& list) {
+  auto all = new_order{};
+  TRY(read_passengers(c, all, list));
+  for (auto i = std::size_t{0}; i < all.choices.size(); ++i) {
+    if (auto const& each = all.choices[i]; each.on_lap || each.pass) {
+      return refuse(refusal_code::invalid_field,
+                    path_in("passengers", i) + (each.on_lap ? ".on_lap" : ".pass_id"));
+    }
+  }
+  return all;
+}
+
 result<void> check_ages(tariff const& prices, std::vector<traveller> const& travellers, service_day day) {
   for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
     TRY(check_age(prices, travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},

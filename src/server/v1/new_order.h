@@ -67,6 +67,10 @@ result<std::vector<traveller>> read_travellers(request_context const&,
                                                std::vector<leg_request>,
                                                std::vector<boost::json::value> const&);
 
+// The same for a watch job, whose passengers may have extras. It has no legs yet.
+result<new_order> read_watching_travellers(request_context const&,
+                                           std::vector<boost::json::value> const&);
+
 // Whether their ages fit their types on that day. Refusal: age_does_not_fit.
 result<void> check_ages(tariff const&, std::vector<traveller> const&, service_day);
 

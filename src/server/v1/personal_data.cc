@@ -31,7 +31,7 @@ Json unmasked_traveller_json(traveller const& who) {
   out.name = who.name;
   if (who.document != document_type::none) out.document_type = api::text_of(who.document);
   out.document_number = who.document_number;
-  out.type = api::text_of(who.type);
+  out.type = who.category.empty() ? api::text_of(who.type) : std::string_view{who.category};
   return out;
 }
 
@@ -53,6 +53,11 @@ async_result<contract::KnownTraveller> add_traveller(request_context const& c) {
   // Read as an order reads its passengers.
   auto const body = TRY(request_input(c, contract::reader::source::body));
   auto const who = TRY(read_traveller(c.accounts, c.catalog, body, ""));
+  for (auto const* const of_one_order : {"extras", "pass_id"}) {
+    if (body.as_object().contains(of_one_order)) {
+      return refuse(refusal_code::invalid_field, of_one_order);
+    }
+  }
   auto const start = [&](auto done) {
     c.accounts.personal().name_traveller(c.caller, who, std::move(done));
   };

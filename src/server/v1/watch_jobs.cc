@@ -7,10 +7,12 @@
 #include <vector>
 
 #include "contract/watch.h"
+#include "platform/base/await_result.h"
 #include "platform/text/ascii.h"
 #include "platform/text/json_text.h"
 #include "retail/watch/trip_search.h"
 #include "retail/watch/watchman.h"
+#include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/seat_wish.h"
 #include "server/common/caller.h"
@@ -21,6 +23,8 @@
 #include "server/endpoint/place_suggestions.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/new_order.h"
+#include "server/v1/promo_claim.h"
+#include "server/v1/promo_guesses.h"
 #include "server/v1/watch_json.h"
 
 // Watch jobs: a journey that is described once, and bought as soon as there are seats.
@@ -82,6 +86,8 @@ api_result<watch_wish> watch_criteria_of(timetable const& schedule,
   out.waitlist = body.waitlist.value_or(false);
   out.dry = body.dry.value_or(false);
   out.group = body.group.value_or("");
+  out.product = body.product.value_or("");
+  out.promo_code = normalized_promo_code(body.promo_code.value_or(""));
   out.seats = body.seats.value_or("");
   if (body.seats && !parse_seat_wish(out.seats)) {
     return refuse(refusal_code::invalid_field, "seats");
@@ -109,7 +115,26 @@ watch_id watch_id_of(keyed_hash const& secret, account_id account, std::string_v
 
 using new_watch_job = with_headers<contract::WatchJob>;
 
-result<new_watch_job> start_watch_job(request_context const& c, watch_id id, watch_wish criteria) {
+// Finds typing errors now, and keeps a job's news from being a way to guess codes without a limit.
+// Whether the code applies is known only when the job orders. Blocks.
+api_result<void> check_watch_promo(request_context const& c,
+                                   promo_guesses& guesses,
+                                   std::string const& code) {
+  auto const found = TRY(await_result<std::vector<promo_code_view>>(
+      [&](auto done) { c.sales.find_promo_codes(code, std::move(done)); }));
+  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
+  TRY(guesses.check(guesser));
+  if (!found.empty()) return {};
+  auto const why = refusal{refusal_code::unknown_promo_code, "promo_code"};
+  guesses.note(guesser, why);
+  return std::unexpected{why};
+}
+
+api_result<new_watch_job> start_watch_job(request_context const& c,
+                                          promo_guesses& guesses,
+                                          watch_id id,
+                                          watch_wish criteria) {
+  if (!criteria.promo_code.empty()) TRY(check_watch_promo(c, guesses, criteria.promo_code));
   if (criteria.changes) {
     auto const live = live_timetable{c.schedule, c.catalog.limits, c.inventory.seats()};
     criteria.trips = trips_of(c.version.plan, live, criteria, c.time.now());
@@ -123,6 +148,7 @@ result<new_watch_job> start_watch_job(request_context const& c, watch_id id, wat
 }
 
 async_result<new_watch_job> add_watch_job(request_context const& c,
+                                          promo_guesses& guesses,
                                           result<contract::NewWatchJob> const& input) {
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
@@ -130,7 +156,8 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
   if (std::cmp_greater(body.passengers.size(), c.catalog.limits.passengers_per_order_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
-  auto const travellers = TRY(read_travellers(c, {}, body.passengers));
+  auto const people = TRY(read_watching_travellers(c, body.passengers));
+  auto const& travellers = people.travellers;
   if (!criteria.only_tell) {
     // The job orders without the dates of birth, so the ticket type must be right on every day.
     TRY(check_ages(c.catalog.prices(), travellers, std::ranges::max(criteria.boarding_days())));
@@ -139,11 +166,16 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
   if (fewest > std::ssize(travellers)) return refuse(refusal_code::invalid_field, "fewest");
   criteria.fewest = fewest.as<std::uint8_t>();
   auto const id = watch_id_of(c.accounts.signature(), c.caller, key);
-  return store_travellers(c, travellers).then([&c, id, criteria](auto const& party) mutable {
-    criteria.passengers = party;
-    return c.run_on(criteria.changes ? pool_name::planners : pool_name::readers,
-                    [&c, id, criteria] { return start_watch_job(c, id, criteria); });
-  });
+  return store_travellers(c, travellers)
+      .then([&c, &guesses, id, criteria, choices = people.choices](auto const& party) mutable {
+        criteria.passengers = party;
+        for (auto i = std::size_t{0}; i < party.size(); ++i) {
+          criteria.passengers[i].extras = choices[i].extras;
+        }
+        return c.run_on(
+            criteria.changes ? pool_name::planners : pool_name::readers,
+            [&c, &guesses, id, criteria] { return start_watch_job(c, guesses, id, criteria); });
+      });
 }
 
 // The jobs are read first, so that the order store has every order that they name.
@@ -170,8 +202,11 @@ result<void> stop_watch_job(request_context const& c) {
 
 }  // namespace
 
-void add_watch_job_endpoints(endpoint_table& table) {
-  table.add<op::addWatchJob>(add_watch_job);
+void add_watch_job_endpoints(endpoint_table& table, promo_guesses& guesses) {
+  table.add<op::addWatchJob>(
+      [&guesses](request_context const& c, result<contract::NewWatchJob> const& input) {
+        return add_watch_job(c, guesses, input);
+      });
   table.add<op::listWatchJobs>(list_watch_jobs);
   table.add<op::stopWatchJob>(stop_watch_job);
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -79,6 +80,12 @@ contract::WatchJobWish watch_criteria_json(timetable const& schedule, watch_wish
     return fmt::format("{:02}:{:02}", minute / 60, minute % 60);
   };
   auto const route = [&](watched_way const& way) { return watch_route_json(schedule, way); };
+  auto extras = std::vector<contract::WatchedExtra>{};
+  for (auto i = std::size_t{0}; i < wish.passengers.size(); ++i) {
+    for (auto const& each : wish.passengers[i].extras) {
+      extras.push_back({.passenger = i, .code = each.code, .quantity = each.quantity});
+    }
+  }
   return {.dates = wish.days,
           .ways = contract::list_of(wish.ways, route),
           .classes = contract::list_of(wish.classes),
@@ -100,7 +107,10 @@ contract::WatchJobWish watch_criteria_json(timetable const& schedule, watch_wish
           .duration_max_minutes = wish.minutes_max,
           .price_max = count(wish.price_max),
           .passengers = wish.passengers.size(),
-          .fewest = wish.fewest};
+          .fewest = wish.fewest,
+          .product = contract::unless_empty(wish.product),
+          .extras = contract::only_if(!extras.empty(), extras),
+          .promo_code = contract::unless_empty(wish.promo_code)};
 }
 
 // In the words of the table of refusals, as it is now; nothing for no refusal, or none of today's.

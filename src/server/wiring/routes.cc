@@ -112,7 +112,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_waitlist_endpoints(table, shared.promo_guesses);
   v1::add_card_endpoints(table);
   v1::add_voucher_endpoints(table, shared.promo_guesses);
-  v1::add_watch_job_endpoints(table);
+  v1::add_watch_job_endpoints(table, shared.promo_guesses);
 }
 
 void add_console_endpoints(api::endpoint_table& table, server& s) {
@@ -211,6 +211,7 @@ std::vector<http::route> compat_routes(server& s,
       [&s, &shared, api, settings = std::move(settings)](catalog_resources& version) {
         return api::wire12306::routes({.schedule = version.catalog->schedule(),
                                        .prices = version.catalog->prices(),
+                                       .fare = version.catalog->products.default_fare(),
                                        .limits = version.catalog->limits,
                                        .quotas = version.catalog->quotas.get(),
                                        .plan = version.plan,
