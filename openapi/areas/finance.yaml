@@ -175,7 +175,7 @@ schemas:
                 properties:
                   account:
                     type: string
-                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals]
+                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill]
                   balance: {$ref: Money}
                   change: {$ref: Money}
       next_cursor: {type: [string, "null"]}

@@ -8,7 +8,7 @@ namespace chepiao::event_stream {
 
 // Visitor that turns journal events into public ones. It has no catch-all, so a new journal event
 // does not compile until it is published or left out here. Passenger ids, document hashes, staff
-// ids and the reasons for waived fees are never published.
+// ids, voucher ids and the reasons for waived fees are never published.
 struct event_writer {
   event_list& out;
   timetable const& schedule;
@@ -26,6 +26,11 @@ struct event_writer {
   void operator()(order_granted const&) const;
   void operator()(ticket_checked_in const&) const;
   void operator()(order_affected const&) const;
+  void operator()(card_ordered const&) const;
+  void operator()(card_issued const&) const;
+  void operator()(card_refunded const&) const;
+  void operator()(card_closed const&) const;
+  void operator()(voucher_redeemed const&) const;
   // What a departure's event does to orders, under their own keys.
   void add_order_updates(departure_restocked const&) const;
   void add_order_updates(departure_revised const&) const;
@@ -50,6 +55,7 @@ struct event_writer {
 
   // operation_events.cc
   void operator()(balance_changed const&) const;
+  void operator()(voucher_adjusted const&) const;
   void operator()(day_closed const&) const;
   void operator()(catalog_activated const&) const;
   void operator()(hall_opened const&) const;
@@ -63,12 +69,6 @@ struct event_writer {
   void operator()(payments_archived const&) const {}
   void operator()(payment_restored const&) const {}
   void operator()(student_trips_forgotten const&) const {}
-  void operator()(card_ordered const&) const {}
-  void operator()(card_issued const&) const {}
-  void operator()(card_refunded const&) const {}
-  void operator()(card_closed const&) const {}
-  void operator()(voucher_redeemed const&) const {}
-  void operator()(voucher_adjusted const&) const {}
   void operator()(waitlist_served const&) const {}
   void operator()(disruption_served const&) const {}
   void operator()(catalog_followed const&) const {}

@@ -3,18 +3,12 @@
 
 #include "identity/accounts/customer.h"
 #include "platform/text/hex.h"
+#include "server/common/ledger_names.h"
 #include "server/event_schema/event_fields.h"
 #include "server/event_schema/event_writer.h"
+#include "server/event_schema/product_fields.h"
 
 namespace chepiao::event_stream {
-namespace {
-
-// By LedgerAccount in proto/event.proto.
-constexpr auto kLedgerAccountNames = std::to_array<std::string_view>(
-    {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
-     "balances", "payouts", "reversals"});
-
-}  // namespace
 
 void event_writer::operator()(balance_changed const& e) const {
   out.add_operation("account", customer_id_text(e.account), "balance_adjusted",
@@ -23,9 +17,16 @@ void event_writer::operator()(balance_changed const& e) const {
                      {"amount", count(e.amount)}});
 }
 
+void event_writer::operator()(voucher_adjusted const& e) const {
+  auto const voucher = voucher_reference(e.voucher);
+  out.add_operation(
+      "voucher", voucher, "adjusted",
+      {{"voucher", voucher}, {"currency", e.money.text()}, {"amount", count(e.amount)}});
+}
+
 void event_writer::operator()(day_closed const& e) const {
   auto balances = array_of(e.balances, [](day_closed::line const& line) {
-    return boost::json::object{{"account", kLedgerAccountNames.at(line.account)},
+    return boost::json::object{{"account", api::kLedgerAccountNames.at(line.account)},
                                {"currency", line.money.text()},
                                {"balance", count(line.balance)}};
   });

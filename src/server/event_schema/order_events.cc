@@ -9,6 +9,7 @@
 #include "server/common/wire_names.h"
 #include "server/event_schema/event_fields.h"
 #include "server/event_schema/event_writer.h"
+#include "server/event_schema/product_fields.h"
 
 namespace chepiao::event_stream {
 namespace {
@@ -28,17 +29,19 @@ boost::json::array tickets_json(std::vector<held_ticket> const& tickets,
                                 timetable const& schedule) {
   auto number = 0;
   return array_of(tickets, [&](held_ticket const& t) {
-    return boost::json::object{{"number", ++number},
-                               {"leg", t.leg + 1},
-                               {"passenger_type", api::text_of(t.type)},
-                               {"departure_id", to_text(t.departure)},
-                               {"from_stop", std::to_underlying(t.from)},
-                               {"to_stop", std::to_underlying(t.to)},
-                               {"class", class_code(schedule, t.place_class)},
-                               {"place", api::text_of(t.place)},
-                               {"coach", t.coach},
-                               {"seat", t.label},
-                               {"price", count(t.price)}};
+    auto ticket = boost::json::object{{"number", ++number},
+                                      {"leg", t.leg + 1},
+                                      {"passenger_type", api::text_of(t.type)},
+                                      {"departure_id", to_text(t.departure)},
+                                      {"from_stop", std::to_underlying(t.from)},
+                                      {"to_stop", std::to_underlying(t.to)},
+                                      {"class", class_code(schedule, t.place_class)},
+                                      {"place", api::text_of(t.place)},
+                                      {"coach", t.coach},
+                                      {"seat", t.label},
+                                      {"price", count(t.price)}};
+    add_offer(ticket, *t.offer);
+    return ticket;
   });
 }
 
@@ -90,28 +93,48 @@ void add_by_order(event_list& out,
   }
 }
 
+// `e` is an order_reserved or a card_ordered.
+boost::json::object new_order_json(auto const& e, std::int64_t total) {
+  return {{"reference", to_text(reference_of(e.order))},
+          {"account_id", customer_id_text(e.account)},
+          {"channel", enum_name(e.channel, kChannelNames)},
+          {"currency", e.money.text()},
+          {"total", total},
+          {"expires_at", to_rfc3339_utc(e.expires_at)},
+          {"tickets", boost::json::array{}},
+          {"replaces", nullptr}};
+}
+
+// `e` is a tickets_refunded or a card_refunded.
+void add_refund_fields(boost::json::object& data, auto const& e) {
+  data["refunded"] = count(e.amount);
+  data["fee"] = count(e.fee);
+  data["cause"] = enum_name(e.cause, kCauseNames);
+  if (e.voucher != voucher_id{}) {
+    data["credited_to"] = voucher_reference(e.voucher);
+  }
+}
+
 }  // namespace
 
 // A change names the old tickets only here. They are repeated under each old order's key, so that
 // its state follows from its own events.
 void event_writer::operator()(order_reserved const& e) const {
-  auto replaces = boost::json::value();
+  auto data = new_order_json(e, total_price(e.tickets));
+  data["tickets"] = tickets_json(e.tickets, schedule);
   if (e.replaces) {
-    replaces = boost::json::object{{"order_id", to_text(e.replaces->order)},
-                                   {"tickets", ticket_numbers(e.replaces->tickets)},
-                                   {"fee", count(e.replaces->fee + e.replaces->difference_fee)},
-                                   {"others", ticket_set_json(e.replaces->others)},
-                                   {"rebooks", ticket_set_json(e.replaces->rebooks)}};
+    auto replaces =
+        boost::json::object{{"order_id", to_text(e.replaces->order)},
+                            {"tickets", ticket_numbers(e.replaces->tickets)},
+                            {"fee", count(e.replaces->fee + e.replaces->difference_fee)},
+                            {"others", ticket_set_json(e.replaces->others)},
+                            {"rebooks", ticket_set_json(e.replaces->rebooks)}};
+    if (e.replaces->keeps_places) {
+      replaces["extras_only"] = true;
+    }
+    data["replaces"] = std::move(replaces);
   }
-  out.add(e.order, "reserved",
-          {{"reference", to_text(reference_of(e.order))},
-           {"account_id", customer_id_text(e.account)},
-           {"channel", enum_name(e.channel, kChannelNames)},
-           {"currency", e.money.text()},
-           {"total", total_price(e.tickets)},
-           {"expires_at", to_rfc3339_utc(e.expires_at)},
-           {"tickets", tickets_json(e.tickets, schedule)},
-           {"replaces", std::move(replaces)}});
+  out.add(e.order, "reserved", std::move(data));
   if (e.replaces) {
     auto const add_start = [&](order_id old, std::vector<std::uint8_t> const& tickets) {
       out.add(old, "change_started",
@@ -148,11 +171,13 @@ void event_writer::operator()(order_ticketed const& e) const {
 }
 
 void event_writer::operator()(tickets_refunded const& e) const {
-  out.add(e.order, "tickets_refunded",
-          {{"tickets", ticket_numbers(e.tickets)},
-           {"refunded", count(e.amount)},
-           {"fee", count(e.fee)},
-           {"cause", enum_name(e.cause, kCauseNames)}});
+  auto data = boost::json::object{};
+  data["tickets"] = ticket_numbers(e.tickets);
+  add_refund_fields(data, e);
+  if (e.reclaimed != minor_units{}) {
+    data["discounts_reclaimed"] = count(e.reclaimed);
+  }
+  out.add(e.order, "tickets_refunded", std::move(data));
 }
 
 void event_writer::operator()(tickets_changed const& e) const {
@@ -169,14 +194,17 @@ void event_writer::operator()(tickets_changed const& e) const {
 }
 
 void event_writer::operator()(order_waitlisted const& e) const {
-  out.add(e.order, "waitlisted",
-          {{"reference", to_text(reference_of(e.order))},
-           {"account_id", customer_id_text(e.account)},
-           {"currency", e.money.text()},
-           {"total", count(e.deposit)},
-           {"expires_at", to_rfc3339_utc(e.pay_by)},
-           {"passengers", e.passengers.size()},
-           {"choices", wishes_json(e.wishes, schedule)}});
+  auto data = boost::json::object{{"reference", to_text(reference_of(e.order))},
+                                  {"account_id", customer_id_text(e.account)},
+                                  {"currency", e.money.text()},
+                                  {"total", count(e.deposit)},
+                                  {"expires_at", to_rfc3339_utc(e.pay_by)},
+                                  {"passengers", e.passengers.size()},
+                                  {"choices", wishes_json(e.wishes, schedule)}};
+  if (e.promo) {
+    data["promo_code"] = e.promo->code;
+  }
+  out.add(e.order, "waitlisted", std::move(data));
 }
 
 void event_writer::operator()(order_widened const& e) const {
@@ -186,10 +214,44 @@ void event_writer::operator()(order_widened const& e) const {
 }
 
 void event_writer::operator()(order_granted const& e) const {
-  out.add(e.order, "granted",
-          {{"total", total_price(e.tickets)},
-           {"refunded", count(e.returned)},
-           {"tickets", tickets_json(e.tickets, schedule)}});
+  auto data = boost::json::object{{"total", total_price(e.tickets)},
+                                  {"refunded", count(e.returned)},
+                                  {"tickets", tickets_json(e.tickets, schedule)}};
+  if (e.discount != minor_units{}) {
+    data["discount"] = count(e.discount);
+  }
+  out.add(e.order, "granted", std::move(data));
+}
+
+// A card's order begins and is ticketed as any other, so that a consumer that knows no cards still
+// gets its whole life.
+void event_writer::operator()(card_ordered const& e) const {
+  auto data = new_order_json(e, count(e.card.price));
+  data["card"] = card_json(e.card);
+  out.add(e.order, "reserved", std::move(data));
+}
+
+void event_writer::operator()(card_issued const& e) const {
+  out.add(e.order, "ticketed", {});
+  auto data = boost::json::object{};
+  data["voucher"] = e.voucher != voucher_id{} ? boost::json::value(voucher_reference(e.voucher))
+                                              : boost::json::value();
+  out.add(e.order, "card_issued", std::move(data));
+}
+
+void event_writer::operator()(card_refunded const& e) const {
+  auto data = boost::json::object{};
+  add_refund_fields(data, e);
+  out.add(e.order, "card_refunded", std::move(data));
+}
+
+void event_writer::operator()(card_closed const& e) const {
+  out.add(e.order, "card_closed", {});
+}
+
+void event_writer::operator()(voucher_redeemed const& e) const {
+  out.add(e.order, "voucher_redeemed",
+          {{"voucher", voucher_reference(e.voucher)}, {"amount", count(e.amount)}});
 }
 
 void event_writer::operator()(ticket_checked_in const& e) const {

@@ -9,6 +9,7 @@
 
 #include "platform/journal/memory_log.h"
 #include "test/sales/event/every_kind.h"
+#include "test/sales/event/product_events.h"
 
 namespace chepiao::event_stream {
 namespace {
@@ -21,7 +22,7 @@ std::string events_of_every_kind() {
   for (auto const& records :
        {test::every_kind_of_event(), test::later_kinds_of_event(), test::selling_rules_events(),
         test::money_and_halls(), test::reversal_events(), test::catalog_events(),
-        test::promo_events(), test::booking_events()}) {
+        test::promo_events(), test::booking_events(), test::product_events()}) {
     log.append(at, static_cast<std::uint32_t>(records.size()), encode(records));
   }
   auto schedule = timetable{};
@@ -42,6 +43,14 @@ TEST(public_events, every_kind_keeps_its_id_and_content) {
   auto file = std::ifstream{CHEPIAO_SOURCE_DIR "/test/golden/events-v1.jsonl"};
   auto const events = events_of_every_kind();
   EXPECT_TRUE(events == std::string(std::istreambuf_iterator<char>{file}, {})) << events;
+}
+
+TEST(public_events, name_a_voucher_only_by_a_one_way_reference) {
+  auto const events = events_of_every_kind();
+  EXPECT_TRUE(events.contains(R"("voucher":")"));
+  for (auto const* const id : {"abcdef02", "02efcdab", "2882400002"}) {
+    EXPECT_FALSE(events.contains(id)) << id;
+  }
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "contract/finance.h"
 #include "identity/accounts/identity.h"
 #include "platform/base/await_result.h"
+#include "server/common/ledger_names.h"
 #include "server/console/endpoints.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -19,10 +20,6 @@
 namespace chepiao::api::console {
 namespace {
 
-// By number of LedgerAccount in proto/event.proto.
-constexpr auto kLedgerAccountNames = std::to_array<std::string_view>(
-    {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
-     "balances", "payouts", "reversals"});
 constexpr auto kLastLedgerDay = service_day{std::numeric_limits<std::int32_t>::max() / 2};
 
 result<account_id> balance_owner(request_context const& c) {

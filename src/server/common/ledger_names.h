@@ -1,0 +1,13 @@
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace chepiao::api {
+
+// The ledger's accounts on the wire, by LedgerAccount in proto/event.proto.
+inline constexpr auto kLedgerAccountNames = std::to_array<std::string_view>(
+    {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
+     "balances", "payouts", "reversals", "vouchers", "goodwill"});
+
+}  // namespace chepiao::api
