@@ -229,7 +229,7 @@ parameters:
     name: method
     in: query
     required: false
-    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`.
+    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`.
     schema: {type: string}
   ReportClass:
     name: class

@@ -315,6 +315,76 @@ operations:
           application/pdf: {schema: {type: string, format: binary}}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
+  getProductsReport:
+    route: GET /api/v1/admin/reports/products
+    summary: Report sales by product or passenger type
+    description: "`totals` has tickets, revenue and gift_cards. A row is a fare, an extra, a pass, the rides with a pass, or a gift card.
+      Each request is written to the audit log."
+    permission: {zh: 查看产品报表, en: See the products report, roles: [finance, auditor]}
+    audit: status_only
+    queryName: ReportQuery
+    parameters:
+      - ReportFrom
+      - ReportUntil
+      - ReportPeriod
+      - name: by
+        in: query
+        required: false
+        description: What a row stands for.
+        schema: {type: string, enum: [product, passenger_type], default: product, x-unchecked: [enum, default], x-empty: absent}
+      - ReportCurrency
+      - ReportChannel
+      - ReportMethod
+      - name: sort
+        in: query
+        required: false
+        description: Any of `columns`. A leading `-` sorts descending.
+        schema: {type: string}
+      - ReportCursor
+      - ReportLimit
+      - ReportFormat
+      - ReportLanguage
+    responses:
+      200:
+        description: The report.
+        schema: Report
+        content:
+          text/csv: {schema: {type: string, format: binary}}
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
+          application/pdf: {schema: {type: string, format: binary}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  getVouchersReport:
+    route: GET /api/v1/admin/reports/vouchers
+    summary: Report the movements and the outstanding balance of vouchers
+    description: "`totals` has gift_cards, goodwill, credited, returned, redeemed, voided and outstanding. Each request is written to the audit log."
+    permission: {zh: 查看代金券报表, en: See the vouchers report, roles: [finance, auditor]}
+    audit: status_only
+    queryName: ReportQuery
+    parameters:
+      - ReportFrom
+      - ReportUntil
+      - ReportPeriod
+      - ReportCurrency
+      - name: sort
+        in: query
+        required: false
+        description: Any of `columns`. A leading `-` sorts descending.
+        schema: {type: string}
+      - ReportCursor
+      - ReportLimit
+      - ReportFormat
+      - ReportLanguage
+    responses:
+      200:
+        description: The report.
+        schema: Report
+        content:
+          text/csv: {schema: {type: string, format: binary}}
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
+          application/pdf: {schema: {type: string, format: binary}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
   listReportSchedules:
     route: GET /api/v1/admin/report-schedules
     summary: List the reports that are mailed regularly
@@ -363,7 +433,7 @@ operations:
 schemas:
   ReportName:
     type: string
-    enum: [sales, revenue, refunds, segment-load, origin-destination, channels, unmet-demand, tax]
+    enum: [sales, revenue, refunds, segment-load, origin-destination, channels, unmet-demand, tax, products, vouchers]
 
   ReportLabel:
     type: object
@@ -385,6 +455,9 @@ schemas:
       method: {$ref: ReportLabel}
       class: {$ref: ReportLabel}
       cause: {$ref: ReportLabel}
+      product: {$ref: ReportLabel}
+      kind: {$ref: ReportLabel, description: "`fare`, `extra`, `pass`, `pass_ride` or `gift_card`."}
+      passenger_type: {$ref: ReportLabel}
       origin: {oneOf: [{$ref: ReportLabel}, {type: "null"}]}
       destination: {oneOf: [{$ref: ReportLabel}, {type: "null"}]}
       train: {type: string}
@@ -392,15 +465,15 @@ schemas:
       tickets:
         type: integer
         description: "sold_tickets - refunded_tickets + net_change_tickets. For load: the valid tickets of the departures."
-      orders: {type: integer, description: "Orders that were ticketed, without those of changes."}
+      orders: {type: integer, description: "Orders that were ticketed, without those of changes and gift cards."}
       sold_tickets: {type: integer, description: Their tickets.}
       refunded_tickets: {type: integer, description: Tickets refunded.}
-      changed_tickets: {type: integer, description: "Tickets given back in changes, also when the operator moved them."}
+      changed_tickets: {type: integer, description: "Tickets given back in changes, also when the operator moved them, but not for other extras."}
       net_change_tickets:
         type: integer
         description: Tickets issued in changes, less changed_tickets. A change adds tickets if it has more legs than it replaces, or rebooks a
           leg that was cancelled and refunded.
-      gross: {$ref: Money, description: The prices of sold_tickets.}
+      gross: {$ref: Money, description: "The prices of sold_tickets, with their extras, and of passes."}
       change_difference: {$ref: Money, description: "The prices of new tickets in changes, less those of the old ones."}
       refunded: {$ref: Money, description: What refunds gave back to buyers.}
       refund_fees: {$ref: Money, description: What refunds kept.}
@@ -417,6 +490,14 @@ schemas:
       late_payments:
         $ref: Money
         description: Payments that arrived after their order had ended, and go back in full. Never revenue.
+      units: {type: integer, description: "Units of a product that were sold, less those given back."}
+      gift_cards: {$ref: Money, description: "Gift cards sold, less those refunded. Not revenue."}
+      goodwill: {$ref: Money, description: Vouchers that staff issued.}
+      credited: {$ref: Money, description: Refunds given as credit.}
+      returned: {$ref: Money, description: What went back to the vouchers that had paid it.}
+      redeemed: {$ref: Money, description: What vouchers paid.}
+      voided: {$ref: Money, description: Balances that staff voided.}
+      outstanding: {$ref: Money, description: "What all vouchers are worth at the end of `until`: the balance of the ledger account `vouchers`."}
       tax_permille: {type: integer, description: The tax rate in thousandths.}
       net: {$ref: Money, description: Income without tax.}
       tax: {$ref: Money, description: The tax that income contains.}
@@ -445,7 +526,7 @@ schemas:
       from: {type: string, format: date}
       until: {type: string, format: date}
       period: {type: string, enum: [day, week, month]}
-      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure]}
+      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure, product, passenger_type]}
       up_to_date:
         type: boolean
         description: "False while the sums are catching up with the journal: recent sales may be missing."

@@ -16,7 +16,7 @@ export const title = 'reports: totals equal the closed books, files open elsewhe
 
 const saleDay = '2027-03-10'
 const formula = '=SUM(1+2) 站'
-const reports = ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax']
+const reports = ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax', 'products', 'vouchers']
 const schedule = { name: '早报 <b>', report: 'sales', frequency: 'daily', format: 'csv', lang: 'en', recipients: [' Ｌina@example.org', 'lina@example.org'] }
 
 // Two trains with ten seats over five stations, at a fare that leaves odd cents.

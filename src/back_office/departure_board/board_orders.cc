@@ -29,6 +29,7 @@ std::vector<std::byte> encode_board_order(board_order const& order) {
   auto out = byte_writer{};
   out.reserve(32);
   out.put(order.is_paid);
+  out.put(order.borrows_places);
   out.put(order.passengers);
   out.put(static_cast<std::uint8_t>(order.tickets.size()));
   for (auto const& each : order.tickets) {
@@ -53,7 +54,7 @@ std::vector<std::byte> encode_board_order(board_order const& order) {
 
 board_order decode_board_order(std::span<std::byte const> form) {
   auto in = byte_reader{form};
-  auto out = board_order{.is_paid = in.get<bool>()};
+  auto out = board_order{.is_paid = in.get<bool>(), .borrows_places = in.get<bool>()};
   out.passengers = in.get<std::uint8_t>();
   out.tickets.resize(in.get<std::uint8_t>());
   for (auto& each : out.tickets) {
@@ -91,7 +92,7 @@ std::optional<board_order> find_board_order(sql::connection& reporting, order_id
 }
 
 std::string_view board_orders::table() {
-  return "CREATE TABLE board_orders (id BLOB PRIMARY KEY, form BLOB NOT NULL)"
+  return "-- Form 2\nCREATE TABLE board_orders (id BLOB PRIMARY KEY, form BLOB NOT NULL)"
          " STRICT, WITHOUT ROWID;\n";
 }
 

@@ -30,6 +30,7 @@ struct board_order {
   };
 
   bool is_paid = false;
+  bool borrows_places = false;  // a change of extras: until it is paid, its tickets do not count
   std::vector<ticket> tickets{};
   std::vector<std::uint8_t> gives_back{};  // of a change: tickets of the old order
   std::vector<waitlist_choice> wishes{};   // while it waits for seats

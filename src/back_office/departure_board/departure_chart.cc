@@ -21,6 +21,9 @@ void clamp_stops(departure_record const& departure, stop_index& from, stop_index
 }
 
 void add_chart_tickets(departure_chart& chart, departure_order const& entry, stored_order& order) {
+  if (order.status == order_status::reserved && order.replaces && order.replaces->keeps_places) {
+    return;  // the tickets that it replaces are still in its seats
+  }
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto& t = order.tickets[i];
     if (t.departure != chart.departure.id || (order.refunded >> i & 1U) != 0) {

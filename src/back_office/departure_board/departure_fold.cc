@@ -166,6 +166,7 @@ class departure_fold final : public reporting_fold {
     add_tickets(order, e.tickets);
     if (e.replaces) {
       order.gives_back = e.replaces->tickets;
+      order.borrows_places = e.replaces->keeps_places;
     }
     count(order, 1);
   }
@@ -281,7 +282,7 @@ class departure_fold final : public reporting_fold {
           d.sold += sign;
           count_segments(d, ticket, sign);
         });
-      } else {
+      } else if (!order.borrows_places) {
         held_changes_[ticket.departure] += sign;
       }
     }

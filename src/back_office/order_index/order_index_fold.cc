@@ -47,6 +47,18 @@ timeline_kind timeline_kind_of(reversal const& what) {
                                                  : timeline_kind::dispute_opened;
 }
 
+// `e` is a tickets_refunded or a card_refunded.
+timeline_entry refund_entry(timeline_kind kind, auto const& e) {
+  auto const is_credit = e.voucher != voucher_id{};
+  return {.kind = kind,
+          .amount = e.amount,
+          .fee = e.fee,
+          .method = is_credit ? std::optional{payment_method::voucher} : std::nullopt,
+          .staff = e.staff,
+          .cause = e.cause,
+          .reason = e.reason};
+}
+
 // The fare of an agency task comes from its user's prepaid funds. The journal has it as cash that
 // this user took, under a payment id that begins with their account.
 bool is_task_fare(payment_id payment, account_id staff) {
@@ -88,9 +100,40 @@ class order_indexer final : public reporting_fold {
       row.replaces = e.replaces->order;
       row.replaced_tickets = ticket_mask(e.replaces->tickets);
       row.change_fee = e.replaces->fee + e.replaces->difference_fee;
+      row.extras_only = e.replaces->keeps_places;
     }
     set_tickets(row, e.tickets);
-    log(row, {.kind = timeline_kind::held, .amount = row.total, .other = row.replaces});
+    log(row, {.kind = row.extras_only ? timeline_kind::extras_requested : timeline_kind::held,
+              .amount = row.total,
+              .other = row.replaces});
+  }
+
+  void on(card_ordered const& e) {
+    auto& row = rows_.add({.id = e.order,
+                           .created_at = now_,
+                           .account = e.account,
+                           .channel = e.channel,
+                           .status = order_status::reserved,
+                           .total = e.card.price});
+    if (e.card.kind == product_kind::pass) {
+      rows_.link(row, e.card.holder);
+    }
+    log(row, {.kind = timeline_kind::card_ordered, .amount = row.total});
+  }
+
+  void on(card_issued const& e) { on(order_ticketed{e.order}); }
+
+  void on(card_refunded const& e) {
+    if (auto* const row = log(e.order, refund_entry(timeline_kind::card_refunded, e))) {
+      row->status = order_status::refunded;
+    }
+  }
+
+  void on(voucher_redeemed const& e) {
+    if (auto* const row =
+            log(e.order, {.kind = timeline_kind::voucher_redeemed, .amount = e.amount})) {
+      row->redeemed += e.amount;
+    }
   }
 
   void on(order_waitlisted const& e) {
@@ -146,13 +189,9 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(tickets_refunded const& e) {
-    remove_tickets(e.order, {.kind = timeline_kind::refunded,
-                             .amount = e.amount,
-                             .fee = e.fee,
-                             .staff = e.staff,
-                             .tickets = ticket_mask(e.tickets),
-                             .cause = e.cause,
-                             .reason = e.reason});
+    auto entry = refund_entry(timeline_kind::refunded, e);
+    entry.tickets = ticket_mask(e.tickets);
+    remove_tickets(e.order, entry);
   }
 
   void on(tickets_changed const& e) {
@@ -161,13 +200,15 @@ class order_indexer final : public reporting_fold {
       return;
     }
     for (auto const& part : ticket_set_of({*row->replaces, row->replaced_tickets}, e.others)) {
-      remove_tickets(part.order, {.kind = timeline_kind::changed,
+      remove_tickets(part.order, {.kind = row->extras_only ? timeline_kind::extras_changed
+                                                           : timeline_kind::changed,
                                   .staff = cashier_,
                                   .other = e.order,
                                   .tickets = part.tickets,
                                   .cause = e.cause});
     }
-    log(*row, {.kind = timeline_kind::change_completed,
+    log(*row, {.kind = row->extras_only ? timeline_kind::extras_completed
+                                        : timeline_kind::change_completed,
                .amount = e.returned,
                .fee = row->change_fee,
                .staff = cashier_,
@@ -189,6 +230,11 @@ class order_indexer final : public reporting_fold {
   void on(order_affected const& e) {
     // It only frees the rest of a journey, whatever broke it. The cause has its own entry.
     if (e.change == order_change::connection_missed && e.tickets.empty()) {
+      return;
+    }
+    // A change of extras only passes a right on to its new tickets.
+    if (auto const* const row = rows_.find(e.order);
+        row != nullptr && row->extras_only && row->created_at == now_ && !e.notifies) {
       return;
     }
     log(e.order,
@@ -291,7 +337,7 @@ class order_indexer final : public reporting_fold {
   void remove_tickets(order_id order, timeline_entry const& entry) {
     if (auto* const row = log(order, entry)) {
       row->live_tickets &= ~entry.tickets;
-      row->was_changed = row->was_changed || entry.kind == timeline_kind::changed;
+      row->was_changed = row->was_changed || entry.kind != timeline_kind::refunded;
       if (row->live_tickets == 0) {
         row->status = row->was_changed ? order_status::changed : order_status::refunded;
       }
@@ -301,7 +347,7 @@ class order_indexer final : public reporting_fold {
   // Only an order on the waitlist is PAID between records, and it gets its deposit back.
   void end_order(order_id order, order_status status, timeline_entry entry) {
     if (auto* const row = rows_.find(order)) {
-      entry.amount = row->status == order_status::paid ? row->total : minor_units{};
+      entry.amount = row->status == order_status::paid ? row->total : row->redeemed;
       row->status = status;
       log(*row, entry);
     }

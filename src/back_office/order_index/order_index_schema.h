@@ -28,7 +28,9 @@ CREATE TABLE order_index (
   live_tickets      INTEGER NOT NULL,
   was_changed       INTEGER NOT NULL,
   checked_in        INTEGER NOT NULL,
-  entries           INTEGER NOT NULL
+  entries           INTEGER NOT NULL,
+  extras_only       INTEGER NOT NULL,
+  redeemed          INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX order_index_by_reference ON order_index (reference);
 CREATE INDEX order_index_by_status ON order_index (status, channel);

@@ -23,12 +23,14 @@ std::int64_t last_order_number(sql::connection& db) {
 }  // namespace
 
 order_index_writer::order_index_writer(sql::connection& db)
-    : insert_order_{db, "INSERT OR FAIL INTO order_index", 15},
+    : insert_order_{db, "INSERT OR FAIL INTO order_index", 17},
       update_order_{db.prepare("UPDATE order_index SET status = ?, total = ?, live_tickets = ?,"
-                               " was_changed = ?, checked_in = ?, entries = ? WHERE order_no = ?")},
+                               " was_changed = ?, checked_in = ?, entries = ?, redeemed = ?"
+                               " WHERE order_no = ?")},
       select_order_{
           db.prepare("SELECT order_no, created_at, account, channel, replaced_tickets, change_fee,"
-                     " status, total, live_tickets, was_changed, checked_in, entries, replaces"
+                     " status, total, live_tickets, was_changed, checked_in, entries,"
+                     " extras_only, redeemed, replaces"
                      " FROM order_index WHERE reference = ? AND id = ?"
                      " ORDER BY order_no DESC LIMIT 1")},
       insert_entry_{db, "INSERT OR FAIL INTO order_timeline", 14},
@@ -61,9 +63,10 @@ order_index_row* order_index_writer::find(order_id id) {
   }
   auto& r = rows_.emplace_back(order_index_row{.id = id});
   read_row(select_order_, r.number, r.created_at, r.account, r.channel, r.replaced_tickets,
-           r.change_fee, r.status, r.total, r.live_tickets, r.was_changed, r.checked_in, r.entries);
-  if (!select_order_.is_null(12)) {
-    r.replaces = order_of(select_order_.blob(12));
+           r.change_fee, r.status, r.total, r.live_tickets, r.was_changed, r.checked_in, r.entries,
+           r.extras_only, r.redeemed);
+  if (!select_order_.is_null(14)) {
+    r.replaces = order_of(select_order_.blob(14));
   }
   return rows_by_id_[id] = &r;
 }
@@ -128,7 +131,7 @@ void order_index_writer::write_orders() {
       added.push_back({.row = &r, .id = key_of(r.id), .replaces = optional_key(r.replaces)});
     } else {
       fill(update_order_, r.status, r.total, r.live_tickets, r.was_changed, r.checked_in, r.entries,
-           r.number)
+           r.redeemed, r.number)
           .run();
     }
   }
@@ -136,7 +139,7 @@ void order_index_writer::write_orders() {
     auto const& r = *each.row;
     values(r.number, each.id, reference_of(r.id), r.created_at, r.account, r.channel, each.replaces,
            r.replaced_tickets, r.change_fee, r.status, r.total, r.live_tickets, r.was_changed,
-           r.checked_in, r.entries);
+           r.checked_in, r.entries, r.extras_only, r.redeemed);
   });
 }
 

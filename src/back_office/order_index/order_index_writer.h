@@ -25,6 +25,7 @@ struct order_index_row {
   std::optional<order_id> replaces{};
   std::uint64_t replaced_tickets = 0;
   minor_units change_fee{};
+  bool extras_only = false;
   // The members below change.
   order_status status{};
   minor_units total{};             // while it waits: the deposit
@@ -32,6 +33,7 @@ struct order_index_row {
   bool was_changed = false;
   std::uint64_t checked_in = 0;
   std::int64_t entries = 0;  // of its timeline
+  minor_units redeemed{};    // of vouchers
 };
 
 // A row of the table order_payments.

@@ -36,8 +36,14 @@ std::string_view name_of(timeline_kind kind) {
                                                            "reversal_cancelled",
                                                            "confirmation_resent",
                                                            "not_running",
-                                                           "running_again"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::running_again) + 1U);
+                                                           "running_again",
+                                                           "card_ordered",
+                                                           "card_refunded",
+                                                           "voucher_redeemed",
+                                                           "extras_requested",
+                                                           "extras_changed",
+                                                           "extras_completed"});
+  static_assert(kNames.size() == std::to_underlying(timeline_kind::extras_completed) + 1U);
   return kNames.at(std::to_underlying(kind));
 }
 

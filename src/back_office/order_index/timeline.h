@@ -19,10 +19,10 @@ enum class timeline_kind : std::uint8_t {
   payment_abandoned,
   late_payment,  // other: the order that it bought instead; without one it is returned
   paid,
-  granted,    // seats from the waitlist; amount: what is returned of the deposit
-  cancelled,  // amount: the deposit that is returned
-  expired,    // likewise
-  refunded,
+  granted,           // seats from the waitlist; amount: what is returned of the deposit
+  cancelled,         // amount: what is returned of a deposit, or to vouchers
+  expired,           // likewise
+  refunded,          // method: voucher for a refund as credit
   changed,           // other: the new order
   change_completed,  // of the new order; other: the old one; amount: what is returned
   checked_in,
@@ -40,6 +40,12 @@ enum class timeline_kind : std::uint8_t {
   confirmation_resent,  // not from the journal: see back_office/order_notes
   not_running,
   running_again,
+  card_ordered,  // a pass or a gift card; amount: its price
+  card_refunded,
+  voucher_redeemed,
+  extras_requested,  // these three are held, changed and change_completed for a change of extras
+  extras_changed,
+  extras_completed,
 };
 
 // One thing that happened to an order. Members that do not apply have their default.

@@ -126,8 +126,7 @@ report_label group_label(timetable const& schedule, group_column const& column, 
   if (value < 0 || std::cmp_greater_equal(value, column.values.size())) {
     return {"", "改签及其他", "Changes and other"};
   }
-  auto const& name = column.values[static_cast<std::size_t>(value)];
-  return {std::string{name.code}, std::string{name.zh}, std::string{name.en}};
+  return label_of(column.values[static_cast<std::size_t>(value)]);
 }
 
 report_table group_table(report_sources const& from,

@@ -42,6 +42,8 @@ inline void add_values(breakdown_values& to, breakdown_values const& more) {
 
 // The key of journeys whose stations the journal does not name.
 constexpr auto kUnknownPair = ~std::uint64_t{0};
+// The key of passes, which have neither stations nor a train.
+constexpr auto kPassesKey = kUnknownPair - 1;
 
 constexpr std::uint64_t pair_key(station_id origin, station_id destination) {
   return std::uint64_t{std::to_underlying(origin)} << 32U | std::to_underlying(destination);

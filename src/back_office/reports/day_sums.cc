@@ -21,7 +21,10 @@ day_sums::day_sums(sql::connection& db)
           db, "sales_quarters", {"tickets", "orders", "refunded_tickets", "revenue", "refunded"}},
       taxable_{db, "taxable_days", {"income"}} {}
 
-void day_sums::add(event_time const& when, sales_key const& key, day_amounts const& amounts) {
+void day_sums::add(event_time const& when,
+                   sales_key const& key,
+                   day_amounts const& amounts,
+                   std::span<product_line const> products) {
   auto values = decltype(days_)::values{};
   std::ranges::transform(kAmountColumns, values.begin(),
                          [&](amount_column const& column) { return amounts.*column.member; });
@@ -30,9 +33,19 @@ void day_sums::add(event_time const& when, sales_key const& key, day_amounts con
   quarters_.add({key.money, when.at - when.at.time_since_epoch() % kQuarterHour},
                 {amounts.tickets(), amounts.orders, amounts.refunded_tickets, amounts.revenue(),
                  amounts.refunded});
-  if (amounts.income() != 0) {
-    taxable_.add({key.money, when.day.days, key.sold_on.days, key.method}, {amounts.income()});
+  auto const add_taxable = [&](std::string const& product, std::int64_t income) {
+    if (income != 0) {
+      taxable_.add({key.money, when.day.days, key.sold_on.days, key.method, product}, {income});
+    }
+  };
+  auto general = amounts.income();
+  for (auto const& line : products) {
+    if (!line.code.empty()) {
+      add_taxable(line.code, line.amount);
+      general -= line.amount;
+    }
   }
+  add_taxable({}, general);
 }
 
 void day_sums::flush() {

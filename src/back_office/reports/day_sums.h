@@ -1,8 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
+#include <string>
 
 #include "back_office/reports/day_amounts.h"
+#include "back_office/reports/sold_products.h"
 #include "back_office/reports/sum_table.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
@@ -49,8 +52,9 @@ CREATE TABLE taxable_days (
   day       INTEGER NOT NULL,
   sold_on   INTEGER NOT NULL,
   method    INTEGER NOT NULL,
+  product   TEXT    NOT NULL,  -- empty: the standard fare, and fees
   income    INTEGER NOT NULL,
-  PRIMARY KEY (currency, day, sold_on, method)
+  PRIMARY KEY (currency, day, sold_on, method, product)
 ) STRICT, WITHOUT ROWID;
 )sql";
 
@@ -74,14 +78,18 @@ class day_sums {
  public:
   explicit day_sums(sql::connection&);
 
-  void add(event_time const&, sales_key const&, day_amounts const&);
+  // `products` are the parts of the revenue, for the tax on each.
+  void add(event_time const&,
+           sales_key const&,
+           day_amounts const&,
+           std::span<product_line const> products = {});
   void flush();
 
  private:
   sum_table<kAmountColumns.size(), std::int32_t, currency, sales_channel, payment_method, int, int>
       days_;
   sum_table<5, currency, instant> quarters_;
-  sum_table<1, currency, std::int32_t, std::int32_t, payment_method> taxable_;
+  sum_table<1, currency, std::int32_t, std::int32_t, payment_method, std::string> taxable_;
 };
 
 }  // namespace chepiao::reports

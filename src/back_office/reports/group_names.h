@@ -29,10 +29,12 @@ inline constexpr auto kMethodNames = std::to_array<group_name>({
     {"stripe", "Stripe", "Stripe"},
     {"counter", "现金", "Cash"},
     {"balance", "余额", "Balance"},
+    {"voucher", "代金券", "Voucher"},
     {"agency_prepaid", "代理预存款", "Agency prepayment"},
 });
 // Of the reports only. The journal records a fare that an agency's funds paid as cash.
 constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 1);
+static_assert(kAgencyPrepaid > payment_method::voucher);
 
 inline constexpr auto kCauseNames = std::to_array<group_name>({
     {"requested", "旅客申请", "Passenger's request"},

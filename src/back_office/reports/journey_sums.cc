@@ -105,6 +105,12 @@ void journey_sums::add_sale(journey_ref& journey,
            {std::to_underlying(journey.departure.service), values});
 }
 
+void journey_sums::add_pass_sale(currency money, service_day day, std::int64_t revenue) {
+  for (auto const kind : {breakdown_kind::sales_by_pair, breakdown_kind::sales_by_train}) {
+    log_.add({kind, money, day}, {kPassesKey, {0, 0, revenue}});
+  }
+}
+
 void journey_sums::add_waitlist(journey_ref& journey,
                                 service_day day,
                                 breakdown_values const& values) {

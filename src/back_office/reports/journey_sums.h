@@ -54,6 +54,7 @@ class journey_sums {
   void resolve(journey_ref&);
 
   void add_sale(journey_ref&, currency, service_day, breakdown_values const&);
+  void add_pass_sale(currency, service_day, std::int64_t revenue);
   void add_waitlist(journey_ref&, service_day, breakdown_values const&);
   void flush() { log_.flush(); }
 

@@ -40,6 +40,46 @@ ticket_set get_ticket_set(byte_reader& in) {
   return out;
 }
 
+void put_products(byte_writer& out, sold_products const& sold) {
+  out.put(static_cast<std::uint16_t>(sold.lines.size()));
+  if (!sold.lines.empty()) {
+    out.put_text(sold.passenger);
+  }
+  for (auto const& line : sold.lines) {
+    out.put(line.kind);
+    out.put_text(line.code);
+    out.put(line.amount);
+  }
+}
+
+sold_products get_products(byte_reader& in) {
+  auto out = sold_products{};
+  out.lines.resize(in.get<std::uint16_t>());
+  if (!out.lines.empty()) {
+    out.passenger = in.get_text();
+  }
+  for (auto& line : out.lines) {
+    line = {in.get<sold_kind>(), std::string{in.get_text()}, in.get<std::int64_t>()};
+  }
+  return out;
+}
+
+void put_payments(byte_writer& out, order_payments const& payments) {
+  out.put(static_cast<std::uint32_t>(payments.parts().size()));
+  for (auto const& part : payments.parts()) {
+    out.put(part.is_voucher);
+    out.put(part.left);
+  }
+}
+
+order_payments get_payments(byte_reader& in) {
+  auto out = order_payments{};
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    out.add({in.get<bool>(), in.get<std::int64_t>()});
+  }
+  return out;
+}
+
 std::vector<std::byte> encode_state(order_state const& order) {
   auto out = byte_writer{};
   out.reserve(64);
@@ -54,13 +94,17 @@ std::vector<std::byte> encode_state(order_state const& order) {
     put_journey(out, ticket.journey);
     out.put(ticket.place_class);
     out.put(ticket.price);
+    put_products(out, ticket.products);
   }
+  put_products(out, order.card);
+  put_payments(out, order.payments);
   out.put(order.replaces.has_value());
   if (order.replaces) {
     out.put(order.replaces->order.high);
     out.put(order.replaces->order.low);
     out.put(order.replaces->fee);
     out.put(order.replaces->difference_fee);
+    out.put(order.replaces->keeps_places);
     out.put_blob(std::as_bytes(std::span{order.replaces->tickets}));
   }
   out.put(order.waits.has_value());
@@ -70,7 +114,7 @@ std::vector<std::byte> encode_state(order_state const& order) {
     out.put(order.waits->joined_on.has_value());
     out.put(order.waits->joined_on.value_or(service_day{}).days);
   }
-  // The rest is left out for most orders, and is missing in those that release 0.2.0 stored.
+  // The rest is left out for most orders.
   if (order.booking != order_id{} || !order.disrupted.empty()) {
     out.put(order.booking.high);
     out.put(order.booking.low);
@@ -91,13 +135,16 @@ order_state decode_state(std::span<std::byte const> bytes) {
   out.sold_on = {in.get<std::int32_t>()};
   out.tickets.resize(in.get<std::uint8_t>());
   for (auto& ticket : out.tickets) {
-    ticket = {get_journey(in), in.get<place_class_id>(), in.get<minor_units>()};
+    ticket = {get_journey(in), in.get<place_class_id>(), in.get<minor_units>(), get_products(in)};
   }
+  out.card = get_products(in);
+  out.payments = get_payments(in);
   if (in.get<bool>()) {
     auto change = exchange{.order = {in.get<std::uint64_t>(), in.get<std::uint64_t>()},
                            .tickets = {},
                            .fee = in.get<minor_units>(),
-                           .difference_fee = in.get<minor_units>()};
+                           .difference_fee = in.get<minor_units>(),
+                           .keeps_places = in.get<bool>()};
     for (auto const index : in.get_blob()) {
       change.tickets.push_back(std::to_integer<std::uint8_t>(index));
     }

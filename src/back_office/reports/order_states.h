@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "back_office/reports/breakdown_log.h"
+#include "back_office/reports/order_payments.h"
+#include "back_office/reports/sold_products.h"
 #include "platform/db/sql.h"
 #include "sales/event/event.h"
 
@@ -25,6 +27,7 @@ struct order_state {
     journey_ref journey;
     place_class_id place_class{};
     minor_units price{};
+    sold_products products{};
   };
   struct waitlist_request {
     journey_ref first_choice;
@@ -43,6 +46,8 @@ struct order_state {
   // Only in the first order: the booking's tickets that a disruption has freed or refunded, until
   // the buyer refunds, changes or rebooks them.
   ticket_set disrupted{};
+  sold_products card{};  // one line if it has a pass or a gift card
+  order_payments payments{};
 };
 
 inline constexpr auto kOrderStateSchema = R"sql(

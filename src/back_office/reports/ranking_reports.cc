@@ -37,8 +37,13 @@ std::string train_title_of(report_sources const& from, service_id id) {
 }
 
 report_row key_cells(report_sources const& from, breakdown_kind kind, std::uint64_t key) {
+  auto const passes = report_label{"", "通票", "Passes"};
   if (kind == breakdown_kind::sales_by_train) {
-    return {train_title_of(from, static_cast<service_id>(key))};
+    return {key == kPassesKey ? passes.name_zh + " " + passes.name_en
+                              : train_title_of(from, static_cast<service_id>(key))};
+  }
+  if (key == kPassesKey) {
+    return {passes, passes};
   }
   return {station_label(from.schedule, origin_of(key)),
           station_label(from.schedule, destination_of(key))};

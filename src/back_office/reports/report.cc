@@ -25,6 +25,9 @@ std::span<report_definition const> report_definitions() {
       {report_kind::unmet_demand, "unmet-demand", "getUnmetDemandReport", "未满足需求报表",
        "Unmet demand", {pair, period}},
       {report_kind::tax, "tax", "getTaxReport", "税额报表", "Tax", {period}},
+      {report_kind::products, "products", "getProductsReport", "产品报表", "Products",
+       {product, passenger_type}},
+      {report_kind::vouchers, "vouchers", "getVouchersReport", "代金券报表", "Vouchers", {period}},
   };
   // clang-format on
   return definitions;

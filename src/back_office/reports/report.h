@@ -29,6 +29,8 @@ enum class report_kind : std::uint8_t {
   channels,
   unmet_demand,
   tax,
+  products,
+  vouchers,
 };
 
 // What a row of a report stands for.
@@ -41,6 +43,8 @@ enum class grouping : std::uint8_t {
   train,
   pair,
   departure,
+  product,
+  passenger_type,
 };
 
 struct report_definition {

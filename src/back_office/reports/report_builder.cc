@@ -22,6 +22,10 @@ build_function builder_of(report_request const& request) {
       return build_unmet_demand;
     case report_kind::tax:
       return build_tax;
+    case report_kind::products:
+      return build_products;
+    case report_kind::vouchers:
+      return build_vouchers;
     default:
       return request.by == grouping::train || request.by == grouping::pair ? build_sales_ranking
                                                                            : build_amounts;
@@ -34,13 +38,14 @@ result<void> check_request(report_request const& request, build_function build) 
   auto const days = request.days.until - request.days.from + 1;
   if (days < 1 || days > kReportDaysMax) return refuse(refusal_code::report_range_invalid, "until");
   auto const has_amounts = build == build_amounts;
+  auto const has_channels = has_amounts || build == build_products;
   auto const has_pairs = request.by == grouping::pair;
   auto const has_load = build == build_load;
   auto const problems = std::to_array<std::pair<bool, char const*>>({
       {std::ranges::find(groupings, request.by) == groupings.end(), "by"},
       {request.limit == 0 || request.offset + request.limit > kReportRowsMax, "cursor"},
-      {!request.channels.empty() && !has_amounts, "channel"},
-      {!request.methods.empty() && !has_amounts && build != build_tax, "method"},
+      {!request.channels.empty() && !has_channels, "channel"},
+      {!request.methods.empty() && !has_channels && build != build_tax, "method"},
       {request.place_class && !has_amounts && !request.departure, "class"},
       {!request.origins.empty() && !has_pairs, "origin"},
       {!request.destinations.empty() && !has_pairs, "destination"},

@@ -52,6 +52,10 @@ void add_period_row(report_table& table, day_range period, report_row const& fig
   std::ranges::copy(figures, std::back_inserter(row));
 }
 
+report_label label_of(group_name const& name) {
+  return {std::string{name.code}, std::string{name.zh}, std::string{name.en}};
+}
+
 report_label station_label(timetable const& schedule, station_id id) {
   if (std::to_underlying(id) >= schedule.stations.size()) {
     return {"", "未知车站", "Unknown station"};

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "back_office/reports/breakdown_cache.h"
+#include "back_office/reports/group_names.h"
 #include "back_office/reports/report.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/result.h"
@@ -31,6 +32,8 @@ result<void> build_sales_ranking(report_sources const&, report_request const&, r
 result<void> build_unmet_demand(report_sources const&, report_request const&, report& out);
 result<void> build_load(report_sources const&, report_request const&, report& out);
 result<void> build_tax(report_sources const&, report_request const&, report& out);
+result<void> build_products(report_sources const&, report_request const&, report& out);
+result<void> build_vouchers(report_sources const&, report_request const&, report& out);
 
 // The totals and the series of build_amounts().
 void set_amount_sums(report_sources const&, report_request const&, report& out);
@@ -55,6 +58,7 @@ result<void> set_page(report& out,
 report_table period_table(std::span<report_field const> figures);
 void add_period_row(report_table&, day_range, report_row const& figures);
 
+report_label label_of(group_name const&);
 report_label station_label(timetable const&, station_id);
 report_label class_label(timetable const&, int place_class);
 

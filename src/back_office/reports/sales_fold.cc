@@ -10,24 +10,22 @@
 #include "back_office/reports/journey_sums.h"
 #include "back_office/reports/order_states.h"
 #include "back_office/reports/payment_sums.h"
+#include "back_office/reports/product_sums.h"
+#include "back_office/reports/voucher_sums.h"
 #include "back_office/reports/waitlist_sums.h"
 
 namespace chepiao::reports {
 namespace {
 
-std::vector<order_state::ticket> ticket_states(std::vector<held_ticket> const& tickets) {
-  auto out = std::vector<order_state::ticket>{};
-  out.reserve(tickets.size());
-  for (auto const& t : tickets) {
-    out.push_back({{t.departure, t.from, t.to}, t.place_class, t.price});
-  }
-  return out;
-}
-
 // amount * part / whole, rounded down.
 std::int64_t share_of(std::int64_t amount, std::int64_t part, std::int64_t whole) {
   __extension__ using wide = __int128;
   return whole == 0 ? 0 : static_cast<std::int64_t>(wide{amount} * part / whole);
+}
+
+// A change of extras reissues its tickets, but the passenger keeps the same ride.
+bool changes_tickets(std::optional<exchange> const& change) {
+  return change && !change->keeps_places;
 }
 
 void drop_tickets(ticket_set& from, ticket_set const& gone) {
@@ -37,7 +35,7 @@ void drop_tickets(ticket_set& from, ticket_set const& gone) {
   std::erase_if(from, [](order_tickets const& part) { return part.tickets == 0; });
 }
 
-// Each method books what the method of the same event in sales/booking/apply.cc transfers.
+// Each method books what the method of the same event in sales/booking/apply*.cc transfers.
 class sales_sums final : public reporting_fold {
  public:
   sales_sums(sql::connection& db, live_catalog const& catalog)
@@ -46,7 +44,9 @@ class sales_sums final : public reporting_fold {
         days_{db},
         journeys_{db},
         waitlist_{db, journeys_},
-        payments_{db, days_} {}
+        payments_{db, days_},
+        products_{db},
+        vouchers_{db} {}
 
   void apply(std::uint64_t, record const& entry) override {
     now_ = {entry.at, catalog_.current()->schedule().today(entry.at)};
@@ -62,6 +62,8 @@ class sales_sums final : public reporting_fold {
     days_.flush();
     waitlist_.flush();
     journeys_.flush();
+    products_.flush();
+    vouchers_.flush();
   }
 
  private:
@@ -142,6 +144,9 @@ class sales_sums final : public reporting_fold {
     has_captured_ = true;
     if (auto* const order = orders_.find(e.order)) {
       order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.shown_method();
+      if (e.method != payment_method::sandbox) {
+        order->payments.add({.left = count(e.amount)});
+      }
       waitlist_.join(*order, now_.day);
     }
   }
@@ -157,6 +162,7 @@ class sales_sums final : public reporting_fold {
       waitlist_.leave(*order, waitlist_outcome::served);
       order->tickets = ticket_states(e.tickets);
       book_sale(*order);
+      pay_back(*order, e.returned);
     }
   }
 
@@ -168,21 +174,24 @@ class sales_sums final : public reporting_fold {
       return;
     }
     // A change names no channel, and may need no payment. One that only rebooks lost tickets takes
-    // over no money, so its own payment counts.
+    // over no money, and nor do extras for a free ticket, so their own payment counts.
+    auto const& change = *order->replaces;
     order->channel = old->channel;
-    if (!order->replaces->tickets.empty() || !has_captured_) {
+    auto const is_new_money =
+        change.tickets.empty() || (change.keeps_places && e.credit == minor_units{});
+    if (!is_new_money || !has_captured_) {
       order->method = old->method;
     }
-    book_changed(*old, order->replaces->tickets);
-    for (auto const& part : e.others) {
-      if (auto* const other = orders_.find(part.order)) {
-        book_changed(*other, ticket_indices(part.tickets));
+    auto const parts = ticket_set_of({e.old_order, ticket_mask(change.tickets)}, e.others);
+    for (auto const& part : parts) {
+      if (auto* const source = orders_.find(part.order)) {
+        book_changed(*source, ticket_indices(part.tickets), *order);
       }
     }
+    pay_back(*order, e.returned);
     auto& disrupted = disrupted_tickets(*old);
-    drop_tickets(disrupted,
-                 ticket_set_of({e.old_order, ticket_mask(order->replaces->tickets)}, e.others));
-    drop_tickets(disrupted, order->replaces->rebooks);
+    drop_tickets(disrupted, parts);
+    drop_tickets(disrupted, change.rebooks);
   }
 
   // The fee is shared among the tickets by their prices, without losing a minor unit.
@@ -200,9 +209,44 @@ class sales_sums final : public reporting_fold {
       auto const fee = share_of(fee_left, price, worth_left);
       fee_left -= fee;
       worth_left -= price;
-      book(*order, ticket, {.refunded_tickets = 1, .refunded = price - fee, .refund_fees = fee},
+      book(*order, ticket, {.refunded_tickets = 1, .refunded = price - fee, .refund_fees = fee}, -1,
            std::to_underlying(cause));
     }
+    pay_back(*order, e.amount, e.voucher);
+  }
+
+  void on(card_ordered const& e) {
+    auto& order = orders_.add(e.order);
+    order.money = e.money;
+    order.channel = e.channel;
+    order.card = products_.split(e.card);
+  }
+  void on(card_issued const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      order->sold_on = now_.day;
+      auto const price = order->card.lines.at(0).amount;
+      book_card(*order, price, {.orders = 1, .gross = price});
+    }
+  }
+  // What was used of a pass stays revenue.
+  void on(card_refunded const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      book_card(*order, count(e.amount + e.fee),
+                {.refunded = count(e.amount), .refund_fees = count(e.fee)}, -1,
+                std::to_underlying(e.cause));
+      pay_back(*order, e.amount, e.voucher);
+    }
+  }
+  void on(voucher_redeemed const& e) {
+    vouchers_.add(e.money, now_.day, voucher_movement::redeemed, count(e.amount));
+    if (auto* const order = orders_.find(e.order)) {
+      order->payments.add({.is_voucher = true, .left = count(e.amount)});
+    }
+  }
+  void on(voucher_adjusted const& e) {
+    auto const movement =
+        e.amount > minor_units{} ? voucher_movement::goodwill : voucher_movement::voided;
+    vouchers_.add(e.money, now_.day, movement, std::abs(count(e.amount)));
   }
 
   // Returns the cause to report. The journal calls every refund that a buyer asks for `asked`, also
@@ -243,14 +287,44 @@ class sales_sums final : public reporting_fold {
   void end(order_id id, waitlist_outcome outcome) {
     if (auto* const order = orders_.find(id)) {
       waitlist_.leave(*order, outcome);
+      vouchers_.add(order->money, now_.day, voucher_movement::returned,
+                    order->payments.from_vouchers());
       orders_.erase(id);
     }
   }
 
-  void book_changed(order_state& old, std::vector<std::uint8_t> const& tickets) {
+  std::vector<order_state::ticket> ticket_states(std::vector<held_ticket> const& tickets) {
+    auto out = std::vector<order_state::ticket>{};
+    out.reserve(tickets.size());
+    for (auto const& t : tickets) {
+      out.push_back({{t.departure, t.from, t.to}, t.place_class, t.price, products_.split(t)});
+    }
+    return out;
+  }
+
+  void pay_back(order_state& order, minor_units amount, voucher_id credit = {}) {
+    if (credit != voucher_id{}) {
+      vouchers_.add(order.money, now_.day, voucher_movement::credited, count(amount));
+    } else {
+      vouchers_.add(order.money, now_.day, voucher_movement::returned,
+                    order.payments.take(count(amount)).from_vouchers());
+    }
+  }
+
+  // What paid for the tickets goes with them to the new order.
+  void book_changed(order_state& old, std::vector<std::uint8_t> const& tickets, order_state& to) {
+    auto credit = std::int64_t{0};
     for (auto const index : tickets) {
       auto& ticket = old.tickets.at(index);
-      book(old, ticket, {.changed_tickets = 1, .change_difference = -count(ticket.price)});
+      credit += count(ticket.price);
+      book(old, ticket,
+           {.changed_tickets = changes_tickets(to.replaces) ? 1 : 0,
+            .change_difference = -count(ticket.price)},
+           -1);
+    }
+    auto const moved = old.payments.take(credit);
+    for (auto const& part : moved.parts()) {
+      to.payments.add(part);
     }
   }
 
@@ -261,22 +335,57 @@ class sales_sums final : public reporting_fold {
     auto amounts = change ? day_amounts{.change_fees = count(change->fee + change->difference_fee)}
                           : day_amounts{.orders = 1};
     for (auto& ticket : order.tickets) {
-      (change ? amounts.replacement_tickets : amounts.sold_tickets) = 1;
+      amounts.sold_tickets = change ? 0 : 1;
+      amounts.replacement_tickets = changes_tickets(change) ? 1 : 0;
       (change ? amounts.change_difference : amounts.gross) = count(ticket.price);
       book(order, ticket, std::exchange(amounts, {}));
     }
   }
 
+  // `sign` is 1 for what is sold, and -1 for what is given back.
   void book(order_state const& order,
             order_state::ticket& ticket,
             day_amounts const& amounts,
+            int sign = 1,
             int cause = kNoGroup) {
-    days_.add(now_,
-              {order.money, order.channel, order.method, order.sold_on,
-               std::to_underlying(ticket.place_class), cause},
-              amounts);
+    auto const key = key_of(order, std::to_underlying(ticket.place_class), cause);
+    book_revenue(key, ticket.products, amounts, sign);
     journeys_.add_sale(ticket.journey, order.money, now_.day,
                        {amounts.tickets(), amounts.refunded_tickets, amounts.revenue()});
+  }
+
+  // `worth` is the part of the card's price that is sold or given back. A gift card is no revenue.
+  void book_card(order_state const& order,
+                 std::int64_t worth,
+                 day_amounts const& amounts,
+                 int sign = 1,
+                 int cause = kNoGroup) {
+    auto const key = key_of(order, kNoGroup, cause);
+    auto card = order.card;
+    card.lines.at(0).amount = worth;
+    if (card.lines.at(0).kind == sold_kind::gift_card) {
+      products_.add(now_.day, key, card, sign);
+      vouchers_.add(order.money, now_.day, voucher_movement::gift_cards, sign * worth);
+    } else {
+      book_revenue(key, card, amounts, sign);
+      journeys_.add_pass_sale(order.money, now_.day, amounts.revenue());
+    }
+  }
+
+  void book_revenue(sales_key const& key,
+                    sold_products const& sold,
+                    day_amounts const& amounts,
+                    int sign) {
+    products_.add(now_.day, key, sold, sign);
+    auto lines = sold.lines;
+    for (auto& line : lines) {
+      line.amount *= sign;
+    }
+    days_.add(now_, key, amounts, lines);
+  }
+
+  static sales_key key_of(order_state const& order, int place_class, int cause) {
+    return {order.money, order.channel, order.method, order.sold_on, place_class, cause};
   }
 
   live_catalog const& catalog_;
@@ -289,6 +398,8 @@ class sales_sums final : public reporting_fold {
   journey_sums journeys_;
   waitlist_sums waitlist_;
   payment_sums payments_;
+  product_sums products_;
+  voucher_sums vouchers_;
 };
 
 }  // namespace
@@ -296,7 +407,7 @@ class sales_sums final : public reporting_fold {
 fold_definition sales_fold(live_catalog const& catalog) {
   auto const zone = "-- Days in " + catalog.current()->schedule().operator_zone;
   return {.schema = zone + kDaySumsSchema + kOrderStateSchema + kBreakdownSchema + kJourneySchema +
-                    kWaitlistSchema + kPaymentSchema,
+                    kWaitlistSchema + kPaymentSchema + kProductSchema + kVoucherSchema,
           .make = [&catalog](sql::connection& db) {
             return std::make_unique<sales_sums>(db, catalog);
           }};

@@ -35,15 +35,15 @@ taxed_sum with_net(std::int64_t income, std::int32_t permille) {
 std::map<std::pair<service_day, std::int32_t>, std::int64_t> taxable_income(
     report_sources const& from, report_request const& request, currency money) {
   auto row = from.db.prepare(
-      "SELECT day, sold_on, sum(income) FROM taxable_days WHERE currency = ? "
+      "SELECT day, sold_on, product, sum(income) FROM taxable_days WHERE currency = ? "
       "AND day BETWEEN ? AND ?" +
-      sql_filter("method", request.methods) + " GROUP BY 1, 2");
+      sql_filter("method", request.methods) + " GROUP BY 1, 2, 3");
   auto out = std::map<std::pair<service_day, std::int32_t>, std::int64_t>{};
   for (fill(row, money, request.days.from.days, request.days.until.days); row.step();) {
     auto day = service_day{};
     auto sold_on = service_day{};
     read_row(row, day.days, sold_on.days);
-    out[{day, from.invoicing.permille_on(to_text(sold_on))}] += row.integer(2);
+    out[{day, from.invoicing.permille_on(to_text(sold_on), row.text(2))}] += row.integer(3);
   }
   return out;
 }

@@ -25,6 +25,8 @@ void touched_departures::note(event const& happened, touched& found) {
     begin(reserved->order, reserved->tickets, found);
   } else if (auto const* granted = std::get_if<order_granted>(&happened)) {
     begin(granted->order, granted->tickets, found);
+  } else if (auto const* card = std::get_if<card_ordered>(&happened)) {
+    begin(card->order, {}, found);
   } else if (auto const* cancelled = std::get_if<order_cancelled>(&happened)) {
     end(cancelled->order, found);
   } else if (auto const* expired = std::get_if<order_expired>(&happened)) {

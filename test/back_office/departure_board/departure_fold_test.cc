@@ -234,6 +234,28 @@ TEST_F(departure_board, counts_a_hold_once_over_several_transactions_of_one_fold
   EXPECT_EQ(held_and_sold(), std::pair(0, 3));
 }
 
+TEST_F(departure_board, counts_a_borrowed_seat_once) {
+  auto const id = departure_id{kMorning, kToday + 1};
+  auto const held_and_sold_after = [&](std::vector<event> events) {
+    d.history.push_back({.at = d.clock.now(), .identity = {}, .result = {}, .events = events});
+    fold();
+    auto const shown = find_departure_record(db, id).value();
+    return std::pair{shown.held, shown.sold};
+  };
+  auto const old = d.ask(hold_of(1, {leg_of(kMorning, 0, 2, id.day)})).value();
+  ASSERT_TRUE(d.ask(pay_order{old.order, kOwner, {}}));
+  auto const change = order_reserved{
+      .order = {0, 2},
+      .money = {},
+      .tickets = old.tickets,
+      .replaces = exchange{.order = old.order, .tickets = {0}, .keeps_places = true}};
+  EXPECT_EQ(held_and_sold_after({change}), std::pair(0, 1));
+  EXPECT_EQ(held_and_sold_after({payment_captured{change.order},
+                                 tickets_changed{.order = change.order, .old_order = old.order},
+                                 order_ticketed{change.order}}),
+            std::pair(0, 1));
+}
+
 TEST_F(departure_board, follows_changes_across_the_orders_of_a_booking) {
   auto sold = std::vector<std::int32_t>{};
   for (auto const& each : test::changed_booking::history()) {

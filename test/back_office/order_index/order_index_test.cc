@@ -184,6 +184,38 @@ TEST_P(order_index, shows_the_prepaid_fare_of_an_agency_task_as_paid_from_a_bala
   EXPECT_EQ(paid.staff, account_id{});
 }
 
+TEST_P(order_index, follows_a_pass_that_a_voucher_pays_in_part) {
+  auto const pass = card_terms{.price = minor_units{100}, .holder = passenger_id{5}};
+  auto const voucher = voucher_id{2};
+  happen({card_ordered{.order = kFirst, .money = {}, .card = pass}});
+  happen({voucher_redeemed{kFirst, voucher, kPayment, {}, minor_units{30}}});
+  happen({payment_captured{kFirst, {}, minor_units{70}}, card_issued{kFirst}});
+  EXPECT_EQ(with_status(order_status::ticketed), std::vector{kFirst});
+  EXPECT_EQ(ids_of(find_orders(index(), {.passengers = {pass.holder}}, 9)), std::vector{kFirst});
+  happen({card_refunded{.order = kFirst, .amount = minor_units{90}, .voucher = voucher}});
+  EXPECT_EQ(with_status(order_status::refunded), std::vector{kFirst});
+  ASSERT_EQ(kinds(kFirst), "card_ordered voucher_redeemed paid card_refunded");
+  EXPECT_EQ(entries(kFirst).back().method, payment_method::voucher);
+
+  happen({card_ordered{.order = kSecond, .money = {}, .card = pass}});
+  happen({voucher_redeemed{kSecond, voucher, kPayment, {}, minor_units{30}}});
+  happen({order_expired{kSecond}});
+  EXPECT_EQ(entries(kSecond).back().amount, minor_units{30});
+}
+
+TEST_P(order_index, does_not_show_a_change_of_extras_as_one_of_trains) {
+  happen({hold_of(kFirst), payment_captured{kFirst}, order_ticketed{kFirst}});
+  auto change = hold_of(kSecond);
+  change.replaces = exchange{.order = kFirst, .tickets = {0}, .keeps_places = true};
+  happen({change,
+          order_affected{.order = kSecond, .tickets = {0}, .fee_free = {0}, .notifies = false}});
+  happen({payment_captured{kSecond}, tickets_changed{.order = kSecond, .old_order = kFirst},
+          order_ticketed{kSecond}});
+  EXPECT_EQ(kinds(kFirst), "held paid extras_changed");
+  EXPECT_EQ(kinds(kSecond), "extras_requested paid extras_completed");
+  EXPECT_EQ(with_status(order_status::changed), std::vector{kFirst});
+}
+
 TEST_P(order_index, skips_events_about_unknown_orders) {
   happen({order_expired{kFirst}, tickets_changed{.order = kFirst, .old_order = {}},
           payment_ended{kPayment}});

@@ -10,6 +10,7 @@
 #include "back_office/reports/dashboard_sums.h"
 #include "sales/booking/ledger.h"
 #include "test/back_office/reports/reported_history.h"
+#include "test/sales/engine/audited.h"
 #include "test/sales/engine/memory_archive.h"
 #include "test/support/seeded_rng.h"
 
@@ -22,6 +23,7 @@ using test::kToday;
 
 constexpr auto kBuyer = account_id{1};
 constexpr auto kClerk = account_id{2};
+constexpr auto kPromoCode = "TENTH";
 constexpr auto kAllDays = day_range{kToday, kToday + 60};
 
 // Buyers, staff and a card provider who act at random. Most refusals are expected.
@@ -31,9 +33,7 @@ class random_business {
       : engine{world}, schedule_{world.schedule}, rng_{seed} {}
 
   void step() {
-    engine.clock.advance(
-        milliseconds{rng_.below(15) == 0 ? rng_.below(32'400'000) : rng_.below(240'000)});
-    engine.run_timers();
+    wait(milliseconds{rng_.below(15) == 0 ? rng_.below(32'400'000) : rng_.below(240'000)});
     auto const choice = rng_.below(100);
     choice < 30   ? buy()
     : choice < 42 ? wait_for_seats()
@@ -45,6 +45,31 @@ class random_business {
     : choice < 92 ? reverse()
                   : settle();
     engine.run_timers();
+  }
+
+  // Requires product_world().
+  void step_with_products() {
+    has_products_ = true;
+    auto const choice = rng_.below(100);
+    choice < 55   ? step()
+    : choice < 67 ? buy_card()
+    : choice < 77 ? ride_with_pass()
+    : choice < 91 ? change_extras_of_a_ticket()
+    : choice < 93 ? swap_coaches()
+    : choice < 98 ? give_goodwill()
+                  : ask(void_voucher{any_voucher(), kClerk});
+    engine.run_timers();
+  }
+
+  // Each timer runs when it is due, as in a running server, and so on the day that it belongs to.
+  void wait(milliseconds time) {
+    auto const end = engine.clock.now() + time;
+    while (engine.clock.now() < end) {
+      auto const due = engine.machine.next_due();
+      auto const next = due ? std::clamp(due->at, engine.clock.now(), end) : end;
+      engine.clock.advance(next - engine.clock.now());
+      engine.run_timers();
+    }
   }
 
   test::desk engine;
@@ -76,6 +101,9 @@ class random_business {
     if (!order) {
       return;
     }
+    for (auto n = std::uint64_t{2}; has_products_ && below(2) == 0; ++n) {
+      ask(redeem_voucher{order->order, kBuyer, any_voucher(), {n, order->order.low}});
+    }
     auto const payment = payment_id{1, order->order.low};
     auto const way = below(10);
     if (way < 2) {
@@ -102,7 +130,64 @@ class random_business {
   void buy() {
     auto hold = test::hold_of(++next_order_, {any_leg()}, 1 + below(3U));
     hold.channel = sales_channel{below<std::uint8_t>(3)};
+    if (has_products_) {
+      hold.legs.front().product = below(2) == 0 ? "saver" : "";
+      hold.passengers.front().category = below(3) == 0 ? "senior" : "";
+      hold.passengers.back().extras = some_extras();
+      hold.promo = some_promo();
+    }
     pay(engine.ask(hold));
+  }
+
+  std::optional<promo_claim> some_promo() {
+    return has_products_ && below(3) == 0 ? std::optional{promo_claim{.code = kPromoCode}}
+                                          : std::nullopt;
+  }
+  std::vector<extra_request> some_extras() {
+    auto out = std::vector<extra_request>{};
+    for (auto const* const code : {"bike", "bag"}) {
+      if (below(2) == 0) {
+        out.push_back({code});
+      }
+    }
+    return out;
+  }
+  // Of a recent gift card, refund or goodwill.
+  voucher_id any_voucher() {
+    for (auto tries = 0; tries < 10; ++tries) {
+      auto const order = engine.machine.find_order(any_order());
+      if (order && order->vouchers.voucher != voucher_id{}) {
+        return order->vouchers.voucher;
+      }
+    }
+    return voucher_from((goodwill_ - below(2U)) << 2U, false);
+  }
+  void give_goodwill() {
+    ask(issue_voucher{voucher_from(++goodwill_ << 2U, false), minor_units{1 + below(30'000)},
+                      kClerk});
+  }
+  void buy_card() {
+    auto const buyer = test::hold_of(++next_order_, {});
+    auto request = order_card{.order = buyer.order, .account = kBuyer, .product = "gift"};
+    if (below(2) == 0) {
+      request.product = "three";
+      request.holder = holder_ = buyer.passengers.front();
+      holder_.pass = request.order;
+    }
+    pay(engine.ask(request));
+  }
+  void ride_with_pass() {
+    auto hold = test::hold_of(++next_order_, {any_leg()});
+    hold.passengers = {holder_};
+    hold.passengers.front().extras = some_extras();
+    pay(engine.ask(hold));
+  }
+  void change_extras_of_a_ticket() {
+    auto const old = any_order();
+    pay(engine.ask(change_extras{old, kBuyer, {0, ++next_order_}, {{0, some_extras()}}}));
+  }
+  void swap_coaches() {
+    ask(restock_departure{any_departure(), below(2) == 0 ? "G9" : "G17", {any_departure()}});
   }
   void wait_for_seats() {
     auto const leg = any_leg();
@@ -111,7 +196,8 @@ class random_business {
                                  .account = kBuyer,
                                  .wishes = {{leg.departure, leg.from, leg.to, leg.place_class},
                                             {leg.departure, leg.from, leg.to, place_class_id{1}}},
-                                 .passengers = party.passengers}));
+                                 .passengers = party.passengers,
+                                 .promo = some_promo()}));
     if (below(5) == 0) {
       ask(cancel_order{party.order, kBuyer});
     }
@@ -130,6 +216,7 @@ class random_business {
   void refund() {
     auto request = refund_tickets{any_order(), kBuyer, some_tickets()};
     request.waived = below(4) == 0 ? std::optional{fee_waiver{kClerk}} : std::nullopt;
+    request.as_credit = has_products_ && below(3) == 0;
     ask(request);
   }
   void disrupt() {
@@ -169,6 +256,9 @@ class random_business {
   timetable const& schedule_;
   test::seeded_rng rng_;
   std::uint64_t next_order_ = 1;
+  bool has_products_ = false;
+  std::uint64_t goodwill_ = 1;
+  passenger_ref holder_{passenger_id{1}, document_hash{1}};  // of the latest pass
   std::vector<payment_id> late_;
   std::vector<std::pair<payment_id, minor_units>> received_;
 };
@@ -193,6 +283,11 @@ day_closed expect_each_closed_day(test::reported_history& sums, std::span<record
         EXPECT_EQ(column_sum(totals, "revenue"), moved(ledger_account::revenue));
         EXPECT_EQ(column_sum(totals, "fees"), moved(ledger_account::fees));
         EXPECT_EQ(column_sum(totals, "reversals"), -moved(ledger_account::reversals));
+        auto const vouchers = sums.build(report_kind::vouchers, {books->day, books->day}).totals;
+        EXPECT_EQ(column_sum(vouchers, "outstanding"),
+                  balance_of(*books, ledger_account::vouchers));
+        EXPECT_EQ(column_sum(vouchers, "voided") - column_sum(vouchers, "goodwill"),
+                  moved(ledger_account::goodwill));
         last = *books;
       }
     }
@@ -216,6 +311,12 @@ void expect_every_view_to_add_up(test::reported_history& sums, day_closed const&
         }
       }
     }
+  }
+  for (auto const by : definition_of(report_kind::products).groupings) {
+    auto const report = sums.build({.kind = report_kind::products, .days = kAllDays, .by = by});
+    EXPECT_EQ(column_sum(report.page, "revenue"), revenue);
+    EXPECT_EQ(column_sum(report.series, "revenue"), revenue);
+    EXPECT_EQ(column_sum(report.totals, "tickets"), tickets);
   }
   EXPECT_EQ(column_sum(sums.build(report_kind::tax, kAllDays).page, "income"),
             revenue + balance_of(books, ledger_account::fees));
@@ -269,10 +370,7 @@ TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
         sums.restart();
       }
     }
-    for (auto day = 0; day < 6; ++day) {  // until every train has run and every day is closed
-      business.engine.clock.advance(24h);
-      business.engine.run_timers();
-    }
+    business.wait(6 * 24h);  // until every train has run and every day is closed
     sums.follow(history);
     auto const books = expect_each_closed_day(sums, history);
     expect_every_view_to_add_up(sums, books);
@@ -303,6 +401,91 @@ TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
                                    "late_payments", "served", "expired", "withdrawn"}) {
     EXPECT_TRUE(moved.contains(figure)) << figure;
   }
+}
+
+test::small_world product_world() {
+  auto world = test::report_world();
+  world.prices.categories = {{.name = {"senior", "老年", "Senior"}, .percent = 70}};
+  world.products = product_book::parse(R"(
+    product = [
+      { code = "saver", percent = 60, capacity = 4 },
+      { code = "bike", kind = "extra", amount = 3000, capacity = 2 },
+      { code = "bag", kind = "extra", amount = 701 },
+      { code = "three", kind = "pass", amount = 50000, rides = 3, valid_days = 4, refund_fee_percent = 10 },
+      { code = "gift", kind = "gift_card", amount = 25000 },
+    ]
+    discounts = { group = [{ passengers_min = 3, percent = 15 }] })",
+                                       "products.toml");
+  return world;
+}
+
+TEST(report_totals, equal_the_ledger_with_products_and_vouchers) {
+  auto const world = product_world();
+  auto seen = std::set<std::string>{};  // kinds of products, and figures that were not zero
+  for (auto seed = std::uint64_t{1}; seed <= 4 && !HasFailure(); ++seed) {
+    SCOPED_TRACE(seed);
+    auto business = random_business{world, seed};
+    ASSERT_TRUE(business.engine.ask(
+        create_promo_code{kPromoCode, {.percent_off = 10, .money = {}, .max_uses = 40}}));
+    auto const& history = business.engine.history;
+    auto sums = test::reported_history{test::snapshot_of(world)};
+    for (auto step = 1; step <= 900; ++step) {
+      business.step_with_products();
+      if (step % 10 == 0) {
+        sums.follow(history);
+      }
+    }
+    business.wait(20 * 24h);  // until every card is closed, too
+    sums.follow(history);
+    expect_every_view_to_add_up(sums, expect_each_closed_day(sums, history));
+    test::expect_clean(history);
+
+    auto const products = sums.build(report_kind::products, kAllDays);
+    auto const vouchers = sums.build(report_kind::vouchers, kAllDays).totals;
+    EXPECT_EQ(column_sum(products.page, "gift_cards"), column_sum(vouchers, "gift_cards"));
+    for (auto const& row : products.page.rows) {
+      seen.insert(std::get<report_label>(row.at(1)).code);
+    }
+    for (auto const& field : vouchers.fields) {
+      if (column_sum(vouchers, field.name) != 0) {
+        seen.emplace(field.name);
+      }
+    }
+  }
+  EXPECT_EQ(seen, (std::set<std::string>{"fare", "extra", "pass", "pass_ride", "gift_card",
+                                         "gift_cards", "goodwill", "credited", "returned",
+                                         "redeemed", "voided", "outstanding"}));
+}
+
+TEST(product_reports, show_each_product_at_its_own_tax_rate) {
+  auto const world = product_world();
+  auto sales = test::desk{world};
+  auto const pay = [&](command_body order) {
+    auto const id = sales.ask(std::move(order)).value().order;
+    ASSERT_TRUE(sales.ask(pay_order{id, kBuyer, payment_method::sandbox}));
+  };
+  auto hold = test::hold_of(1, {test::leg_of(service_id{0}, 0, 1, kToday + 10)});
+  hold.passengers.front().category = "senior";
+  pay(hold);
+  pay(change_extras{hold.order, kBuyer, {0, 2}, {{0, {{"bike"}}}}});
+  pay(order_card{{0, 3}, kBuyer, "three", test::hold_of(3, {}).passengers.front()});
+  pay(order_card{{0, 4}, kBuyer, "gift"});
+
+  auto catalog = test::snapshot_of(world);
+  catalog.content.invoice_terms =
+      "[seller]\nname = 'Rail'\n[[tax]]\nfrom = 2020-01-01\npermille = 0\n"
+      "[[tax]]\nfrom = 2020-01-01\npermille = 200\nproducts = ['bike']\n";
+  auto sums = test::reported_history{std::move(catalog)};
+  sums.follow(sales.history);
+  auto const today = day_range{kToday, kToday};
+  EXPECT_EQ(test::table_text(sums.build(report_kind::products, today).page),
+            "three pass 1 50000 0\nstandard fare 1 7025 0\nbike extra 1 3000 0\n"
+            "gift gift_card 1 0 25000\n");
+  auto const by_type = report_request{report_kind::products, today, {}, grouping::passenger_type};
+  EXPECT_EQ(test::table_text(sums.build(by_type).page), "adult 0 50000\nsenior 1 10025\n");
+  EXPECT_EQ(column_sum(sums.build(report_kind::sales, today).totals, "changed_tickets"), 0);
+  EXPECT_EQ(test::table_text(sums.build(report_kind::tax, today).page),
+            "2026-11-22 2026-11-22 0 57025 57025 0\n2026-11-22 2026-11-22 200 3000 2500 500\n");
 }
 
 }  // namespace

@@ -180,6 +180,15 @@ TEST(touched_departures, include_those_of_every_order_in_a_change) {
   EXPECT_EQ(changes.by({&change, 1}).departures, (std::set{kMorningTrain, next_day}));
 }
 
+TEST(touched_departures, are_none_when_the_order_of_a_card_ends) {
+  auto changes = touched_departures{9};
+  auto const r = test::record_of({card_ordered{.order = order_number(1), .money = {}, .card = {}},
+                                  order_expired{order_number(1)}});
+  auto const change = changes.by({&r, 1});
+  EXPECT_FALSE(change.may_be_any);
+  EXPECT_TRUE(change.departures.empty());
+}
+
 TEST(touched_departures, remembers_the_newest_orders) {
   auto changes = touched_departures{2};
   for (auto n = std::uint64_t{1}; n <= 3; ++n) {

@@ -50,11 +50,15 @@ contract::StaffMember staff_member_json(request_context const& c, account_id id)
 // The staff member who did for the customer what the customer could have done alone.
 account_id acting_staff(back_office_db& records, order_id order, timeline_entry const& e) {
   using enum timeline_kind;
-  if (e.kind != held && e.kind != cancelled && e.kind != refunded && e.kind != changed &&
-      e.kind != change_completed) {
+  constexpr auto kCommanded = std::array{held,           cancelled,        refunded,
+                                         changed,        change_completed, card_ordered,
+                                         card_refunded,  voucher_redeemed, extras_requested,
+                                         extras_changed, extras_completed};
+  if (std::ranges::find(kCommanded, e.kind) == kCommanded.end()) {
     return {};
   }
-  auto const commanded = e.kind == changed ? e.other.value_or(order) : order;
+  auto const commanded =
+      e.kind == changed || e.kind == extras_changed ? e.other.value_or(order) : order;
   return staff_of_command(records, commanded, e.seq).value_or(account_id{});
 }
 

@@ -10,6 +10,7 @@ export default {
   reference: 'Reference',
   changeOrder: 'Change {reference}',
   extrasOrder: 'Extras {reference}',
+  reissued: 'Reissued',
   created: 'Ordered',
   journey: 'Journey',
   moreLegs: '+{count} more leg | +{count} more legs',

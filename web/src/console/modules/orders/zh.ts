@@ -8,6 +8,7 @@ export default {
   reference: '预订号',
   changeOrder: '改签单 {reference}',
   extrasOrder: '附加服务单 {reference}',
+  reissued: '已换发',
   created: '下单时间',
   journey: '行程',
   moreLegs: '另有 {count} 程',

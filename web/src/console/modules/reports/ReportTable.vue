@@ -15,7 +15,7 @@ const columns = computed<Column<Figures>[]>(() => {
   const report = list.page?.report
   if (!report) return []
   const { bars, line } = reportKinds[name]
-  const onPhone: (Field | undefined)[] = [...bars, line, 'peak_permille', 'tax_permille', 'passengers']
+  const onPhone: (Field | undefined)[] = [...bars, line, 'peak_permille', 'tax_permille', 'passengers', 'units', 'redeemed']
   return (report.columns as Field[])
     .filter((field) => field !== 'until' && field !== 'departure_id')
     .map((field) => {
@@ -27,7 +27,7 @@ const columns = computed<Column<Figures>[]>(() => {
         text: (row) => figures.text(row, field),
         numeric,
         sortable: isSortable(report, field, numeric),
-        secondary: isEndOfRun || (numeric && !onPhone.includes(field) && (report.columns.length > 5 || field === 'refunded_tickets')),
+        secondary: isEndOfRun || (numeric && !onPhone.includes(field) && (report.columns.length > 5 || field === 'refunded_tickets' || field === 'gift_cards')),
       }
     })
 })

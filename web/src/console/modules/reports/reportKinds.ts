@@ -27,6 +27,8 @@ export const reportKinds: Record<ReportName, ReportKind> = {
   'segment-load': { permission: 'getSegmentLoadReport', groupings: ['departure', 'period'], filters: ['train'], bars: ['load_permille'] },
   'unmet-demand': { permission: 'getUnmetDemandReport', groupings: ['pair', 'period'], filters: ['origin', 'destination'], bars: ['unmet'] },
   'tax': { permission: 'getTaxReport', groupings: ['period'], filters: ['method'], bars: ['net', 'tax'] },
+  'products': { permission: 'getProductsReport', groupings: ['product', 'passenger_type'], filters: ['channel', 'method'], bars: ['revenue'] },
+  'vouchers': { permission: 'getVouchersReport', groupings: ['period'], filters: [], bars: ['outstanding'] },
 }
 export const reportNames = Object.keys(reportKinds) as ReportName[]
 
