@@ -1,9 +1,9 @@
 // Every way of opening the release's data gives the recorded responses.
 import assert from 'node:assert/strict'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { assertNone, differences } from '../lib/compare.mjs'
-import { replay } from '../lib/responses.mjs'
+import { replay, send } from '../lib/responses.mjs'
 import { query } from '../lib/sqlite.mjs'
 
 // Each of these folders holds a journal.db and its snapshots.
@@ -42,6 +42,21 @@ export async function upgrade(fixture, check) {
   await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))
 }
 
+// Reports whose tables have changed are rebuilt from the whole journal, so that must happen while it can be read.
+// It happens in a copy, of which only the reports and the journal that they have reached are taken.
+async function withCurrentReports(fixture) {
+  const data = fixture.unpack('server')
+  const report = fixture.release.readJson('responses').find(({ body }) => body?.up_to_date)
+  if (!report) return data
+  const server = await fixture.serve()
+  await send(server, fixture.manifest, report)
+  assert.equal(await server.stop(), 0, server.process.output)
+  const filesIn = (folder) => readdirSync(folder).filter((name) => /^(journal|reporting)\.db/.test(name))
+  for (const name of filesIn(data)) rmSync(join(data, name))
+  for (const name of filesIn(server.data)) copyFileSync(join(server.data, name), join(data, name))
+  return data
+}
+
 // A program that ignored old snapshots would give the same responses. So the journal rows that the newest snapshot
 // covers are made unreadable: the server can then start only from that snapshot.
 export async function snapshots(fixture, check) {
@@ -53,7 +68,7 @@ export async function snapshots(fixture, check) {
       SELECT count(*) FROM journal WHERE seq > ${newest} AND records > 0;`)
     assert(counts.every((count) => count > 0), `${journal}: the fixture needs records before and after the snapshot, and has ${counts}`)
   }
-  const data = fixture.unpack('server')
+  const data = await withCurrentReports(fixture)
   for (const journal of Object.values(journals)) damage(data, journal)
   await checkResponses(fixture, check, data)
 
