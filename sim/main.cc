@@ -156,10 +156,8 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
       {"forget_key", sabotage::forget_key},
   };
   static auto const kScenarios = std::map<std::string, scenarios>{
-      {"all", scenarios::all},
-      {"fixed", scenarios::fixed},
-      {"catalog", scenarios::catalog},
-      {"journeys", scenarios::journeys},
+      {"all", scenarios::all},           {"fixed", scenarios::fixed},
+      {"catalog", scenarios::catalog},   {"journeys", scenarios::journeys},
       {"products", scenarios::products},
   };
   auto range = std::string{};

@@ -2,6 +2,7 @@
 // source, changed and compiled by itself, linked with everything else of the simulator, which must find it.
 //   node tools/mutants.mjs [NAME...] [--seeds N] [--jobs N]   build, play, write sim/mutants/found.md
 //     --agency           those of sim/agency/mutants, for the simulator of the agency cloud
+//     --no-build         with CHEPIAO_PRESET: take its simulator as it was last built
 //     --no-table         leave found.md as it is
 //     --keep NAME,NAME   what these are found by, shrunk, becomes test/seeds/NAME.txt
 //   node tools/mutants.mjs --check                                     only: is every anchor there exactly once?
@@ -12,7 +13,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
-// An existing build serves for a few bugs. For many, one without batches is quicker.
+// An existing build serves for some bugs. For all, an optimised one plays the seeds sooner.
 const preset = process.env.CHEPIAO_PRESET
 const build = path.join(root, 'build', preset ?? 'mutants')
 
@@ -29,6 +30,7 @@ const seeds = Number(take('--seeds', 20000))
 const jobs = Number(take('--jobs', os.availableParallelism?.() ?? os.cpus().length))
 const keep = take('--keep', '').split(',')
 const noTable = flag('--no-table')
+const noBuild = flag('--no-build')
 const onlyCheck = flag('--check')
 const suite = flag('--agency')
   ? { folder: 'sim/agency/mutants', simulator: 'chepiao_agency_sim', perSeed: 5000, unit: 'tasks', options: [], command: './dev mutants --agency' }
@@ -106,45 +108,89 @@ const run = (program, list, options = {}) =>
 const shell = (command) => run('bash', ['-c', command])
 
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
-console.log('building the simulator')
-const configuration = preset ? ['--preset', preset] : ['--preset', 'release', '-B', build, '-DCHEPIAO_UNITY=OFF']
-execFileSync('cmake', configuration, { cwd: root, stdio: 'ignore' })
-const built = await run('ninja', ['-j', String(jobs), suite.simulator])
-if (built.status !== 0) {
-  console.log(built.said.slice(-4000))
-  process.exit(1)
+if (!noBuild) {
+  console.log('building the simulator')
+  if (!preset) execFileSync('cmake', ['--preset', 'release', '-B', build, '-DCHEPIAO_UNITY=OFF'], { cwd: root, stdio: 'ignore' })
+  const built = preset
+    ? await run('bash', [path.join(root, 'tools/build.sh'), preset, suite.simulator])
+    : await run('ninja', ['-j', String(jobs), suite.simulator])
+  if (built.status !== 0) {
+    console.log(built.said.slice(-4000))
+    process.exit(1)
+  }
 }
-const compiled = new Map(
-  JSON.parse(fs.readFileSync(path.join(build, 'compile_commands.json'))).map((c) => [c.file, c.command])
-)
-const linkLine = execFileSync('ninja', ['-C', build, '-t', 'commands', suite.simulator], { encoding: 'utf8' })
+const commands = execFileSync('ninja', ['-C', build, '-t', 'commands', suite.simulator], { encoding: 'utf8', maxBuffer: Infinity })
   .trim()
   .split('\n')
-  .at(-1)
+const compiled = new Map(commands.filter((line) => / -c \S+$/.test(line)).map((line) => [path.resolve(build, line.split(' ').at(-1)), line]))
+
+// The linker gets copies, so the build may go on meanwhile.
+const work = path.join(build, 'mutant')
+const shared = path.join(work, 'shared')
+fs.rmSync(shared, { recursive: true, force: true })
+fs.mkdirSync(shared, { recursive: true })
+const linkLine = commands.at(-1).replace(/(?<= )[\w.][^ ]*\.[ao](?= )/g, (input) => {
+  const copy = path.join(shared, input.replaceAll('/', '-'))
+  if (!fs.existsSync(copy)) fs.copyFileSync(path.join(build, input), copy)
+  return copy
+})
+
+// Writes the source, and compiles it with the flags of `unit`.
+async function compile(source, text, unit) {
+  fs.writeFileSync(source, text)
+  const command = compiled
+    .get(unit)
+    .replace(/( -MD -MT \S+ -MF \S+)? -o \S+ -c \S+$/, ` -w -iquote ${path.dirname(unit)} -o ${source}.o -c ${source}`)
+    .replace(' -Werror', '')
+  const { status, said } = await shell(command)
+  if (status !== 0) throw new Error(`${source} does not compile:\n${said}`)
+  return `${source}.o`
+}
+
+// The source in which a file is compiled: itself, or for a header the one beside it that includes it.
+const includeLine = (header) => `#include "${header.replace('src/', '')}"`
+function sourceOf(file) {
+  if (!file.endsWith('.h')) return file
+  const beside = fs.readdirSync(path.join(root, path.dirname(file))).map((name) => path.join(path.dirname(file), name))
+  return beside.find((each) => each.endsWith('.cc') && fs.readFileSync(path.join(root, each), 'utf8').includes(includeLine(file)))
+}
+
+const includeOf = (file) => new RegExp(`#include "[./]*${file}"`)
+function unitOf(file) {
+  const own = path.join(root, file)
+  return compiled.has(own) ? own : [...compiled.keys()].find((each) => each.includes('/unity/') && includeOf(file).test(fs.readFileSync(each, 'utf8')))
+}
+
+const sharedObjects = new Map()
+function compileOnce(name, text, unit) {
+  if (!sharedObjects.has(name)) sharedObjects.set(name, compile(path.join(shared, name), text, unit))
+  return sharedObjects.get(name)
+}
+
+// A batch takes long to compile, so it is split once: into each source that has a wanted bug, and the rest.
+async function restOfBatch(batch, file) {
+  let rest = fs.readFileSync(batch, 'utf8')
+  const objects = []
+  for (const other of new Set(wanted.map((each) => sourceOf(each.file)))) {
+    if (!includeOf(other).test(rest)) continue
+    rest = rest.replace(includeOf(other), '')
+    if (other !== file) objects.push(await compileOnce(other.replaceAll('/', '-'), `#include "${path.join(root, other)}"\n`, batch))
+  }
+  return [...objects, await compileOnce(path.basename(batch), rest, batch)]
+}
 
 async function make(mutant) {
-  const place = path.join(build, 'mutant', mutant.name)
+  const place = path.join(work, mutant.name)
   fs.mkdirSync(place, { recursive: true })
-  const source = path.join(place, path.basename(mutant.file))
-  const object = `${source}.o`
   const program = path.join(place, 'sim')
-  fs.writeFileSync(source, mutate(mutant))
-  let original = path.join(root, mutant.file)
-  let unit = source
-  if (!compiled.has(original)) {
-    const included = new RegExp(`"[./]*${mutant.file}"`)
-    original = [...compiled.keys()].find((each) => each.includes('/unity/') && included.test(fs.readFileSync(each, 'utf8')))
-    unit = `${source}.batch.cc`
-    fs.writeFileSync(unit, fs.readFileSync(original, 'utf8').replace(included, `"${source}"`))
-  }
-  const compile = compiled
-    .get(original)
-    .replace(/ -o \S+ -c \S+$/, ` -w -iquote ${path.dirname(original)} -o ${object} -c ${unit}`)
-    .replace(' -Werror', '')
-  const built = await shell(compile)
-  if (built.status !== 0) throw new Error(`${mutant.name} does not compile:\n${built.said}`)
-  // First among the objects, so that the library's own is not pulled in.
-  const linked = await shell(linkLine.replace(` -o ${suite.simulator} `, ` -o ${program} ${object} `))
+  const source = sourceOf(mutant.file)
+  const unit = unitOf(source)
+  const text =
+    source === mutant.file ? mutate(mutant) : fs.readFileSync(path.join(root, source), 'utf8').replace(includeLine(mutant.file), () => mutate(mutant))
+  const objects = [await compile(path.join(place, path.basename(source)), text, unit)]
+  if (unit !== path.join(root, source)) objects.push(...(await restOfBatch(unit, source)))
+  // Among the objects, so that the library's own are not pulled in.
+  const linked = await shell(linkLine.replace(` -o ${suite.simulator} `, ` -o ${program} ${objects.join(' ')} `))
   if (linked.status !== 0) throw new Error(`${mutant.name} does not link:\n${linked.said}`)
   return program
 }
@@ -170,8 +216,8 @@ async function hunt(mutant) {
   const { status, said } = await run(program, ['--seeds', `1..${seeds}`, '--failures', '1', ...only, ...suite.options])
   const found = said.match(/^seed (\d+): (.*)$/m)
   if (keep.includes(mutant.name) && found) {
-    const kept = await run(program, ['--seed', found[1], '--keep', path.join(build, 'mutant', mutant.name)])
-    const story = path.join(build, 'mutant', mutant.name, `seed-${found[1]}.txt`)
+    const kept = await run(program, ['--seed', found[1], '--keep', path.join(work, mutant.name)])
+    const story = path.join(work, mutant.name, `seed-${found[1]}.txt`)
     if (fs.existsSync(story)) {
       const text = fs.readFileSync(story, 'utf8').split('\n').slice(2).join('\n')
       const title = `# Found the planted bug "${mutant.wrong}"\n`
