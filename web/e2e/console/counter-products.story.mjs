@@ -153,6 +153,7 @@ export default async function ({ open, step, t, language }) {
     await clerk.inspect('orders')
     await clerk.goto(`/orders/${ride.orderId}`)
     await page.getByText(t('c.orders.timeline.kinds.extras_changed')).waitFor()
+    assert.equal(await page.getByText(t('c.orders.reissued'), { exact: true }).count(), 2)
     await clerk.inspect('order')
     await clerk.goto('/vouchers')
     await clerk.field(t('c.vouchers.code')).fill(code)

@@ -31,7 +31,7 @@ onMounted(() => done.value?.$el.focus())
     <UiNotice v-if="isResumed && result.cash_paid_out.amount" tone="warn">{{ $t('c.counter.resumed') }}</UiNotice>
     <UiNotice v-if="result.cash_due.amount" tone="warn">{{ $t('c.counter.stillDue', { amount: money(result.cash_due) }) }}</UiNotice>
     <div class="flex flex-wrap items-start justify-end gap-2">
-      <PrintButtons ref="printer" :order="result.order" :tendered="tendered" :has-receipt="result.cash_paid_out.amount > 0" shortcut />
+      <PrintButtons ref="printer" :order="result.order" :tendered="tendered" :has-receipt="result.cash_paid_out.amount > 0 || Boolean(result.order.refunded_as_credit)" shortcut />
       <UiButton ref="done" variant="primary" @click="$emit('done')">{{ $t('c.counter.done') }} <KeyHint name="Enter" /></UiButton>
     </div>
   </div>

@@ -5,7 +5,9 @@ import MoneyHistory from '@/features/itinerary/MoneyHistory.vue'
 import { money } from '@/i18n/format'
 import { useFormat } from '../../composables/useFormat'
 import PageSection from '../../ui/PageSection.vue'
+import StatusTag from '../../ui/StatusTag.vue'
 import OrderStatusTag from '../orders/OrderStatusTag.vue'
+import { isReissued } from './bookingState'
 
 defineProps<{ booking: Booking }>()
 const format = useFormat()
@@ -23,7 +25,8 @@ const format = useFormat()
         </div>
         <div class="text-end">
           <p>{{ money(order.total) }}</p>
-          <OrderStatusTag :status="order.status" />
+          <StatusTag v-if="order.status === 'CHANGED' && order.tickets.every((ticket) => isReissued(booking, ticket))">{{ $t('c.orders.reissued') }}</StatusTag>
+          <OrderStatusTag v-else :status="order.status" />
         </div>
       </li>
     </ol>

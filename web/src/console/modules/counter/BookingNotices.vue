@@ -8,7 +8,7 @@ import WishList from '@/features/waitlist/WishList.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useFormat } from '../../composables/useFormat'
 import PageSection from '../../ui/PageSection.vue'
-import { bookingStatus, cardOrder, currentTickets, unpaidOrder } from './bookingState'
+import { bookingStatus, cardOrder, currentTickets, isReissued, unpaidOrder } from './bookingState'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
@@ -19,16 +19,15 @@ const waiting = computed(() => (allTickets(booking).length ? undefined : booking
 const sentences = computed(() => {
   const status = bookingStatus(booking)
   const unpaid = unpaidOrder(booking)
-  const reissued = booking.orders.flatMap(({ replaces }) => (replaces?.extras_only ? replaces.ticket_ids : []))
   const changed = allTickets(booking).filter((ticket) => ticket.status === 'CHANGED')
-  const replaced = new Set(changed.filter(({ ticket_id }) => !reissued.includes(ticket_id)).map(({ service }) => service))
+  const replaced = new Set(changed.filter((ticket) => !isReissued(booking, ticket)).map(({ service }) => service))
   const used = currentTickets(booking).filter(({ checked_in }) => checked_in).length
   return [
     status === 'INIT' && t('c.counter.notice.deposit'),
     status === 'PAID' && t('c.counter.notice.waitlisted'),
     (status === 'CANCELLED' || status === 'EXPIRED') && t(waiting.value ? 'c.counter.notice.waitlistEnded' : cardOrder(booking) ? 'c.counter.notice.cardNeverPaid' : 'c.counter.notice.neverPaid'),
     status === 'TICKETED' && replaced.size > 0 && t('c.counter.notice.replaced', { trains: [...replaced].join(', ') }),
-    status === 'TICKETED' && changed.some(({ ticket_id }) => reissued.includes(ticket_id)) && t('c.counter.notice.reissued'),
+    status === 'TICKETED' && changed.some((ticket) => isReissued(booking, ticket)) && t('c.counter.notice.reissued'),
     unpaid?.replaces && unpaid.hold_expires_at && t('c.counter.notice.unpaidChange', { time: format.dateTime(unpaid.hold_expires_at) }),
     used > 0 && t('c.counter.notice.used', used),
   ].flatMap((sentence) => sentence || [])

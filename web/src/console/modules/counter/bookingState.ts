@@ -20,11 +20,17 @@ export const cardOrder = ({ orders }: Booking): Order | undefined => orders.find
 export const refundableCard = ({ orders }: Booking): Order | undefined =>
   orders.find(({ card, status }) => card && status === 'TICKETED' && Date.parse(card.refundable_until) > serverNow())
 
+const hasEndedUnpaid = ({ status }: Order): boolean => status === 'CANCELLED' || status === 'EXPIRED'
+
 export function orderSum({ orders }: Booking, field: 'paid_by_voucher' | 'refunded_as_credit'): Money | undefined {
   // An order that ended unpaid has given its vouchers' money back.
-  const amounts = orders.flatMap((order) => (order.status === 'CANCELLED' || order.status === 'EXPIRED' ? [] : (order[field] ?? [])))
+  const amounts = orders.flatMap((order) => (hasEndedUnpaid(order) ? [] : (order[field] ?? [])))
   return amounts[0] && { ...amounts[0], amount: amounts.reduce((sum, { amount }) => sum + amount, 0) }
 }
+
+// Tickets that were replaced only to change their extras, which is no change of trains.
+export const isReissued = ({ orders }: Booking, { ticket_id, status }: Ticket): boolean =>
+  status === 'CHANGED' && orders.some((order) => order.replaces?.extras_only && !hasEndedUnpaid(order) && order.replaces.ticket_ids.includes(ticket_id))
 
 // The after-sale steps that are worth offering to someone who `may` take them.
 export function openSteps(booking: Booking, may: (operation: string) => boolean): Record<AfterSaleStep['kind'], boolean> {

@@ -13,7 +13,7 @@ const { entries } = defineProps<{ entries: TimelineEntry[] }>()
 
 const { t } = useI18n()
 const format = useFormat()
-const signs: Partial<Record<TimelineEntry['kind'], number>> = { paid: 1, voucher_redeemed: 1, late_payment: 1, payout: -1, payout_failed: 1, external_refund: -1, dispute_lost: -1 }
+const signs: Partial<Record<TimelineEntry['kind'], number>> = { paid: 1, late_payment: 1, payout: -1, payout_failed: 1, external_refund: -1, dispute_lost: -1 }
 
 // A late payment that bought another order is that order's.
 const rows = computed(() => entries.filter(({ kind, amount, other_order }) => signs[kind] && amount && !other_order))

@@ -17,6 +17,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import PageSection from '../../ui/PageSection.vue'
 import StatusTag from '../../ui/StatusTag.vue'
+import { isReissued } from '../counter/bookingState'
 import { ordersApi } from './api'
 import { departureTime, statusTones } from './orderText'
 
@@ -72,7 +73,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
           <div class="min-w-20 text-end">
             <p class="font-medium">{{ money(ticket.price) }}</p>
             <StatusTag :tone="statusTones[ticket.status]">
-              {{ ticket.checked_in && ticket.status === 'TICKETED' ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}
+              {{ ticket.checked_in && ticket.status === 'TICKETED' ? $t('ticket.checkedIn') : isReissued(booking, ticket) ? $t('c.orders.reissued') : $t(`ticket.status.${ticket.status}`) }}
             </StatusTag>
           </div>
           <TicketProducts :ticket="ticket" class="order-2 col-span-full" />
