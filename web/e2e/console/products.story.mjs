@@ -33,7 +33,7 @@ export default async function ({ open, step, t, server, language }) {
   }
   const refundFee = async ({ order_id }) => (await api('POST', `/orders/${order_id}/refund-quotes`, {})).fee.amount
 
-  await step('adds a senior fare, and removes a type that it does not have', async () => {
+  await step('adds a senior fare, and removes the child fare', async () => {
     await goto('/catalog/fares?tab=passengers')
     await add('types.add', '老人', 'Senior', { [p('passengerRules.pays')]: '50', [p('types.ageMin')]: '65', [p('types.proofZh')]: '身份证件', [p('types.proofEn')]: 'Identity card' })
     await inspect('passenger-type')
@@ -67,7 +67,7 @@ export default async function ({ open, step, t, server, language }) {
   })
 
   await step('adds bicycles, after a contradiction is shown at its field', async () => {
-    await add('products.extra.add', '自行车', 'Bicycle', { [inEuros('price')]: '9', [p('products.places')]: '5', [p('products.perTicket')]: '6' })
+    await add('products.extra.add', '自行车', 'Bicycle', { [inEuros('products.price')]: '9', [p('products.places')]: '5', [p('products.perTicket')]: '6' })
     await choose('products.category', 'bicycle')
     await button(t('c.ui.save'), dialog).click()
     await field(p('products.perTicket'), dialog).and(page.locator('[aria-invalid=true]')).waitFor()
@@ -77,7 +77,7 @@ export default async function ({ open, step, t, server, language }) {
   })
 
   await step('adds a ten-trip card and discounts', async () => {
-    await add('products.pass.add', '十次卡', 'Ten-trip card', { [inEuros('price')]: '120', [p('products.rides')]: '10', [p('products.validDays')]: '180' })
+    await add('products.pass.add', '十次卡', 'Ten-trip card', { [inEuros('products.price')]: '120', [p('products.rides')]: '10', [p('products.validDays')]: '180' })
     await dialog.getByText(p('moreOptions')).click()
     await inspect('pass')
     await saveDialog()

@@ -267,7 +267,7 @@ export default {
       key: 'key', numbers: 'number', kind: 'kind or route', stops: 'stops', times: 'times', distances: 'distances', days: 'days',
       formation: 'formation', coaches: 'coaches', seats: 'seats', applies_to: 'scope', refund: 'refunds', change: 'changes',
       festival: 'festivals', rate: 'Distance rate', bands: 'Distance bands', areas: 'Area fares', multipliers: 'Multipliers',
-      passenger_types: 'Discounts', passenger_rules: 'Passenger rules', executed_prices: 'Executed prices', rounding: 'Rounding',
+      passenger_types: 'Reductions for built-in passenger types', passenger_rules: 'Passenger rules', executed_prices: 'Executed prices', rounding: 'Rounding',
       description: 'description', category: 'category', on_sale: 'whether it is on sale', default: 'whether it is the default',
       capacity: 'capacity', discounts: 'whether discounts apply', validity: 'rides or validity', channels: 'sales channels',
       order: 'place in the list', ages: 'ages', proof: 'proof to carry', companion: 'need for a companion', trips: 'trips per year',

@@ -203,7 +203,7 @@ export default {
       settings: '售票设置', code: '代码', name: '名称', other_names: '拼音或别名', city: '城市', location: '位置', key: '唯一标识', numbers: '车次号',
       kind: '类型或线路', stops: '停站', times: '时刻', distances: '里程', days: '日期', formation: '编组', coaches: '车厢', seats: '座位',
       applies_to: '适用范围', refund: '退票', change: '改签', festival: '节假日', rate: '里程费率', bands: '里程分段票价', areas: '分区票价',
-      multipliers: '票价浮动', passenger_types: '旅客优惠', passenger_rules: '旅客优惠规则', executed_prices: '执行票价', rounding: '取整',
+      multipliers: '票价浮动', passenger_types: '内置旅客类型的优惠', passenger_rules: '旅客优惠规则', executed_prices: '执行票价', rounding: '取整',
       description: '说明', category: '类别', on_sale: '是否在售', default: '是否默认', capacity: '名额', discounts: '是否可享优惠', validity: '次数或有效期',
       channels: '销售渠道', order: '排列顺序', ages: '年龄', proof: '须携带的证明', companion: '陪同要求', trips: '每年限乘次数',
     },

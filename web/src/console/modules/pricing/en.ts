@@ -227,6 +227,7 @@ export default {
     notOnSale: 'Not on sale',
     percent: 'Share of standard fare (%)',
     percentHint: '70 is 30% off',
+    price: 'Price',
     surcharge: 'Surcharge',
     perLeg: 'For each train or coach',
     extraPercent: 'Plus share of adult fare (%)',

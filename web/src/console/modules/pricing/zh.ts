@@ -214,6 +214,7 @@ export default {
     notOnSale: '已停售',
     percent: '占标准票价（%）',
     percentHint: '70 即七折',
+    price: '价格',
     surcharge: '加价',
     perLeg: '每乘一趟车收取一次',
     extraPercent: '另加成人票价的（%）',

@@ -19,9 +19,11 @@ function isRefused(field: Field, problem: Problem | undefined): boolean {
   return path !== undefined && (problem?.field === path || problem?.field?.replace(/\[\d+\]$/, '') === path)
 }
 
-// The API's texts begin with the path of the field, which says nothing to someone who sees the field.
+// The API's texts begin with the path or the name of the field, which says nothing to someone who sees the field.
 function withoutPath(text: string, path = ''): string {
-  const rest = text.startsWith(path) ? /^(?:[:：] ?| (?=must |[\u4e00-\u9fff]))(.*)/su.exec(text.slice(path.length))?.[1] : undefined
+  const start = [path, path.split('.').at(-1) ?? ''].find((each) => text.startsWith(each))
+  const after = start === undefined ? '' : text.slice(start.length)
+  const rest = /^(?:[:：] ?| (?=must |[\u4e00-\u9fff]))(.*)/su.exec(after)?.[1] ?? (/^ (?:is|lies|cannot) /.test(after) ? `This${after}` : undefined)
   return (rest ?? text).replace(/^[a-z]/, (first) => first.toUpperCase())
 }
 

@@ -61,7 +61,7 @@ function save() {
     <div class="grid gap-3 sm:grid-cols-3">
       <SelectInput v-if="kind === 'extra'" v-model="value.category" path="category" :label="$t('c.pricing.products.category')" :options="options('category', extraCategories)" />
       <NumberInput v-if="kind === 'fare'" v-model="value.percent" path="percent" :label="$t('c.pricing.products.percent')" :hint="$t('c.pricing.products.percentHint')" :max="1000" required />
-      <NumberInput v-model="value.amount" path="amount" :label="pricing.inCurrency($t(kind === 'fare' ? 'c.pricing.products.surcharge' : 'c.pricing.price'))" :hint="isCard ? undefined : $t('c.pricing.products.perLeg')" :decimals="pricing.exponent" :min="isCard ? 1 : 0" :required="isCard" />
+      <NumberInput v-model="value.amount" path="amount" :label="pricing.inCurrency($t(kind === 'fare' ? 'c.pricing.products.surcharge' : 'c.pricing.products.price'))" :hint="isCard ? undefined : $t('c.pricing.products.perLeg')" :decimals="pricing.exponent" :min="isCard ? 1 : 0" :required="isCard" />
       <NumberInput v-if="kind === 'extra'" v-model="value.percent" path="percent" :label="$t('c.pricing.products.extraPercent')" :max="1000" />
       <template v-if="kind === 'extra' && !isSeatFee">
         <NumberInput v-model="value.capacity" path="capacity" :label="$t('c.pricing.products.places')" :hint="$t('c.pricing.products.noLimit')" :max="10_000" />

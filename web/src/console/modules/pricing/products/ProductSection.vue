@@ -35,7 +35,7 @@ const sellsStandard = computed(() => kind === 'fare' && !rows.value.some((each) 
 
 const columns = computed((): Column<Row>[] => [
   { id: 'name', header: t('c.pricing.name') },
-  { id: 'price', header: t('c.pricing.price'), text: text.price },
+  { id: 'price', header: t('c.pricing.products.price'), text: text.price },
   { id: 'conditions', header: t('c.pricing.appliesTo'), text: text.conditions, secondary: true },
   ...(kind === 'fare' ? [{ id: 'terms', header: t('c.pricing.terms.title'), text: (row: Row) => text.terms(row, data.ruleSets), secondary: true }] : []),
   { id: 'actions', header: t('c.ui.actions'), numeric: true },
