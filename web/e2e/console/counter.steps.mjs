@@ -45,8 +45,8 @@ export async function chooseOffer(clerk, { service = '', keys = [] }) {
 export async function enterPassengers(clerk, passengers) {
   for (const [row, { name, number }] of passengers.entries()) {
     await enter(clerk, clerk.field(clerk.t('passenger.name')).nth(row), name)
-    await focused(clerk, clerk.field(clerk.t('passenger.number')).nth(row))
-    await clerk.page.keyboard.type(number)
+    await focused(clerk, clerk.field(clerk.t(number ? 'passenger.number' : 'passenger.numberOptional')).nth(row))
+    await clerk.page.keyboard.type(number ?? '')
     await clerk.page.keyboard.press(row + 1 < passengers.length ? 'F4' : 'Enter')
   }
 }

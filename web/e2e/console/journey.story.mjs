@@ -49,7 +49,6 @@ export default async function ({ open, step, t, language, server }) {
     await button(t('search.submit')).click()
     await page.getByRole('article').getByRole('button', { name: '€20' }).click()
     await field(t('passenger.name')).fill('Ana Silva')
-    await field(t('passenger.number')).fill('P1234567')
     await button(t('booking.hold')).click()
     await page.waitForURL('**/orders/*')
     await page.getByRole('button', { name: '€20' }).click()
@@ -64,7 +63,7 @@ export default async function ({ open, step, t, language, server }) {
 
   await step('sells at the counter for the new fare', async () => {
     await openShift(owner, { float: '100' })
-    counterSale = await sell(owner, { from, to, passengers: [{ name: 'Rui Costa', number: 'P7654321' }], tendered: '30' })
+    counterSale = await sell(owner, { from, to, passengers: [{ name: 'Rui Costa' }], tendered: '30' })
     assert.equal(counterSale.change, '€4.50')
     await owner.inspect('counter')
   })

@@ -30,7 +30,8 @@ export async function startGtfsServer(trains) {
   mkdirSync(folder)
   for (const [name, rows] of Object.entries(feedOf(trains))) writeFileSync(join(folder, `${name}.txt`), rows.join('\n'))
   await apiClient(server.url)('POST', '/accounts', { username: 'owner', password: demoPassword, email: 'owner@example.org' })
-  for (const command of [['import', 'gtfs', folder], ['staff', 'appoint', 'owner']]) {
+  // The stories need this preset's students, accompanied children and refund fees.
+  for (const command of [['import', 'gtfs', folder, '--preset', 'china-railway'], ['staff', 'appoint', 'owner']]) {
     const { code, out, err } = run(...command, '--data', data)
     if (code !== 0) await server.stop().then(() => assert.fail(out + err))
   }
