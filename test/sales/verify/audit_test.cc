@@ -646,6 +646,17 @@ TEST(audit, lets_a_change_of_extras_borrow_exactly_its_old_place) {
   EXPECT_EQ(codes({sold, pending, happened({restock}), done, same_seat}), testing_codes{});
 }
 
+TEST(audit, lets_a_borrowed_place_follow_a_revision) {
+  auto const pending = happened({change_to(with_bicycle(ticket(0, 0, 2)), true)});
+  auto const done = happened({paid(2, 30), change_completed(100), order_ticketed{{0, 2}}});
+  auto e = with_added_stop();
+  EXPECT_EQ(codes({sold_with_route(), pending, activation(1, {e})}),
+            testing_codes{"borrows_another_place"});
+  e.tickets.push_back(e.tickets.front());
+  e.tickets.back().order = {0, 2};
+  EXPECT_EQ(codes({sold_with_route(), pending, activation(1, {e}), done}), testing_codes{});
+}
+
 TEST(audit, keeps_a_waitlist_order_s_promo_code_only_if_it_gets_the_discount) {
   auto const code =
       promo_code_defined{.code = "ONCE", .terms = {.percent_off = 10, .money = {}, .max_uses = 1}};
