@@ -48,8 +48,8 @@ export class Branches {
     this.client = new Client(this.server.port)
   }
 
-  async open() {
-    importLine(this.folder, { seats: 100, code: stationCodes })
+  async open(files) {
+    importLine(this.folder, { seats: 100, code: stationCodes, files })
     await this.start()
     this.departure = (await departureOn(this.client, 'AAA', 'EEE', day(5))).id
     const boss = (this.boss = await this.user('boss'))

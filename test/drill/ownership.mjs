@@ -19,6 +19,10 @@ const pnrTasks = {
   cancel_passenger: { passengers: flight.passengers },
   authorize_pnr: { office: 'SHA001' },
 }
+const products = [
+  '[[product]]', 'code = "pass"', 'kind = "pass"', 'name_en = "Pass"', 'amount = 9000', 'valid_days = 30',
+  '[[product]]', 'code = "gift"', 'kind = "gift_card"', 'name_en = "Gift card"', 'amount = 5000',
+]
 const scheduleOf = (task) => ({ name: 'nightly', times: '0 3 * * *', on: false, task })
 const isRefused = ({ status }) => status === 403 || status === 404
 
@@ -30,7 +34,15 @@ async function objectsOf(branches) {
   const task = await branches.task(owner, 'book_pnr', flight, { result: { pnr: 'HX3K9', fare: 900 } })
   const key = await owner.ok('POST', 'agency/keys', { name: 'mine', tier: 'raw' })
   const schedule = await owner.ok('POST', 'agency/schedules', scheduleOf({ type: 'extract_pnr', params: { pnr: 'HX3K9' } }))
+  const buyCard = async (body) => owner.ok('POST', `orders/${(await owner.ok('POST', 'card-orders', body)).order_id}/payments`, { method: 'sandbox' })
+  const pass = await buyCard({ product: 'pass', holder: branches.order().passengers[0] })
+  const gift = await buyCard({ product: 'gift' })
+  const { code } = await owner.ok('GET', `orders/${gift.order_id}/voucher`)
   return [
+    [/orders\/\{id\}\/pass\b/, { id: pass.order_id }],
+    [/orders\/\{id\}\/voucher\b/, { id: gift.order_id }],
+    [/orders\/\{id\}\/vouchers/, { id: order.order_id, body: { code } }],
+    [/orders\/\{id\}\/extras/, { id: order.order_id, body: { tickets: [{ ticket_id: order.tickets[0].ticket_id, extras: [] }] } }],
     [/(^|\/)orders\/\{id\}/, { id: order.order_id, n: '1' }],
     [/^(admin\/agency\/)?tasks\/\{id\}/, { id: task.task_id }],
     [/(members|balances)\/\{name\}/, { name: 'owner' }],
@@ -82,7 +94,7 @@ async function checkObjects(check, branches) {
     ++count
     const path = operation.path.replace(/\{(\w+)\}/g, (_, name) => values[name])
     for (const stranger of [rival, south]) {
-      const answer = await stranger.call(operation.method, path, bodyOf(operation, branches))
+      const answer = await stranger.call(operation.method, path, values.body ?? bodyOf(operation, branches))
       if (!isRefused(answer)) wrong.push(`${stranger.name}: ${operation.operationId}: ${answer.status} ${answer.text.slice(0, 120)}`)
     }
     if (operation.method === 'GET' && isRefused(await (path.startsWith('admin/') ? boss : owner).call('GET', path))) unreal.push(operation.operationId)
@@ -167,7 +179,7 @@ export async function drill(check) {
   const same = (what, actual, expected) => check(what, isDeepStrictEqual(actual, expected), `${JSON.stringify(actual)} instead of ${JSON.stringify(expected)}`)
   const branches = new Branches()
   try {
-    await branches.open()
+    await branches.open({ 'products.toml': products.join('\n') })
     await checkObjects(check, branches)
     await checkAirPnr(same, branches)
     await checkHostPnr(same, branches)

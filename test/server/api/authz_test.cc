@@ -68,7 +68,12 @@ class authz : public testing::TestWithParam<row> {
       replace(path, "{id}", world.announce_sale());
     }
     if (path.find("{id}") != std::string::npos) {
-      replace(path, "{id}", order());
+      auto const id = order();
+      replace(path, "{id}", id);
+      replace(body, "{id}", id);
+    }
+    if (body.contains("{voucher}")) {
+      replace(body, "{voucher}", goodwill_code(world));
     }
     if (path.contains("{reference}")) {
       auto const id = order();
@@ -84,10 +89,11 @@ class authz : public testing::TestWithParam<row> {
     if (!r.body.empty()) {
       headers.emplace_back("Content-Type", content_type_of(r));
     }
-    return client.request(std::string{r.method}, path, std::string{r.body}, headers);
+    return client.request(std::string{r.method}, path, body, headers);
   }
 
   shop world;
+  std::string body{GetParam().body};
   std::string owner = world.sign_up("owner");
   std::string other = world.sign_up("other");
 };

@@ -128,6 +128,7 @@ class everybody_and_everything {
   std::vector<subject> subjects;
   std::vector<object> orders;
   std::string letter = world.lose_letter();
+  std::string voucher = goodwill_code(world);
   std::vector<object> sessions;
   std::vector<object> sales;
 
@@ -375,6 +376,8 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
           path += "?from=Aton&to=Cton&date=2026-11-23";
         } else if (r.pattern.ends_with("/seats") || r.pattern.ends_with("/availability")) {
           path += "?class=second";
+        } else if (r.pattern == "/api/v1/departures/{id}/extras") {
+          path += "?class=second&from=Aton&to=Cton";
         }
         if (!who.query.empty()) {
           path += (path.find('?') == std::string::npos ? "?" : "&") + who.query;
@@ -386,8 +389,9 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
         if (!r.body.empty()) {
           headers.emplace_back("Content-Type", content_type_of(r));
         }
-        auto const got =
-            all.world.connect().request(std::string{r.method}, path, std::string{r.body}, headers);
+        auto const body =
+            replaced(replaced(std::string{r.body}, "{id}", about.id), "{voucher}", all.voucher);
+        auto const got = all.world.connect().request(std::string{r.method}, path, body, headers);
         auto const is = answer_in(got);
         auto const should = expected(r, who, about);
         wrong += is == should ? 0 : 1;
