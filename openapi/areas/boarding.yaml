@@ -54,7 +54,7 @@ schemas:
     properties:
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
       passenger_type:
-        type: string
+        $ref: PassengerType
         description: Its code. Reduced tickets are looked at with a document.
       departure_id: {type: string, description: Which run.}
       service: {type: string, description: Train number as shown.}

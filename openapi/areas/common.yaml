@@ -43,7 +43,7 @@ schemas:
     type: string
     x-max-bytes: 64
     description: "`adult`, `child`, `student`, `disabled`, or the code of one of the operator's own types. The settings list those on sale."
-    examples: [adult]
+    anyOf: [{type: string, enum: [adult, child, student, disabled]}, {type: string, pattern: "^[a-z0-9_-]{1,32}$"}]
 
   OrderStatus:
     type: string

@@ -240,7 +240,7 @@ schemas:
       ticket_id: {type: string}
       status: {type: string, enum: [held, sold, checked_in]}
       place: {type: string, enum: [seat, standing, lap, none]}
-      passenger_type: {type: string, description: The code of a passenger type.}
+      passenger_type: {$ref: PassengerType}
       passenger_type_name: {$ref: ProductName, description: If the operator has defined the type.}
       product: {$ref: ProductName, description: The fare. Absent for the standard fare and with a pass.}
       extras: {type: array, items: {$ref: TicketExtra}, description: "One for each unit, if there are any."}

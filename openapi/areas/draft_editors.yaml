@@ -127,7 +127,7 @@ operations:
         in: query
         required: false
         description: "The passenger type. Default: adult."
-        schema: {type: string, description: The code of a passenger type.}
+        schema: {$ref: PassengerType}
       - name: product
         in: query
         required: false

@@ -1065,7 +1065,7 @@ schemas:
           type: object
           required: [type]
           properties:
-            type: {type: string, description: The code of a passenger type.}
+            type: {type: string, enum: [adult, child, student, disabled]}
             valid_from: {type: string, format: date}
             valid_until: {type: string, format: date}
             kinds: {type: array, items: {type: string}}

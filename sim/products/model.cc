@@ -268,9 +268,9 @@ void model::inherit(sold_order& fresh, exchange const& change) {
     t.lowest_fare = std::min(t.lowest_fare, old.lowest_fare);
     check_extras_follow(old.held, t.held, change.keeps_places);
   }
-  fresh.reclaimed = count(change.fee) - expected.fee;
-  demand(booking.is_disrupted ||
-             (fresh.reclaimed >= 0 && count(change.difference_fee) == expected.difference_fee),
+  fresh.reclaimed = count(change.reclaimed);
+  demand(booking.is_disrupted || (count(change.fee - change.reclaimed) == expected.fee &&
+                                  count(change.difference_fee) == expected.difference_fee),
          "a change of {} costs {} and {} on the difference, instead of {} and {}", change.order,
          count(change.fee), count(change.difference_fee), expected.fee, expected.difference_fee);
 }

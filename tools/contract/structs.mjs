@@ -41,7 +41,7 @@ export class Structs {
       out = { type: 'object', properties, required: parts.flatMap((each) => each.required ?? []), ...own }
     }
     const choices = oneOf ?? anyOf
-    if (choices && !own.properties) {
+    if (choices && !own.properties && own.type !== 'string') {
       const values = choices.filter((each) => each.type !== 'null')
       out = { ...(values.length === 1 ? this.#normalized(values[0]) : { choices: values }), ...own }
       out.nullable ||= values.length < choices.length

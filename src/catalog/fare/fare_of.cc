@@ -49,7 +49,9 @@ passenger_type priced_type(fare_question const& q) {
              : passenger_by_name(q.category->name.code).value_or(passenger_type::adult);
 }
 
-result<fare_answer> fare_asked(tariff const& prices, fare_journey const& j, fare_question const& q) {
+result<fare_answer> fare_asked(tariff const& prices,
+                               fare_journey const& j,
+                               fare_question const& q) {
   auto made = TRY(
       fare_by(prices, j, priced_type(q), {.sold_at = q.sold_at, .load_permille = q.load_permille}));
   if (q.category != nullptr && !passenger_by_name(q.category->name.code)) {

@@ -229,6 +229,9 @@ void book::apply(order_reserved const& e, instant at) {
     CHECK(e.replaces->tickets.size() == e.tickets.size() && e.replaces->others.empty());
     supplements_[slot].keeps_places = true;
   }
+  if (e.replaces && e.replaces->reclaimed > minor_units{}) {
+    supplements_[slot].reclaimed = e.replaces->reclaimed;
+  }
   add_tickets(slot, e.tickets, keeps_places);
 }
 

@@ -254,7 +254,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                         .vouchers = supplement(slot).vouchers};
   if (auto const* const card = cards_.find(slot)) {
     out.card = card_view{.terms = card->terms, .rides_used = card->rides_used};
-    out.returned = status == order_status::refunded ? supplement(slot).card_returned : minor_units{};
+    out.returned =
+        status == order_status::refunded ? supplement(slot).card_returned : minor_units{};
   }
   if (auto const* const row = waiting_.find(slot); row != nullptr) {
     out.waits_for = waiting_view{.passengers = row->passengers,

@@ -315,7 +315,8 @@ class book {
   void count_products(ticket_row const&, int step);
   void count_pass(ticket_row const&, int step);
   void hand_over_places(std::uint32_t slot, exchange_row const&);
-  void give_back(std::uint32_t slot, ledger_account from, minor_units amount, voucher_id, instant at);
+  void give_back(
+      std::uint32_t slot, ledger_account from, minor_units amount, voucher_id, instant at);
   void load_offers(byte_reader&);
   void take(ticket_row const&);
   void give(std::uint32_t ticket);

@@ -256,6 +256,7 @@ class change_planner {
     plan_.cost.reclaimed = reclaimed;
     plan_.cost.lines.front().fee += reclaimed;
     plan_.replaces.fee += reclaimed;
+    plan_.replaces.reclaimed = reclaimed;
     return {};
   }
 

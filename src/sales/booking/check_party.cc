@@ -80,7 +80,9 @@ bool is_travelled(book const& b, std::uint32_t slot, leg_place const& leg) {
 
 }  // namespace
 
-result<travel_party> check_party(book const& b, selling_rules const& rules, hold_seats const& asked) {
+result<travel_party> check_party(book const& b,
+                                 selling_rules const& rules,
+                                 hold_seats const& asked) {
   auto const& limits = rules.limits;
   auto const& all = asked.passengers;
   auto const passengers_max = std::min(limits.passengers_per_order_max, kPartySizeMax);

@@ -107,7 +107,10 @@ order_granted grant(book const& b,
                     departure_row const& at,
                     next_in_line const& next) {
   auto const& row = *b.waitlist().find(next.order);
-  auto out = order_granted{.order = b.order(next.order).id, .tickets = {}, .returned = row.deposit, .discount = next.wish->discount};
+  auto out = order_granted{.order = b.order(next.order).id,
+                           .tickets = {},
+                           .returned = row.deposit,
+                           .discount = next.wish->discount};
   for (auto i = std::size_t{0}; i < row.passengers.size(); ++i) {
     out.tickets.push_back(ticket_for(row, *next.wish, i));
     out.tickets.back().place = next.place;

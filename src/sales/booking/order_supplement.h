@@ -12,7 +12,7 @@ struct order_supplement {
   voucher_amounts vouchers{};
   std::uint8_t redemptions = 0;
   bool has_test_voucher = false;  // among those that paid for it
-  minor_units reclaimed{};        // by its refunds; see tickets_refunded
+  minor_units reclaimed{};        // by the change that it is, and by its refunds
   minor_units card_returned{};    // what the refund of its card gave back
   bool keeps_places = false;      // as in exchange
 };

@@ -18,7 +18,10 @@ constexpr auto kEarlyTrainGrace = std::chrono::hours{1};
 
 }  // namespace
 
-sale_terms terms_of(selling_rules const& rules, leg_place const& place, instant sold_at, std::string_view product) {
+sale_terms terms_of(selling_rules const& rules,
+                    leg_place const& place,
+                    instant sold_at,
+                    std::string_view product) {
   auto const& train = *place.train;
   auto out =
       sale_terms{.boards_after = static_cast<std::uint8_t>(boarding_days(train, place.stops.from))};

@@ -293,8 +293,9 @@ struct change_tickets {
   std::vector<leg_request> onward{};  // the new legs after `leg`
 };
 
-// Give tickets other extras. It is a change that keeps the seats, the fares and their terms, and has
-// no fee; a removed extra is refunded as its ticket would be. The caller draws the new order's id.
+// Give tickets other extras. It is a change that keeps the seats, the fares and their terms, and
+// has no fee; a removed extra is refunded as its ticket would be. The caller draws the new order's
+// id.
 struct change_extras {
   struct of_ticket {
     std::uint8_t ticket = 0;            // index

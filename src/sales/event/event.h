@@ -125,6 +125,7 @@ struct exchange {
   // Only the extras change. The n-th new ticket has the place of the n-th of `tickets`, and takes
   // none of its own until the change is complete.
   bool keeps_places = false;
+  minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets lose
 
   // All that is given back.
   ticket_set parts() const { return ticket_set_of({order, ticket_mask(tickets)}, others); }

@@ -31,7 +31,8 @@ void list_fields(auto const& codec, is<exchange> auto& v) {
   codec(order<w::kOrderFieldNumber>(v.order), text<w::kTicketsFieldNumber>(v.tickets),
         varint<w::kFeeFieldNumber>(v.fee), varint<w::kDifferenceFeeFieldNumber>(v.difference_fee),
         repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks),
-        varint<w::kKeepsPlacesFieldNumber>(v.keeps_places));
+        varint<w::kKeepsPlacesFieldNumber>(v.keeps_places),
+        varint<w::kReclaimedFieldNumber>(v.reclaimed));
 }
 
 void list_fields(auto const& codec, is<held_ticket> auto& v) {

@@ -106,7 +106,8 @@ void free_counts::count_use(std::string const& product, stretch s, int step) {
   CHECK(s.from < s.to && std::to_underlying(s.to) <= segments_);
   {
     auto const lock = std::scoped_lock{status_mutex_};
-    auto row = std::ranges::find(uses_, product, [](auto const& each) -> auto& { return each.first; });
+    auto row =
+        std::ranges::find(uses_, product, [](auto const& each) -> auto& { return each.first; });
     if (row == uses_.end()) {
       row = uses_.emplace(row, product, std::vector<std::int32_t>(segments_));
     }

@@ -28,7 +28,8 @@ struct leg_offer {
 struct journey_offer {
   planned_journey way;
   std::vector<leg_offer> legs;
-  // Of one adult who takes the cheapest class and fare of each leg; none when a leg has no class left.
+  // Of one adult who takes the cheapest class and fare of each leg; none when a leg has no class
+  // left.
   std::optional<minor_units> price;
   std::optional<minor_units> child_price{};  // in the same classes; only on request
   // What can be taken on all legs: the fewest seats, and the prices together.

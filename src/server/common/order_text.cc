@@ -92,7 +92,10 @@ void append_replaced(std::string& out, order_view const& order) {
   out += old.keeps_places ? ",\"extras_only\":true}" : "}";
 }
 
-void append_card(std::string& out, order_text const& with, order_view const& order, seconds offset) {
+void append_card(std::string& out,
+                 order_text const& with,
+                 order_view const& order,
+                 seconds offset) {
   auto const& [terms, rides_used] = order.card.value();
   out += ",\"card\":{";
   auto fields = contract::writer{out};
@@ -129,7 +132,7 @@ void append_voucher_amounts(std::string& out, order_view const& order) {
 }
 
 // Offset to show an order's own times with: that of its first boarding, or of the one that is liked
-// best where it waits.
+// best where it waits; for a card, the operator's.
 seconds offset_of(timetable const& schedule, order_view const& order) {
   for (auto const& route : order.routes) {
     if (is_known(route.sold)) {
@@ -137,7 +140,8 @@ seconds offset_of(timetable const& schedule, order_view const& order) {
     }
   }
   return order.waits_for ? offset_at(schedule, order.waits_for->wishes.front(), order.created_at)
-                         : seconds{0};
+                         : order.card    ? schedule.operator_offset(order.created_at)
+                                         : seconds{0};
 }
 
 }  // namespace
@@ -268,9 +272,10 @@ void order_text::append_passenger_fields(std::string& out,
 }
 
 bool order_text::is_at_hand(order_view const& order) const {
-  return !order.replaces && !order.card && std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
-    return people.is_at_hand(ticket.passenger);
-  });
+  return !order.replaces && !order.card &&
+         std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
+           return people.is_at_hand(ticket.passenger);
+         });
 }
 
 std::string state_text(order_view const& order) {

@@ -130,7 +130,8 @@ void unpaid_orders(desk const& d, asked const& a, reply_to reply) {
   with_orders(d, a, {}, std::move(reply), [](json::array const& all) {
     auto out = json::array{};
     for (auto const& each : all) {
-      if (string_at(each.get_object(), "status") == "RESERVED" && !is_card_order(each.get_object())) {
+      if (string_at(each.get_object(), "status") == "RESERVED" &&
+          !is_card_order(each.get_object())) {
         out.push_back(order_of(each.get_object()));
       }
     }

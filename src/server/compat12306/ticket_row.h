@@ -27,7 +27,10 @@ std::string row_of(ticket_fields const&);
 // For one answer, on one thread.
 class ticket_rows {
  public:
-  ticket_rows(live_places const& places, tariff const& prices, product const& fare, keyed_hash const& key)
+  ticket_rows(live_places const& places,
+              tariff const& prices,
+              product const& fare,
+              keyed_hash const& key)
       : places_{places}, prices_{prices}, fare_{fare}, key_{key}, offsets_{places.schedule} {}
 
   // `counts` null: nobody ever held from the departure. `opens`: when it goes on sale, if it is

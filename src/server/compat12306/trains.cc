@@ -101,7 +101,8 @@ void prices_of_train(desk const& d, asked const& a, reply_to reply) {
     if (code == nullptr || !fare) {
       continue;
     }
-    auto const price = "¥" + price_text(product_price(d.c.fare, d.c.prices, fare->to_pay), schedule.money);
+    auto const price =
+        "¥" + price_text(product_price(d.c.fare, d.c.prices, fare->to_pay), schedule.money);
     auto const is_digit = code->letter >= '0' && code->letter <= '9';
     prices[(is_digit ? "A" : "") + std::string{code->letter}] = price;
     if (known.standing_percent > 0) {

@@ -123,7 +123,8 @@ result<passenger_choices> read_choices(json::value const& value,
   auto out = passenger_choices{.on_lap = fields.has("on_lap") && TRY(fields.flag("on_lap"))};
   if (fields.has("extras")) {
     for (auto const& each : *TRY(fields.list("extras", 0, kExtrasReadMax))) {
-      auto extra = TRY(read_extra(each, path_in(fields.path_of("extras"), out.extras.size()), legs));
+      auto extra =
+          TRY(read_extra(each, path_in(fields.path_of("extras"), out.extras.size()), legs));
       out.extras.push_back(std::move(extra));
     }
   }
@@ -179,10 +180,10 @@ result<void> read_passengers(request_context const& c,
   auto const day = last_day(c.schedule, order.legs);
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
-    order.travellers.push_back(
-        TRY(read_traveller(c.accounts, c.catalog, list[i], path)));
+    order.travellers.push_back(TRY(read_traveller(c.accounts, c.catalog, list[i], path)));
     order.choices.push_back(TRY(read_choices(list[i], path, order.legs.size())));
-    TRY(check_age(c.catalog.prices(), order.travellers.back(), order.choices.back().on_lap, day, path));
+    TRY(check_age(c.catalog.prices(), order.travellers.back(), order.choices.back().on_lap, day,
+                  path));
   }
   return {};
 }
@@ -192,7 +193,8 @@ result<leg_request> read_leg(timetable const& schedule,
                              std::string const& path,
                              std::size_t passengers) {
   auto const fields = TRY(json_fields::of(value, path));
-  TRY(fields.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay", "product"}));
+  TRY(fields.only(
+      {"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay", "product"}));
   auto const id = TRY(fields.text("departure_id", kShortBytesMax));
   auto const from = TRY(fields.text("from", kPlaceBytesMax));
   auto const to = TRY(fields.text("to", kPlaceBytesMax));
@@ -207,7 +209,9 @@ result<leg_request> read_leg(timetable const& schedule,
   return leg;
 }
 
-passenger_ref passenger_of(known_traveller const& known, traveller const& who, passenger_choices const& choices) {
+passenger_ref passenger_of(known_traveller const& known,
+                           traveller const& who,
+                           passenger_choices const& choices) {
   return {.passenger = known.passenger,
           .document = known.document_key,
           .type = who.type,
@@ -358,7 +362,9 @@ result<new_order> read_watching_travellers(request_context const& c,
   return all;
 }
 
-result<void> check_ages(tariff const& prices, std::vector<traveller> const& travellers, service_day day) {
+result<void> check_ages(tariff const& prices,
+                        std::vector<traveller> const& travellers,
+                        service_day day) {
   for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
     TRY(check_age(prices, travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},
                   path_in("passengers", i)));

@@ -18,7 +18,7 @@ const growing = [
   [/^permissions$/, /\.(permissions|effective)$/],
   [/^admin\/roles$/, /\.(roles|permissions)$/],
   [/^admin\/jobs$/, /^\.jobs$/],
-  [/^admin\/agency\/settings$/, /^\.settings$/],
+  [/^admin\/(agency|catalog)\/settings$/, /^\.settings$/],
   [/^me\/notification-channels$/, /^\.kinds$/],
   [/^admin\/reports\/sales\?/, /^\.columns$/],
 ]

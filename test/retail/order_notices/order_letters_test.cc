@@ -617,8 +617,8 @@ class letters_about_products : public letters_about_orders {
                                                      .payment = {},
                                                      .money = {},
                                                      .amount = minor_units{400}}});
-    return only(
-        {payment_captured{order_, payment_method::stripe, minor_units{600}}, order_ticketed{order_}});
+    return only({payment_captured{order_, payment_method::stripe, minor_units{600}},
+                 order_ticketed{order_}});
   }
 
   order_id const order_ = order_number(1);
@@ -626,8 +626,8 @@ class letters_about_products : public letters_about_orders {
 
 TEST_F(letters_about_products, list_what_was_sold_and_what_a_voucher_paid) {
   auto const sale = buy_partly_by_voucher();
-  for (auto const* phrase : {"Senior · Saver · Bicycle · ", "7.70\n  Bicycle: ", "Return discount: -",
-                             "4.00\n  Rest paid: "}) {
+  for (auto const* phrase : {"Senior · Saver · Bicycle · ",
+                             "7.70\n  Bicycle: ", "Return discount: -", "4.00\n  Rest paid: "}) {
     EXPECT_TRUE(email_says(sale, phrase));
   }
   auto const refund = only({tickets_refunded{order_, {0}, minor_units{1'000}}});
@@ -682,9 +682,10 @@ TEST_F(letters_about_products, have_the_code_of_a_gift_card_only_in_the_body_of_
   EXPECT_TRUE(email_says(sale, kCode));
   EXPECT_FALSE(outbound::text_of(sale, "Rail").subject.contains(kCode));
   EXPECT_TRUE(sale.facts.contains(outbound::kWithTicketsFact));
-  auto const update = update_of(
-      store_.find_booking(order_).value(),
-      {{.kind = letter_kind::order_ticketed, .order = order_, .is_copy = true}}, *catalog_.current());
+  auto const update =
+      update_of(store_.find_booking(order_).value(),
+                {{.kind = letter_kind::order_ticketed, .order = order_, .is_copy = true}},
+                *catalog_.current());
   auto const copy = booking_email(update, world_.schedule, test::guest_buyers(),
                                   {"other@example.org", outbound::language::zh});
   EXPECT_TRUE(email_says(copy, "代码请在订单页面查看"));

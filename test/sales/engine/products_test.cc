@@ -143,6 +143,16 @@ TEST_F(bundle_discounts, of_a_return_stay_in_a_change_on_the_same_way) {
   EXPECT_EQ(refund(2), 1'600);
 }
 
+TEST_F(bundle_discounts, that_a_change_has_reclaimed_are_not_reclaimed_again) {
+  buy(hold_of(1, {leg(0, 0, 2), leg(2, 0, 2)}, 2));
+  auto shorter = change(1, 2, leg(2, 0, 1));
+  shorter.tickets = {2};
+  ASSERT_EQ(ask(shorter), "ok");
+  EXPECT_EQ(count(order(2).replaces.value().fee), 200);
+  EXPECT_EQ(refund(1, {3}), 1'600);
+  EXPECT_EQ(refund(1, {1}), 1'800);
+}
+
 TEST_F(bundle_discounts, are_not_paid_back_after_a_disruption) {
   buy(hold_of(1, {leg(0, 0, 2), leg(2, 0, 2)}));
   ASSERT_EQ(ask(cancel_departure{leg(2, 0, 2).departure, {}}), "ok");

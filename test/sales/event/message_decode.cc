@@ -97,7 +97,8 @@ bool take_flag(std::uint32_t value) {
 
 template <typename Domain>
 Domain take_enum(std::uint32_t value, Domain last) {
-  require(value <= std::to_underlying(last), "event: an enumerator that this release does not know");
+  require(value <= std::to_underlying(last),
+          "event: an enumerator that this release does not know");
   return static_cast<Domain>(value);
 }
 
@@ -318,7 +319,8 @@ order_reserved take(wire::OrderReserved const& in) {
                             .difference_fee = minor_units{old.difference_fee()},
                             .others = take(old.others()),
                             .rebooks = take(old.rebooks()),
-                            .keeps_places = take_flag(old.keeps_places())};
+                            .keeps_places = take_flag(old.keeps_places()),
+                            .reclaimed = minor_units{old.reclaimed()}};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
   if (in.has_promo()) {
@@ -787,9 +789,12 @@ event take(wire::CardChanged const& in) {
     case wire::CardChanged::kOrdered: {
       auto const& e = known(in.ordered());
       require(e.has_card(), "event: an order without its card");
-      return card_ordered{take(e.has_order(), e.order()), account_id{e.account()},
-                          take_currency(e.currency()), from_ms(e.expires_at_ms()),
-                          from_wire_or_first(e.channel(), sales_channel::agency), take(e.card())};
+      return card_ordered{take(e.has_order(), e.order()),
+                          account_id{e.account()},
+                          take_currency(e.currency()),
+                          from_ms(e.expires_at_ms()),
+                          from_wire_or_first(e.channel(), sales_channel::agency),
+                          take(e.card())};
     }
     case wire::CardChanged::kIssued: {
       auto const& e = known(in.issued());
@@ -797,18 +802,21 @@ event take(wire::CardChanged const& in) {
     }
     case wire::CardChanged::kRefunded: {
       auto const& e = known(in.refunded());
-      return card_refunded{take(e.has_order(), e.order()), minor_units{e.amount()},
-                           minor_units{e.fee()}, from_wire_or_first(e.cause(), refund_cause::disruption),
-                           account_id{e.staff()}, from_wire_or_first(e.reason(), waiver_reason::other),
-                           voucher_id{e.voucher()}};
+      return card_refunded{
+          take(e.has_order(), e.order()), minor_units{e.amount()},
+          minor_units{e.fee()},           from_wire_or_first(e.cause(), refund_cause::disruption),
+          account_id{e.staff()},          from_wire_or_first(e.reason(), waiver_reason::other),
+          voucher_id{e.voucher()}};
     }
     case wire::CardChanged::kClosed:
       return card_closed{take(true, in.closed())};
     case wire::CardChanged::kVoucherRedeemed: {
       auto const& e = known(in.voucher_redeemed());
       auto const payment = take(e.has_payment(), e.payment());
-      return voucher_redeemed{take(e.has_order(), e.order()), voucher_id{e.voucher()},
-                              {payment.high, payment.low}, take_currency(e.currency()),
+      return voucher_redeemed{take(e.has_order(), e.order()),
+                              voucher_id{e.voucher()},
+                              {payment.high, payment.low},
+                              take_currency(e.currency()),
                               minor_units{e.amount()}};
     }
     case wire::CardChanged::kVoucherAdjusted: {

@@ -350,6 +350,7 @@ struct put_event {
       old->set_tickets(in.replaces->tickets.data(), in.replaces->tickets.size());
       old->set_fee(count(in.replaces->fee));
       old->set_difference_fee(count(in.replaces->difference_fee));
+      old->set_reclaimed(count(in.replaces->reclaimed));
       old->set_keeps_places(in.replaces->keeps_places ? 1 : 0);
       put(old->mutable_others(), in.replaces->others);
       put(old->mutable_rebooks(), in.replaces->rebooks);

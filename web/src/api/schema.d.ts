@@ -8636,7 +8636,7 @@ export interface components {
             /** @description With `pass_id`. */
             pass_name?: components["schemas"]["ProductName"];
             /** @description Its code. Reduced tickets are looked at with a document. */
-            passenger_type: string;
+            passenger_type: components["schemas"]["PassengerType"];
             /** @description If the operator has defined the type. */
             passenger_type_name?: components["schemas"]["ProductName"];
             /**
@@ -9260,8 +9260,7 @@ export interface components {
             order_id: string;
             /** @description The pass that pays the fare. */
             pass?: components["schemas"]["TicketPass"];
-            /** @description The code of a passenger type. */
-            passenger_type: string;
+            passenger_type: components["schemas"]["PassengerType"];
             /** @description If the operator has defined the type. */
             passenger_type_name?: components["schemas"]["ProductName"];
             /** @enum {string} */
@@ -10115,8 +10114,8 @@ export interface components {
                 };
                 percent?: number;
                 rounding?: components["schemas"]["Rounding"];
-                /** @description The code of a passenger type. */
-                type: string;
+                /** @enum {string} */
+                type: "adult" | "child" | "student" | "disabled";
                 /** Format: date */
                 valid_from?: string;
                 /** Format: date */
@@ -12099,7 +12098,7 @@ export interface components {
             }[];
         };
         /** @description `adult`, `child`, `student`, `disabled`, or the code of one of the operator's own types. The settings list those on sale. */
-        PassengerType: string;
+        PassengerType: string | ("adult" | "child" | "student" | "disabled");
         PassengerTypeOffer: {
             /** @description Included. */
             age_max?: number;
@@ -18104,7 +18103,7 @@ export interface operations {
                 /** @description A station code. */
                 to: string;
                 /** @description The passenger type. Default: adult. */
-                type?: string;
+                type?: components["schemas"]["PassengerType"];
             };
             header?: never;
             path: {
