@@ -127,8 +127,8 @@ void book::apply(voucher_redeemed const& e, instant at) {
   row.has_test_voucher = row.has_test_voucher || is_test_voucher(e.voucher);
 }
 
-void book::apply(voucher_adjusted const& e, instant) {
-  till_.change_voucher(e.voucher, e.money, e.amount);
+void book::apply(voucher_adjusted const& e, instant at) {
+  till_.apply(e, at);
   if (e.amount > minor_units{}) {
     ledger_.transfer(e.money, ledger_account::goodwill, ledger_account::vouchers, e.amount);
   } else {

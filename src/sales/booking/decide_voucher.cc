@@ -49,7 +49,8 @@ result<outcome> decide(book const& b, sale const& s, issue_voucher const& asked,
   if (asked.amount <= minor_units{} || count(asked.amount) > kBalanceChangeMax) {
     return refuse(refusal_code::invalid_field, "amount");
   }
-  if (b.payments().balance(asked.voucher, money) > minor_units{}) {
+  if (b.payments().balance(asked.voucher, money) > minor_units{} ||
+      b.payments().was_issued_recently(asked.voucher)) {
     return outcome{};
   }
   return outcome{.events = {voucher_adjusted{asked.voucher, money, asked.amount, asked.staff}},

@@ -181,6 +181,11 @@ void till::save_vouchers(byte_writer& out) const {
     }
     out.put(count(balance));
   }
+  out.put(static_cast<std::uint32_t>(recent_goodwill_.size()));
+  for (auto const& [id, at] : recent_goodwill_) {
+    out.put(id);
+    put(out, at);
+  }
 }
 
 void till::load_vouchers(byte_reader& in) {
@@ -194,6 +199,10 @@ void till::load_vouchers(byte_reader& in) {
     require_intact(
         balance > minor_units{} && vouchers_.emplace(std::pair{id, money}, balance).second,
         "till: a voucher that cannot be");
+  }
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto const id = voucher_id{in.get<std::uint64_t>()};
+    recent_goodwill_[id] = get_instant(in);
   }
 }
 

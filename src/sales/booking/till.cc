@@ -283,6 +283,14 @@ void till::change_voucher(voucher_id voucher, currency money, minor_units by) {
   add_to_balance(vouchers_, std::pair{voucher, money}, by);
 }
 
+void till::apply(voucher_adjusted const& e, instant at) {
+  change_voucher(e.voucher, e.money, e.amount);
+  std::erase_if(recent_goodwill_, [&](auto const& each) { return each.second + kRemembered <= at; });
+  if (e.amount > minor_units{}) {
+    recent_goodwill_[e.voucher] = at;
+  }
+}
+
 void till::apply(voucher_redeemed const& e, instant at) {
   change_voucher(e.voucher, e.money, minor_units{} - e.amount);
   apply(payment_begun{.payment = e.payment,

@@ -53,6 +53,8 @@ class till {
   std::optional<minor_units> funding_left(order_id) const;
   minor_units balance(account_id, currency) const;
   minor_units balance(voucher_id, currency) const;
+  // Whether staff have issued it as goodwill, for as long as a payment is remembered.
+  bool was_issued_recently(voucher_id id) const { return recent_goodwill_.contains(id); }
   std::size_t size() const { return rows_.size(); }
 
   // --- the fold. CHECKs that the event fits.
@@ -69,6 +71,7 @@ class till {
   void apply(payment_restored const&);
   void change_balance(account_id, currency, minor_units by);
   void apply(voucher_redeemed const&, instant at);
+  void apply(voucher_adjusted const&, instant at);
   void change_voucher(voucher_id, currency, minor_units by);
 
   // Tickets that were worth this much are the other order's now: what paid for them, too.
@@ -94,7 +97,7 @@ class till {
   // From version 12 on.
   void load_archive_number(byte_reader& in) { archive_number_ = in.get<std::uint64_t>(); }
   // From version 13 on.
-  bool has_vouchers() const { return !vouchers_.empty(); }
+  bool has_vouchers() const { return !vouchers_.empty() || !recent_goodwill_.empty(); }
   void save_vouchers(byte_writer&) const;
   void load_vouchers(byte_reader&);
 
@@ -130,6 +133,7 @@ class till {
   keyed_rows<order_id, std::vector<part>> funding_;  // oldest first
   std::map<std::pair<account_id, currency>, minor_units> balances_;
   std::map<std::pair<voucher_id, currency>, minor_units> vouchers_;  // without those that are spent
+  std::map<voucher_id, instant> recent_goodwill_;  // so that a retry does not refill a spent one
   std::uint64_t archive_number_ = 0;
   // These follow from the rows above.
   slot_index by_order_;    // that they were begun for

@@ -12,7 +12,14 @@ function withoutUncountedResult(body) {
   return isUncounted ? { ...body, result: null, result_bytes: 0 } : body
 }
 
+// Not wrong, but outdated: two settings accept more than release 2e9c6ed9 did.
+function withRaisedLimits(body) {
+  const raised = { 'presale-days': 366, 'passengers-per-order': 64 }
+  return { ...body, settings: body.settings.map((each) => (each.name in raised ? { ...each, max: raised[each.name] } : each)) }
+}
+
 export function correctedBody({ path, body }, recorded) {
+  if (path === 'admin/catalog/settings' && body.settings) return withRaisedLimits(body)
   if (/^orders\?/.test(path)) return withAmountsDue(body, recorded)
   if (/agency\/tasks\/T\d+$/.test(path)) return withoutUncountedResult(body)
   return body

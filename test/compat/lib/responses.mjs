@@ -8,6 +8,7 @@ const varying = [
   [/^settings$/, /^\.version$/],
   [/^sessions$/, /\.used_at$/],
   [/^sales\/.*\/entry$/, /^\.ask_after_ms$/],
+  [/^admin\/catalog\/settings$/, /^\.etag$/], // a hash over all settings, of which a release may have more
   // Descriptions for people, which a release may reword.
   [/^(admin\/(jobs|roles|agency\/settings)|agency\/notices)$/, /\.text_(zh|en)$/],
   [/^departures\/.*\/seats\?/, /^\.(title|detail)$/],

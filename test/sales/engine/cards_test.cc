@@ -152,6 +152,8 @@ TEST_F(vouchers, pay_a_whole_order_and_keep_the_rest) {
   EXPECT_FALSE(order(1).is_test);
   EXPECT_EQ(balance(kGoodwill), 600);
   EXPECT_EQ(ask(void_voucher{kGoodwill, account_id{99}}), "ok");
+  restart();
+  issue(2'600);  // a late retry
   EXPECT_EQ(balance(kGoodwill), 0);
   wait(24h);  // the books close
 }

@@ -24,7 +24,7 @@ TEST(past_sales, are_read_from_the_first_order_that_can_matter) {
         store, 1,
         {departure_opened{.departure = departure, .stops = 6, .classes = {}, .route = route}});
     auto number = std::uint64_t{0};
-    for (auto const days_before : {400, 300, 200, 100, 90, 59, 30, 0}) {
+    for (auto const days_before : {900, 800, 700, 500, 400, 365, 30, 0}) {
       ++number;
       auto sale = test::record_of(
           {test::reservation(number, test::kAlice, 1), order_ticketed{test::order_number(number)}});
