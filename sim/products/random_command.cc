@@ -97,9 +97,9 @@ class command_source {
   // One live ticket, and perhaps others.
   std::vector<std::uint8_t> pick_tickets(sold_order const& o, bool of_one_leg) {
     auto live = std::vector<std::uint8_t>{};
-    for (auto i = std::uint8_t{0}; i < o.tickets.size(); ++i) {
+    for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
       if (o.tickets[i].is_live) {
-        live.push_back(i);
+        live.push_back(static_cast<std::uint8_t>(i));
       }
     }
     auto const first = pick(live, random_);

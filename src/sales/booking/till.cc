@@ -285,7 +285,8 @@ void till::change_voucher(voucher_id voucher, currency money, minor_units by) {
 
 void till::apply(voucher_adjusted const& e, instant at) {
   change_voucher(e.voucher, e.money, e.amount);
-  std::erase_if(recent_goodwill_, [&](auto const& each) { return each.second + kRemembered <= at; });
+  std::erase_if(recent_goodwill_,
+                [&](auto const& each) { return each.second + kRemembered <= at; });
   if (e.amount > minor_units{}) {
     recent_goodwill_[e.voucher] = at;
   }

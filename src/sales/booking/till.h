@@ -78,10 +78,10 @@ class till {
   void move(order_id from, order_id to, minor_units worth);
   // So much of what was paid for the order goes back, what came last first.
   struct returned {
-    minor_units to_balance{};  // is there already
+    minor_units to_balance{};   // is there already
     minor_units to_vouchers{};  // likewise
-    minor_units due{};         // as payouts
-    minor_units rest{};        // paid in the sandbox
+    minor_units due{};          // as payouts
+    minor_units rest{};         // paid in the sandbox
   };
   returned give_back(order_id, minor_units amount, instant at);
   // Nobody asks for money of this order any more.

@@ -33,7 +33,9 @@ order_funding take_funding(order_funding& from, std::int64_t amount) {
 
 void voucher_check::credit(voucher_id voucher, std::int64_t amount) {
   outstanding_ += amount;
-  if ((balances_[voucher] += amount) == 0) {
+  auto& balance = balances_[voucher];
+  balance += amount;
+  if (balance == 0) {
     balances_.erase(voucher);
   }
 }

@@ -53,7 +53,7 @@ class digesting_reader final : public io {
   sha256 hash_;
 };
 
-std::string table_digest(std::filesystem::path const& file) {
+std::string digest_of_table_file(std::filesystem::path const& file) {
   constexpr auto kTableBytesMax = std::uint64_t{1} << 30U;
   auto files = digesting_reader{};
   files.read(file, kTableBytesMax);
@@ -114,10 +114,10 @@ std::string shared_settings_of(serve_arguments const& arguments) {
     text += fmt::format("payments={}\n", payments_digest(*arguments.payments));
   }
   if (arguments.changes_table) {
-    text += fmt::format("changes-table={}\n", table_digest(*arguments.changes_table));
+    text += fmt::format("changes-table={}\n", digest_of_table_file(*arguments.changes_table));
   }
   if (arguments.sale_times) {
-    text += fmt::format("sale-times={}\n", table_digest(*arguments.sale_times));
+    text += fmt::format("sale-times={}\n", digest_of_table_file(*arguments.sale_times));
   }
   if (!arguments.archive.empty()) {
     text += fmt::format("archive={}\n", shared_archive_id(arguments.archive));

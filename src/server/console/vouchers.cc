@@ -64,7 +64,8 @@ result<order_response> redeem_any_voucher(request_context const& c,
 }
 
 result<contract::Voucher> get_any_order_voucher(request_context const& c) {
-  auto const order = TRY(load_staff_order(c, TRY(order_id_in_path(c)))).order;
+  auto const named = TRY(order_id_in_path(c));
+  auto const order = TRY(load_staff_order(c, named)).order;
   auto const id = order.vouchers.voucher;
   if (id == voucher_id{}) return refuse(refusal_code::unknown_voucher);
   if (!may_see_voucher(c, order.order)) return refuse(refusal_code::not_allowed);

@@ -20,7 +20,8 @@ namespace {
 async_result<order_response> order_own_card(request_context const& c,
                                             result<contract::NewCardOrder> const& input) {
   auto const key = TRY(idempotency_key(c.request));
-  auto request = TRY(read_card_order(c, TRY(input)));
+  auto const body = TRY(input);
+  auto request = TRY(read_card_order(c, body));
   // A guest could not sign in to reserve with it.
   if (request.holder && is_guest_caller(c.request.caller)) {
     return refuse(refusal_code::account_required);

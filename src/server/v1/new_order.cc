@@ -157,8 +157,8 @@ result<void> check_age(tariff const& prices,
   auto const* const own =
       find_category(prices, who.category.empty() ? passenger_name(who.type) : who.category);
   auto const is_child = who.type == passenger_type::child;
-  auto const born = is_child || own != nullptr ? birth_date_in(who.document, who.document_number)
-                                               : std::nullopt;
+  auto const born =
+      is_child || own != nullptr ? birth_date_in(who.document, who.document_number) : std::nullopt;
   if (!born) {
     return {};
   }

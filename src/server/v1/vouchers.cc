@@ -31,7 +31,8 @@ async_result<order_response> redeem_own_voucher(request_context const& c,
                                                 result<contract::VoucherCode> const& input) {
   auto const order = TRY(order_id_in_path(c));
   auto const key = TRY(idempotency_key(c.request));
-  auto const voucher = TRY(typed_voucher(c, guesses, TRY(input)));
+  auto const body = TRY(input);
+  auto const voucher = TRY(typed_voucher(c, guesses, body));
   auto const command = redeem_voucher{.order = order,
                                       .account = c.caller,
                                       .voucher = voucher,

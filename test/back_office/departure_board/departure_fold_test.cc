@@ -236,7 +236,7 @@ TEST_F(departure_board, counts_a_hold_once_over_several_transactions_of_one_fold
 
 TEST_F(departure_board, counts_a_borrowed_seat_once) {
   auto const id = departure_id{kMorning, kToday + 1};
-  auto const held_and_sold_after = [&](std::vector<event> events) {
+  auto const held_and_sold_after = [&](std::vector<event> const& events) {
     d.history.push_back({.at = d.clock.now(), .identity = {}, .result = {}, .events = events});
     fold();
     auto const shown = find_departure_record(db, id).value();

@@ -117,7 +117,9 @@ TEST_F(product_search, a_journey_has_the_fares_of_all_its_legs) {
 
 TEST_F(product_search, a_transfer_fare_costs_the_same_in_the_search_and_in_the_order) {
   auto flat = world_with_fares();
-  flat.prices.areas.fares = {{.leg_group = 0, .amount = minor_units{1990}}};
+  auto& fare = flat.prices.areas.fares.emplace_back();
+  fare.leg_group = 0;
+  fare.amount = minor_units{1990};
   flat.prices.areas.leg_groups = {"flat"};
   flat.prices.areas.transfers = {{.from_group = 0, .to_group = 0}};
   flat.prices.build_index();
