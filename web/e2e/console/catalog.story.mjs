@@ -163,6 +163,8 @@ export default async function ({ open, step, t, server }) {
   await step('an upload that cuts a fare to a hundredth is activated only with consent', async () => {
     await page.locator('[type=file]:enabled').setInputFiles(demoWith('G,VNP,AOH,second,55300', 'G,VNP,AOH,second,553'))
     await page.getByText(c('feed.place', { file: 'stops.csv', line: 3 })).waitFor({ state: 'detached' })
+    // The old report goes as the upload begins, and leaving the page would cancel it. The input is back when it is imported.
+    await page.locator('[type=file]:enabled').waitFor({ state: 'attached' })
     await reviewWorkingDraft(staff)
     await page.getByText(c('risks.acceptFirst')).waitFor()
     assert(await button(c('activation.now')).isDisabled())

@@ -21,8 +21,8 @@ export default async function ({ open, step, t, device, server }) {
     assert(paths.length >= 20, `only ${paths}`)
   })
 
-  // The gate must open without a network, so it loads nothing. Its own story covers its states.
-  for (const path of paths.filter((each) => each !== '/console/gate')) {
+  // The gate must open without a network, and the vouchers' page has only forms, so they load nothing. Other stories cover their states.
+  for (const path of paths.filter((each) => !['/console/gate', '/console/vouchers'].includes(each))) {
     await step(`${path} loads, fails, recovers and passes axe`, async () => {
       await followSidebar(staff, path === '/console/jobs' ? '/console/audit-log' : '/console/jobs')
       await staff.loaded()
