@@ -330,7 +330,7 @@ schemas:
         description: "Also accept trains that are added to the timetable later: between the same stations, on the same day, in the same class, and
           no dearer than the deposit."
       product: {type: string, x-max-bytes: 64, description: "A fare without a contingent. Left out: the default fare."}
-      promo_code: {type: string, maxLength: 256, x-empty: allowed, description: "As in an order. It reduces the wishes that it applies to, and is used only if the order gets seats."}
+      promo_code: {type: string, maxLength: 256, x-empty: allowed, description: "As in an order. It reduces the choices that it applies to, and is used only if the order gets seats."}
     additionalProperties: false
 
   Orders:

@@ -11622,7 +11622,7 @@ export interface components {
             passengers: components["schemas"]["NewPassenger"][];
             /** @description A fare without a contingent. Left out: the default fare. */
             product?: string;
-            /** @description As in an order. It reduces the wishes that it applies to, and is used only if the order gets seats. */
+            /** @description As in an order. It reduces the choices that it applies to, and is used only if the order gets seats. */
             promo_code?: string;
             /** @description The acceptable choices, in order of preference. */
             wishes: components["schemas"]["NewWish"][];

@@ -33,7 +33,7 @@ export default {
     kinds: { pass: '通票', gift_card: '礼品卡' },
     firstDayHint: '留空表示今天',
     account: '旅客的用户名（选填）',
-    accountHint: '填写后存入其购票账户',
+    accountHint: '填写后存入其购票账号',
     order: '下一步',
     sold: '已售出，收款 {amount}',
     valid: '有效期',
