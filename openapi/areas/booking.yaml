@@ -254,7 +254,7 @@ schemas:
       document_number:
         type: string
         description: "As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the
-          settings' `documents_required` is false: then adults and children may leave it out or empty."
+          settings' `documents_required` is false: then it may be left out or empty, unless the passenger's type has `needs_document`."
         maxLength: 64
       type: {allOf: [{$ref: PassengerType}], default: adult}
       on_lap:

@@ -830,7 +830,7 @@ schemas:
       agency_only:
         type: boolean
         description: "The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable."
-      documents_required: {type: boolean, description: "False: adults and children need only a name."}
+      documents_required: {type: boolean, description: "False: a passenger needs only a name, unless their type in `passenger_types` has `needs_document`."}
       guest_checkout: {type: boolean, description: People can buy without an account.}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       sign_in_provider:
@@ -845,7 +845,8 @@ schemas:
         type: array
         items: {$ref: ProductKind}
         description: The kinds of product in `/products` beyond the default fare. Empty for an operator with one fare.
-      vouchers: {type: boolean, description: "Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or a gift card is on sale."}
+      vouchers: {type: boolean, description: "Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or the catalog has a gift card, on sale or not."}
+      passes: {type: boolean, description: "Whether passengers may hold passes: the catalog has one, on sale or not."}
 
   Translation:
     type: object

@@ -77,19 +77,24 @@ void add_product_kinds(contract::Settings& out,
                        catalog_snapshot const& catalog,
                        service_day today) {
   auto const& all = catalog.products;
-  auto const sells = [&](product_kind kind, std::string_view channel) {
+  auto const sells = [&](product_kind kind) {
     return std::ranges::any_of(all.products, [&](product const& each) {
       return each.kind == kind && &each != &all.default_fare() &&
-             is_on_sale_today(each, today, channel);
+             is_on_sale_today(each, today, "web");
     });
   };
   auto& kinds = out.product_kinds.emplace();
   for (auto const kind :
        {product_kind::fare, product_kind::extra, product_kind::pass, product_kind::gift_card}) {
-    if (sells(kind, "web")) kinds.emplace_back(kind_name(kind));
+    if (sells(kind)) kinds.emplace_back(kind_name(kind));
   }
-  out.vouchers = catalog.limits.vouchers == sale_limits::voucher_rule::on ||
-                 sells(product_kind::gift_card, "web") || sells(product_kind::gift_card, "counter");
+  // Cards stay valid when their sale ends.
+  auto const defines = [&](product_kind kind) {
+    return std::ranges::find(all.products, kind, &product::kind) != all.products.end();
+  };
+  out.passes = defines(product_kind::pass);
+  out.vouchers =
+      catalog.limits.vouchers == sale_limits::voucher_rule::on || defines(product_kind::gift_card);
 }
 
 result<contract::Settings> get_settings(public_context const& c) {

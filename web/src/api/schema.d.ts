@@ -11439,7 +11439,7 @@ export interface components {
             text: string;
         };
         NewPassenger: {
-            /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the settings' `documents_required` is false: then adults and children may leave it out or empty. */
+            /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the settings' `documents_required` is false: then it may be left out or empty, unless the passenger's type has `needs_document`. */
             document_number?: string;
             document_type?: components["schemas"]["DocumentType"];
             /** @description Not on the waitlist. */
@@ -13070,7 +13070,7 @@ export interface components {
             demo: boolean;
             /** @description Empty unless `demo`. */
             demo_accounts: components["schemas"]["DemoAccount"][];
-            /** @description False: adults and children need only a name. */
+            /** @description False: a passenger needs only a name, unless their type in `passenger_types` has `needs_document`. */
             documents_required: boolean;
             /** @description See Journey. */
             fares_assumed: boolean;
@@ -13100,6 +13100,8 @@ export interface components {
             passenger_types?: components["schemas"]["PassengerTypeOffer"][];
             /** @description Passengers in one order. */
             passengers_max: number;
+            /** @description Whether passengers may hold passes: the catalog has one, on sale or not. */
+            passes?: boolean;
             /** @description How buyers can pay, the first one first. */
             payment_methods: components["schemas"]["PaymentMethod"][];
             place_classes: components["schemas"]["PlaceClass"][];
@@ -13123,7 +13125,7 @@ export interface components {
             today: string;
             /** @description Version of the program. */
             version: string;
-            /** @description Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or a gift card is on sale. */
+            /** @description Whether the shop should offer to pay with a voucher: the selling setting for vouchers is on, or the catalog has a gift card, on sale or not. */
             vouchers?: boolean;
             waitlist: {
                 /** @description How long before getting on a request may end. */
