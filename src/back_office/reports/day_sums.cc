@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "back_office/reports/dashboard_sums.h"
+#include "catalog/fare/products.h"
 
 namespace chepiao::reports {
 namespace {
@@ -40,10 +41,8 @@ void day_sums::add(event_time const& when,
   };
   auto general = amounts.income();
   for (auto const& line : products) {
-    if (!line.code.empty()) {
-      add_taxable(line.code, line.amount);
-      general -= line.amount;
-    }
+    add_taxable(line.code.empty() ? std::string{kStandardFare} : line.code, line.amount);
+    general -= line.amount;
   }
   add_taxable({}, general);
 }

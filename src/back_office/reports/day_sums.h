@@ -52,7 +52,7 @@ CREATE TABLE taxable_days (
   day       INTEGER NOT NULL,
   sold_on   INTEGER NOT NULL,
   method    INTEGER NOT NULL,
-  product   TEXT    NOT NULL,  -- empty: the standard fare, and fees
+  product   TEXT    NOT NULL,  -- empty: fees
   income    INTEGER NOT NULL,
   PRIMARY KEY (currency, day, sold_on, method, product)
 ) STRICT, WITHOUT ROWID;

@@ -1,5 +1,4 @@
 // The report by product and by passenger type, read from the table product_days.
-#include <algorithm>
 #include <array>
 #include <map>
 #include <string>
@@ -10,6 +9,8 @@
 #include "back_office/reports/report_fields.h"
 #include "back_office/reports/report_parts.h"
 #include "back_office/reports/sold_products.h"
+#include "catalog/fare/fare_names.h"
+#include "catalog/fare/passenger_types.h"
 #include "catalog/fare/products.h"
 #include "platform/db/values.h"
 
@@ -18,17 +19,11 @@ namespace {
 
 // In the order of sold_kind.
 constexpr auto kSoldKindNames = std::to_array<group_name>({
-    {"fare", "票价", "Fare"},
+    {"fare", "车票", "Fare"},
     {"extra", "附加服务", "Extra"},
     {"pass", "通票", "Pass"},
     {"gift_card", "礼品卡", "Gift card"},
     {"pass_ride", "凭通票乘车", "Ride with a pass"},
-});
-constexpr auto kBuiltInPassengerNames = std::to_array<group_name>({
-    {"adult", "成人", "Adult"},
-    {"child", "儿童", "Child"},
-    {"student", "学生", "Student"},
-    {"disabled", "残疾军人", "Disabled veteran"},
 });
 
 struct product_figures {
@@ -68,12 +63,11 @@ report_label recorded_label(sql::connection& db, bool is_passenger, std::string 
   if (fill(row, is_passenger, code).step()) {
     return {code, std::string{row.text(0)}, std::string{row.text(1)}};
   }
-  if (!is_passenger) {
-    auto const standard = product_book::standard_fare().name;
-    return {standard.code, standard.name_zh, standard.name_en};
-  }
-  auto const found = std::ranges::find(kBuiltInPassengerNames, code, &group_name::code);
-  return found == kBuiltInPassengerNames.end() ? report_label{code, code, code} : label_of(*found);
+  auto const type = passenger_by_name(code);
+  auto const name = !is_passenger ? product_book::standard_fare().name
+                    : type        ? built_in_name(*type)
+                                  : coded_name{code, code, code};
+  return {name.code, name.name_zh, name.name_en};
 }
 
 report_table table_by_product(report_sources const& from,

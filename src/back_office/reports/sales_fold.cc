@@ -349,7 +349,12 @@ class sales_sums final : public reporting_fold {
             int sign = 1,
             int cause = kNoGroup) {
     auto const key = key_of(order, std::to_underlying(ticket.place_class), cause);
-    book_revenue(key, ticket.products, amounts, sign);
+    products_.add(now_.day, key, ticket.products, sign);
+    auto lines = ticket.products.lines;
+    for (auto& line : lines) {
+      line.amount *= sign;
+    }
+    days_.add(now_, key, amounts, lines);
     journeys_.add_sale(ticket.journey, order.money, now_.day,
                        {amounts.tickets(), amounts.refunded_tickets, amounts.revenue()});
   }
@@ -363,25 +368,15 @@ class sales_sums final : public reporting_fold {
     auto const key = key_of(order, kNoGroup, cause);
     auto card = order.card;
     card.lines.at(0).amount = worth;
+    products_.add(now_.day, key, card, sign);
     if (card.lines.at(0).kind == sold_kind::gift_card) {
-      products_.add(now_.day, key, card, sign);
       vouchers_.add(order.money, now_.day, voucher_movement::gift_cards, sign * worth);
     } else {
-      book_revenue(key, card, amounts, sign);
+      // As on its invoice, the refund fee of a pass has the pass's rate.
+      card.lines.at(0).amount = amounts.income();
+      days_.add(now_, key, amounts, card.lines);
       journeys_.add_pass_sale(order.money, now_.day, amounts.revenue());
     }
-  }
-
-  void book_revenue(sales_key const& key,
-                    sold_products const& sold,
-                    day_amounts const& amounts,
-                    int sign) {
-    products_.add(now_.day, key, sold, sign);
-    auto lines = sold.lines;
-    for (auto& line : lines) {
-      line.amount *= sign;
-    }
-    days_.add(now_, key, amounts, lines);
   }
 
   static sales_key key_of(order_state const& order, int place_class, int cause) {
