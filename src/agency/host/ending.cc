@@ -13,6 +13,7 @@
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
 #include "identity/accounts/document.h"
+#include "identity/accounts/traveller_type.h"
 #include "platform/base/await_result.h"
 
 // The end of a transaction. A new booking is one command to the core. It is written down before
@@ -42,22 +43,22 @@ asked<void> check_contact(pnr_text const& text) {
   return {};
 }
 
-// A resident's card tells how old somebody is; for other documents that is looked at on the way.
-bool age_fits(person const& who, service_day day) {
-  auto const born = birth_date_in(*who.document, normal_number(who.document_number));
-  if (!born || who.type != passenger_type::child) {
-    return true;
-  }
-  return age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}}) <
-         (who.on_lap ? kLapAgeLimit : kChildAgeLimit);
+bool age_fits(turn const& t, draft const& work, person const& who) {
+  auto const holder = traveller{.name = {},
+                                .document = *who.document,
+                                .document_number = normal_number(who.document_number),
+                                .type = who.type};
+  return std::ranges::all_of(work.legs, [&](auto const& leg) {
+    auto const day = t.with.schedule.today(leg.way.departs);
+    return check_traveller_age(*t.with.version, holder, who.on_lap, day).has_value();
+  });
 }
 
 asked<void> check_documents(turn const& t, draft const& work) {
-  auto const day = t.with.schedule.today(work.legs.back().way.departs);
   for (auto i = std::size_t{0}; i < work.text.people.size(); ++i) {
     auto const& who = work.text.people[i];
     if (!who.document) return no(why_not::no_foid, fmt::format("P{}", i + 1));
-    if (!age_fits(who, day)) return no(refusal{refusal_code::age_does_not_fit});
+    if (!age_fits(t, work, who)) return no(refusal{refusal_code::age_does_not_fit});
   }
   return {};
 }

@@ -140,7 +140,7 @@ constexpr auto kCoreLines = std::to_array<core_line>({
      "YOU HAVE CANCELLED TOO OFTEN TODAY; PLEASE COME BACK TOMORROW"},
     {refusal_code::child_alone,
      "A CHILD TRAVELS WITH AN ADULT: SAME DEPARTURE AND CLASS, AND NOT FARTHER THAN THE ADULT"},
-    {refusal_code::age_does_not_fit, "TOO OLD FOR THIS KIND OF TICKET ON THE DAY OF TRAVEL"},
+    {refusal_code::age_does_not_fit, "AGE DOES NOT FIT THIS KIND OF TICKET ON THE DAY OF TRAVEL"},
     {refusal_code::student_trips_used_up, "THE REDUCED JOURNEYS OF THIS ACADEMIC YEAR ARE USED UP"},
     {refusal_code::unknown_ticket, "THE ORDER HAS NO SUCH TICKET"},
     {refusal_code::not_payable, "THIS ORDER CANNOT BE PAID NOW"},

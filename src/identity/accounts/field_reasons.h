@@ -45,8 +45,8 @@ inline constexpr auto document_type_unknown = invalid(
     "The document type must be resident_id, passport, hk_macau_permit, taiwan_permit or "
     "foreigner_residence");
 inline constexpr auto passenger_type_unknown =
-    invalid("旅客类型应为 adult、child、student 或 disabled",
-            "The passenger type must be adult, child, student or disabled");
+    invalid("没有此票种，请从运营方提供的票种中选择",
+            "This passenger type is not offered. Choose one of the operator's types");
 inline constexpr auto document_number_missing =
     invalid("请填写证件号码", "Enter the document number");
 inline constexpr auto resident_id_shape =

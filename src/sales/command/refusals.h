@@ -67,7 +67,7 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
      "A child must travel with an adult, on the same train and in the same class, for the whole "
      "journey"},
     {"age_does_not_fit", 422, "乘车当日年龄不符合该票种",
-     "This passenger will be too old for this ticket type on the day of travel. Choose another "
+     "This passenger's age on the day of travel does not fit this ticket type. Choose another "
      "type"},
     {"student_trips_used_up", 409, "本学年学生优惠次数已用完",
      "This student has used all their discounted journeys for the academic year. Book an adult "

@@ -16,6 +16,7 @@
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/traveller_ids.h"
+#include "identity/accounts/traveller_type.h"
 #include "platform/render/write_table.h"
 #include "platform/text/typed_text.h"
 #include "server/common/order_text.h"
@@ -216,7 +217,7 @@ result<contract::CustomerDetail> get_customer(request_context const& c) {
         {.name = shown.name,
          .document_type = contract::only_if(has_document, text_of(who.document)),
          .document_number = shown.masked_number,
-         .type = who.category.empty() ? text_of(who.type) : std::string_view{who.category}});
+         .type = type_code_of(who)});
   }
   return out;
 }

@@ -64,7 +64,7 @@ result<card_request> read_card_order(request_context const& c, contract::NewCard
   if (body.holder) {
     out.holder = TRY(read_traveller(c.accounts, c.catalog, *body.holder, "holder"));
     auto const day = body.first_day.value_or(c.schedule.today(c.time.now()));
-    if (auto const fits = check_ages(c.catalog.prices(), {*out.holder}, day); !fits) {
+    if (auto const fits = check_ages(c.catalog, {*out.holder}, day); !fits) {
       return refuse(fits.error().code, "holder.type");
     }
   }

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <span>
 #include <utility>
 
-#include "catalog/fare/fare_names.h"
-#include "catalog/fare/passenger_types.h"
-#include "identity/accounts/document.h"
+#include "catalog/timetable/boarding_day.h"
+#include "identity/accounts/traveller_type.h"
 #include "platform/base/rng.h"
 #include "platform/text/json_text.h"
 #include "sales/command/product_refusals.h"
@@ -135,55 +133,31 @@ result<passenger_choices> read_choices(json::value const& value,
   return out;
 }
 
-// The day on which the last of the journeys begins.
-std::chrono::sys_days last_day(timetable const& schedule, std::vector<leg_request> const& legs) {
-  constexpr auto kSecondsPerDay = 86'400;
-  auto last = std::int32_t{0};
-  for (auto const& leg : legs) {
-    auto const& run = *schedule.find(leg.departure.service);
-    auto const& at = run.calls[std::to_underlying(leg.from)];
-    auto const departs_s = at.departs_s != kNoTime ? at.departs_s : at.arrives_s;
-    last = std::max(last, leg.departure.day.days + departs_s / kSecondsPerDay);
-  }
-  return std::chrono::sys_days{std::chrono::days{last}};
+service_day day_of_leg(timetable const& schedule, leg_request const& leg) {
+  return boarding_day(*schedule.find(leg.departure.service), leg.departure, leg.from);
 }
 
-// Whoever has another document than a resident's card shows the age on the way.
-result<void> check_age(tariff const& prices,
+result<void> check_age(catalog_snapshot const& catalog,
                        traveller const& who,
                        bool on_lap,
-                       std::chrono::sys_days day,
+                       service_day day,
                        std::string const& path) {
-  auto const* const own =
-      find_category(prices, who.category.empty() ? passenger_name(who.type) : who.category);
-  auto const is_child = who.type == passenger_type::child;
-  auto const born =
-      is_child || own != nullptr ? birth_date_in(who.document, who.document_number) : std::nullopt;
-  if (!born) {
-    return {};
-  }
-  auto const age = age_on(*born, day);
-  auto const usual_max = is_child ? kChildAgeLimit - 1 : age;
-  if (age > (own != nullptr ? own->age_max.value_or(usual_max) : usual_max) ||
-      (own != nullptr && age < own->age_min.value_or(age))) {
-    return refuse(refusal_code::age_does_not_fit, path + ".type");
-  }
-  if (is_child && on_lap && age >= kLapAgeLimit) {
-    return refuse(refusal_code::age_does_not_fit, path + ".on_lap");
-  }
+  auto const fits = check_traveller_age(catalog, who, on_lap, day);
+  if (!fits) return refuse(fits.error().code, path + '.' + fits.error().field);
   return {};
 }
 
 result<void> read_passengers(request_context const& c,
                              new_order& order,
                              std::span<json::value const> list) {
-  auto const day = last_day(c.schedule, order.legs);
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
     order.travellers.push_back(TRY(read_traveller(c.accounts, c.catalog, list[i], path)));
     order.choices.push_back(TRY(read_choices(list[i], path, order.legs.size())));
-    TRY(check_age(c.catalog.prices(), order.travellers.back(), order.choices.back().on_lap, day,
-                  path));
+    for (auto const& leg : order.legs) {
+      TRY(check_age(c.catalog, order.travellers.back(), order.choices.back().on_lap,
+                    day_of_leg(c.schedule, leg), path));
+    }
   }
   return {};
 }
@@ -362,12 +336,11 @@ result<new_order> read_watching_travellers(request_context const& c,
   return all;
 }
 
-result<void> check_ages(tariff const& prices,
+result<void> check_ages(catalog_snapshot const& catalog,
                         std::vector<traveller> const& travellers,
                         service_day day) {
   for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
-    TRY(check_age(prices, travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},
-                  path_in("passengers", i)));
+    TRY(check_age(catalog, travellers[i], false, day, path_in("passengers", i)));
   }
   return {};
 }

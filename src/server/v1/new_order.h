@@ -72,7 +72,7 @@ result<new_order> read_watching_travellers(request_context const&,
                                            std::vector<boost::json::value> const&);
 
 // Whether their ages fit their types on that day. Refusal: age_does_not_fit.
-result<void> check_ages(tariff const&, std::vector<traveller> const&, service_day);
+result<void> check_ages(catalog_snapshot const&, std::vector<traveller> const&, service_day);
 
 // Stores the travellers for the caller's account, which gives them their ids.
 async_result<std::vector<passenger_ref>> store_travellers(request_context const&,

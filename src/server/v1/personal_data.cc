@@ -10,6 +10,7 @@
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/personal_text.h"
+#include "identity/accounts/traveller_type.h"
 #include "retail/documents/invoice_ubl.h"
 #include "retail/watch/watchman.h"
 #include "server/endpoint/endpoint_table.h"
@@ -31,7 +32,7 @@ Json unmasked_traveller_json(traveller const& who) {
   out.name = who.name;
   if (who.document != document_type::none) out.document_type = api::text_of(who.document);
   out.document_number = who.document_number;
-  out.type = who.category.empty() ? api::text_of(who.type) : std::string_view{who.category};
+  out.type = type_code_of(who);
   return out;
 }
 

@@ -11,6 +11,7 @@
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/personal_text.h"
 #include "identity/accounts/traveller_ids.h"
+#include "identity/accounts/traveller_type.h"
 #include "server/common/json_body.h"
 #include "server/common/order_text.h"
 
@@ -83,8 +84,7 @@ result<traveller> read_traveller(identity const& accounts,
       return refuse_field(field_reason::passenger_type_unknown, fields.path_of("type"));
     }
   }
-  if (who.document == document_type::none &&
-      needs_document(catalog, who.category.empty() ? passenger_name(who.type) : who.category)) {
+  if (who.document == document_type::none && needs_document(catalog, type_code_of(who))) {
     return refuse(refusal_code::document_required, fields.path_of("document_number"));
   }
   who = normal_form(std::move(who));

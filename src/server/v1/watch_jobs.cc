@@ -160,7 +160,9 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
   auto const& travellers = people.travellers;
   if (!criteria.only_tell) {
     // The job orders without the dates of birth, so the ticket type must be right on every day.
-    TRY(check_ages(c.catalog.prices(), travellers, std::ranges::max(criteria.boarding_days())));
+    for (auto const day : criteria.boarding_days()) {
+      TRY(check_ages(c.catalog, travellers, day));
+    }
   }
   auto const fewest = body.fewest.value_or(0);
   if (fewest > std::ssize(travellers)) return refuse(refusal_code::invalid_field, "fewest");

@@ -25,8 +25,37 @@ TEST(one_fare, is_listed_as_standard_and_no_kinds_are_announced) {
   auto const settings = client.get("/api/v1/settings");
   EXPECT_EQ(text_at(settings, "/product_kinds"), "[]");
   EXPECT_EQ(text_at(settings, "/vouchers"), "false");
+  EXPECT_EQ(text_at(settings, "/passes"), "false");
   EXPECT_EQ(text_at(settings, "/passenger_types/2/needs_document"), "true");
   EXPECT_EQ(text_at(settings, "/passenger_types/3/code"), "disabled");
+}
+
+TEST(cards_off_sale, are_still_taken) {
+  auto network = shop_world();
+  network.products = product_book::parse(R"(product = [
+  { code = "week", kind = "pass", amount = 7000, valid_days = 7, on_sale = false },
+  { code = "gift", kind = "gift_card", amount = 1000, on_sale = false },
+])",
+                                         "products.toml");
+  auto world = shop{shop::generous(), std::move(network)};
+  auto const settings = world.connect().get("/api/v1/settings");
+  EXPECT_EQ(text_at(settings, "/product_kinds"), "[]");
+  EXPECT_EQ(text_at(settings, "/passes"), "true");
+  EXPECT_EQ(text_at(settings, "/vouchers"), "true");
+}
+
+TEST_F(product_search, a_watch_job_takes_a_senior_who_is_old_enough_on_each_day) {
+  auto const watch = [&](std::string_view dates, int status) {
+    return post(
+        "/watch-jobs",
+        fmt::format(R"({{"dates":[{}],"ways":[{{"from":"Aton","to":"Cton"}}],)"
+                    R"("classes":["second"],"passengers":[{{"name":"王芳","type":"senior",)"
+                    R"("document_type":"resident_id","document_number":"110105196111230029"}}]}})",
+                    dates),
+        status);
+  };
+  EXPECT_EQ(text_at(watch(R"("2026-11-22","2026-11-23")", 422), "/code"), "age_does_not_fit");
+  watch(R"("2026-11-23")", 201);
 }
 
 TEST_F(product_search, settings_have_the_types_and_kinds) {

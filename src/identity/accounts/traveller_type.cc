@@ -1,0 +1,38 @@
+#include "identity/accounts/traveller_type.h"
+
+#include <chrono>
+
+#include "catalog/fare/passenger_types.h"
+#include "identity/accounts/document.h"
+#include "sales/booking/passenger_rules.h"
+#include "sales/command/refusals.h"
+#include "sales/live_catalog/live_catalog.h"
+
+namespace chepiao {
+
+std::string_view type_code_of(traveller const& who) {
+  return type_code(who.type, who.category);
+}
+
+result<void> check_traveller_age(catalog_snapshot const& catalog,
+                                 traveller const& who,
+                                 bool on_lap,
+                                 service_day day) {
+  auto const type = type_code_of(who);
+  auto const is_child = who.type == passenger_type::child;
+  if (!is_child && find_category(catalog.prices(), type) == nullptr) return {};
+  auto const born = birth_date_in(who.document, who.document_number);
+  if (!born) return {};
+  auto const age = age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}});
+  // An infant may be younger than the child fare begins.
+  if (is_child && on_lap && age < catalog.limits.lap_age_limit) return {};
+  if (!is_age_of_type(catalog.prices(), catalog.limits, type, age)) {
+    return refuse(refusal_code::age_does_not_fit, "type");
+  }
+  if (is_child && on_lap) {
+    return refuse(refusal_code::age_does_not_fit, "on_lap");
+  }
+  return {};
+}
+
+}  // namespace chepiao
