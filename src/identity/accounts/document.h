@@ -27,10 +27,6 @@ std::optional<std::chrono::year_month_day> birth_date_in(document_type, std::str
 // where there is none.
 int age_on(std::chrono::year_month_day born, std::chrono::sys_days day);
 
-// Child tickets, and travel on a lap, are for those under these ages.
-inline constexpr auto kChildAgeLimit = 14;
-inline constexpr auto kLapAgeLimit = 6;
-
 // The number with all but its ends starred out: "1101***********02X", "E1*****78".
 std::string masked(std::string_view normal);
 

@@ -57,7 +57,7 @@ struct journey_pricer {
     for (auto const& leg : std::span{made.legs}.subspan(1)) {
       keep_common(made.classes, leg.classes, &class_offer::place_class, add_leg_to_class);
     }
-    if (made.legs.size() > 1 && !prices().areas.transfers.empty()) {
+    if (made.legs.size() > 1 && prices().areas.has_transfer_fares()) {
       apply_transfer_fares(made, cheapest_classes);
     }
     return made;

@@ -9,7 +9,6 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
 #include "contract/search.h"
-#include "identity/accounts/document.h"
 #include "platform/base/currency_digits.h"
 #include "retail/payment/payment_counter.h"
 #include "server/common/fare_offers.h"
@@ -54,7 +53,8 @@ contract::PassengerTypeOffer passenger_type_json(catalog_snapshot const& catalog
           .name_en = type.name.name_en,
           .percent = type.percent,
           .age_min = type.age_min,
-          .age_max = is_child ? type.age_max.value_or(kChildAgeLimit - 1) : type.age_max,
+          .age_max =
+              is_child ? type.age_max.value_or(catalog.limits.child_age_limit - 1) : type.age_max,
           .proof = contract::unless_empty(type.proof_zh),
           .proof_en = contract::unless_empty(type.proof_en),
           .needs_companion = type.needs_companion.value_or(is_child && is_accompanied),
@@ -68,7 +68,7 @@ void add_passenger_types(contract::Settings& out, catalog_snapshot const& catalo
     auto const& type = types.emplace_back(passenger_type_json(catalog, each));
     if (each.name.code == "child") {
       out.children_need_adult = type.needs_companion;
-      out.child_age_limit = each.age_max.value_or(kChildAgeLimit - 1) + 1;
+      out.child_age_limit = each.age_max.value_or(catalog.limits.child_age_limit - 1) + 1;
     }
   }
 }
@@ -117,8 +117,8 @@ result<contract::Settings> get_settings(public_context const& c) {
       .cancellations_per_day = limits.cancellations_per_day_max,
       .passengers_max = limits.passengers_per_order_max,
       .legs_max = limits.legs_per_order_max,
-      .child_age_limit = kChildAgeLimit,
-      .lap_age_limit = kLapAgeLimit,
+      .child_age_limit = limits.child_age_limit,
+      .lap_age_limit = limits.lap_age_limit,
       .children_need_adult = limits.children == sale_limits::child_rule::accompanied,
       .waitlist = waitlist_settings_json(limits.waitlist),
       .payment_methods = contract::list_of(c.offered_payments.methods(c.schedule.money),

@@ -24,7 +24,7 @@ namespace json = boost::json;
 
 constexpr std::size_t kShortBytesMax = 64;
 constexpr std::size_t kPlaceBytesMax = 256;
-constexpr std::size_t kPassengersReadMax = 64;  // beyond: not even counted as too many
+constexpr std::size_t kPassengersReadMax = 64;
 constexpr std::size_t kPassengerTextSize = 36;
 
 template <typename Enum>
@@ -225,7 +225,7 @@ result<new_order> read_new_order(request_context const& c, json_fields const& fi
   auto const& limits = c.catalog.limits;
   auto const* legs =
       TRY(fields.list("legs", 1, static_cast<std::size_t>(limits.legs_per_order_max)));
-  auto const* passengers = TRY(fields.list("passengers", 1, kPassengersReadMax));
+  auto const* passengers = TRY(fields.list("passengers", 1, kBodyBytesMax));
   if (passengers->size() > static_cast<std::size_t>(limits.passengers_per_order_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
