@@ -13,6 +13,7 @@
 #include "catalog/bundle/presets.h"
 #include "catalog/bundle/side_files.h"
 #include "catalog/bundle_import/kept_fares.h"
+#include "catalog/bundle_import/product_references.h"
 #include "catalog/bundle_import/side_text.h"
 #include "catalog/bundle_import/station_map_file.h"
 #include "catalog/bundle_import/unpacked_archive.h"
@@ -174,6 +175,9 @@ class bundle_importer {
     if (prices.categories.empty()) {
       prices.categories = preset.categories;
     }
+    if (keeps_setup_) {
+      keep_product_areas(prices, *base_);
+    }
     auto rules = own_rules   ? *std::move(own_rules)
                  : is_first_ ? rulebook::parse(preset.rules, "the built-in rules")
                              : *base_->rules;
@@ -202,6 +206,7 @@ class bundle_importer {
     if (base_ != nullptr) {
       check_station_codes(*base_, bundle);
     }
+    check_product_references(bundle, base_, feed.defined_classes, today_, feed.report);
     drop_notes_about_used_files(feed.report);
     return {std::move(bundle), std::move(feed.report)};
   }

@@ -121,6 +121,8 @@ tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, 
   } else if (!old.areas.fares.empty()) {
     kept.emplace_back("fares between areas");
     follow_routes(out.areas, *in_force.schedule, feed);
+  } else if (!own.areas.areas.empty()) {
+    out.areas.areas = std::move(own.areas.areas);  // products use them too
   }
   if (supplied.has_rules) {
     out.rounding_step = own.rounding_step;

@@ -224,8 +224,9 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
     if (has_other_prices) {
       return t;
     }
-    if (!t.passengers.empty() || !t.rules.empty() || !t.multipliers.empty()) {
-      report.note({t.passengers.empty() ? "fares.toml" : "passengers.csv", 0, "no_price",
+    auto const has_types = !t.passengers.empty() || !t.categories.empty();
+    if (has_types || !t.rules.empty() || !t.multipliers.empty()) {
+      report.note({has_types ? "passengers.csv" : "fares.toml", 0, "no_price",
                    "discounts and multipliers are not applied, since no table has a price"});
     }
     return std::nullopt;

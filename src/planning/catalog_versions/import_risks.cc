@@ -14,6 +14,7 @@
 #include "catalog/timetable/great_circle.h"
 #include "catalog/timetable/position.h"
 #include "planning/catalog_versions/bundle_files.h"
+#include "planning/catalog_versions/product_difference.h"
 #include "platform/text/amount_text.h"
 #include "sales/event/itinerary.h"
 
@@ -74,6 +75,7 @@ class catalog_comparer {
 
   import_risk fares() const {
     auto out = import_risk{.kind = risk_kind::fares};
+    add_unconverted_products(out);
     auto const& prices = *in_force_.prices;
     if (prices.assumed || !has_prices(prices)) {
       return out;
@@ -168,6 +170,19 @@ class catalog_comparer {
   }
 
  private:
+  void add_unconverted_products(import_risk& out) const {
+    for (auto const& each : unconverted_products(in_force_, next_)) {
+      auto const in = [&](currency money) {
+        return fmt::format("{} {}", amount_text(each.amount, money), money.text());
+      };
+      add_change(out,
+                 fmt::format("{} would cost {} instead of {}: amounts are not converted",
+                             each.name.name_en, in(after_.money), in(before_.money)),
+                 fmt::format("{}的金额不会换算，将从 {} 变为 {}", each.name.name_zh,
+                             in(before_.money), in(after_.money)));
+    }
+  }
+
   bool is_priced_alike(lasting_service const& each) const {
     auto const place = [](call const& c) { return std::pair{c.at, c.distance_m}; };
     return each.was.kind == each.is.kind && each.was.route == each.is.route &&

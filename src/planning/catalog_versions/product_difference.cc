@@ -96,11 +96,13 @@ std::ptrdiff_t shared_rank(product const& which,
 field_list product_fields(product const& a,
                           product_book const& from,
                           product const& b,
-                          product_book const& to) {
+                          product_book const& to,
+                          bool is_same_currency) {
   auto const& x = a.conditions;
   auto const& y = b.conditions;
   return differing(
       {{"price", a.percent == b.percent && a.amount == b.amount},
+       {"currency", is_same_currency || b.amount == minor_units{}},
        {"name", a.name == b.name},
        {"description",
         a.description_zh == b.description_zh && a.description_en == b.description_en},
@@ -142,8 +144,22 @@ changed_items product_difference(catalog_bundle const& from, catalog_bundle cons
   auto const before = compared_products(from);
   auto const after = compared_products(to);
   return compare_named(
-      before.products, after.products, product_figures,
-      [&](product const& a, product const& b) { return product_fields(a, before, b, after); });
+      before.products, after.products, product_figures, [&](product const& a, product const& b) {
+        return product_fields(a, before, b, after, from.schedule->money == to.schedule->money);
+      });
+}
+
+std::vector<product> unconverted_products(catalog_bundle const& from, catalog_bundle const& to) {
+  if (from.schedule->money == to.schedule->money) {
+    return {};
+  }
+  auto const before = compared_products(from);
+  auto out = compared_products(to).products;
+  std::erase_if(out, [&](product const& each) {
+    auto const* const old = before.find(each.name.code, each.kind);
+    return old == nullptr || old->amount != each.amount || each.amount == minor_units{};
+  });
+  return out;
 }
 
 changed_items discount_difference(catalog_bundle const& from, catalog_bundle const& to) {
