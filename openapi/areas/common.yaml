@@ -459,6 +459,7 @@ schemas:
             unknown_voucher,
             voucher_not_applicable,
             gift_card_used,
+            too_many_tickets,
             storage_failed,
             limit_reached,
             branch_funds_short,

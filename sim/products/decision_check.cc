@@ -84,7 +84,11 @@ class calculator {
       auto const keeps_fare = asked.leg.product.empty() && can_keep_fare(had, asked.leg, old);
       auto t = ticket(who, asked.leg, keeps_fare ? had.offer->product.code : asked.leg.product);
       if (!t) return std::nullopt;
-      for (auto const& unit : had.offer->extras) {
+      for (auto unit : had.offer->extras) {
+        if (auto const* const extra = list_.find(unit.name.code);
+            extra != nullptr && extra->percent > 0 && t->public_price > had.public_price) {
+          unit.price = std::max(unit.price, priced_unit(unit.name.code, *t).price);
+        }
         if (unit.name.code != kSeatFee) {
           add_unit(*t, unit);
         }

@@ -80,7 +80,12 @@ change_fees fees_of_extras(sold_ticket const& old, held_ticket const& fresh) {
 void check_extras_follow(held_ticket const& old, held_ticket const& fresh, bool keeps_places) {
   demand(old.document == fresh.document, "a change gives a ticket to somebody else");
   if (!keeps_places) {
-    demand(std::ranges::is_permutation(without_seat_fee(old), without_seat_fee(fresh)),
+    // decision_check.cc has the exact price on a dearer ride.
+    auto const follows = [&](sold_extra const& was, sold_extra const& is) {
+      return was == is ||
+             (was.name == is.name && is.price > was.price && fresh.public_price > old.public_price);
+    };
+    demand(std::ranges::equal(without_seat_fee(old), without_seat_fee(fresh), follows),
            "a changed ticket has other extras, or has them at other prices");
     return;
   }

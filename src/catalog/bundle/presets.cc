@@ -34,10 +34,12 @@ tiers = [{ percent = 0 }]
 
 // Installations keep following these, so a changed value changes what they sell.
 constexpr auto kNeutralSettings = std::string_view{R"toml(presale-days = 180
-passengers-per-order = 20
+passengers-per-order = 64
 identity-documents = "optional"
 documents = "any"
 children = "alone"
+child-age-limit = 16
+lap-age-limit = 4
 student-trips-per-year = 0
 unpaid-orders-per-account = 10
 cancellations-per-day = 0

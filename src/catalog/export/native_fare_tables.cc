@@ -54,11 +54,12 @@ class fare_table_writer {
     write_pairs();
     write_bands();
     write_rates();
+    write_areas();
     if (!prices_.areas.fares.empty()) {
-      write_areas();
       write_conditions();
       write_area_fares();
       write_transfer_fares();
+      write_joins();
     }
     write_passengers();
   }
@@ -231,6 +232,22 @@ class fare_table_writer {
                  std::to_string(count(fare.amount)), kTransferClockNames[position(fare.measured)],
                  kTransferSumNames[position(fare.costs)], cell_unless(fare.count_max, -1),
                  cell_unless(fare.duration_max_s, -1)});
+    }
+    table.write_if_filled(files_);
+  }
+
+  void write_joins() {
+    auto table = csv_table{"fare_joins.csv", {"network", "from", "to"}};
+    for (auto const& [network, stations] : prices_.areas.joins) {
+      if (!stations) {
+        table.add({network_cell(network), "", ""});
+        continue;
+      }
+      auto const& from = station_at(stations->first);
+      auto const& to = station_at(stations->second);
+      if (!from.is_deleted && !to.is_deleted) {
+        table.add({network_cell(network), guarded_cell(from.code), guarded_cell(to.code)});
+      }
     }
     table.write_if_filled(files_);
   }

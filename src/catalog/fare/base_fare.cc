@@ -124,35 +124,29 @@ class end_areas {
   bool unlisted_;
 };
 
-bool fits_network(tariff const& prices, std::int32_t network, service const& run) {
-  // Catalogues of release 0.1.0 store no route ids, and their networks list route names.
-  auto const& route = run.route.empty() ? run.kind : run.route;
-  auto const has = [&](std::vector<std::string> const& routes) {
-    return std::ranges::binary_search(routes, route);
-  };
-  auto const& networks = prices.areas.networks;
-  if (network == kUnlistedArea) return std::ranges::none_of(networks, has);
-  return network == kAnyArea || has(networks[static_cast<std::size_t>(network)]);
-}
-
 // The journey stops in each of the fare's areas and in no other. Stations without an area do not
 // count.
 bool fits_areas_visited(tariff const& prices, area_fare const& fare, fare_journey const& j) {
   if (fare.through.empty()) return true;
   auto visited = std::vector<bool>(fare.through.size());
-  for (auto i = std::to_underlying(j.from); i <= std::to_underlying(j.to); ++i) {
-    auto const areas = std::ranges::equal_range(prices.station_areas, j.run.calls[i].at, {},
-                                                &std::pair<station_id, std::int32_t>::first);
-    auto covered = areas.empty();
-    for (auto const& entry : areas) {
-      if (auto const at = std::ranges::find(fare.through, entry.second); at != fare.through.end()) {
-        visited[static_cast<std::size_t>(at - fare.through.begin())] = true;
-        covered = true;
+  auto const visit = [&](auto const& leg) {
+    for (auto i = std::to_underlying(leg.from); i <= std::to_underlying(leg.to); ++i) {
+      auto const areas = std::ranges::equal_range(prices.station_areas, leg.run.calls[i].at, {},
+                                                  &std::pair<station_id, std::int32_t>::first);
+      auto covered = areas.empty();
+      for (auto const& entry : areas) {
+        if (auto const at = std::ranges::find(fare.through, entry.second);
+            at != fare.through.end()) {
+          visited[static_cast<std::size_t>(at - fare.through.begin())] = true;
+          covered = true;
+        }
       }
+      if (!covered) return false;
     }
-    if (!covered) return false;
-  }
-  return std::find(visited.begin(), visited.end(), false) == visited.end();
+    return true;
+  };
+  return (j.legs.empty() ? visit(j) : std::ranges::all_of(j.legs, visit)) &&
+         std::find(visited.begin(), visited.end(), false) == visited.end();
 }
 
 // GTFS compares timeframes with the date and the clock at the station.
@@ -175,12 +169,39 @@ bool fits_times(tariff const& prices, area_fare const& f, fare_journey const& j)
   if (!f.departs && !f.arrives) return true;
   if (!j.day) return false;
   return (!f.departs || fits_time(prices, *f.departs, j.schedule, j.origin(),
-                                  j.schedule.departs_at(j.run, *j.day, j.from))) &&
+                                  j.legs.empty() ? j.schedule.departs_at(j.run, *j.day, j.from)
+                                                 : j.legs.front().departs(j.schedule))) &&
          (!f.arrives || fits_time(prices, *f.arrives, j.schedule, j.destination(),
-                                  j.schedule.arrives_at(j.run, *j.day, j.to)));
+                                  j.legs.empty() ? j.schedule.arrives_at(j.run, *j.day, j.to)
+                                                 : j.legs.back().arrives(j.schedule)));
+}
+
+// Calls `visit` with each area fare for the journey's places, routes and times.
+template <typename Visit>
+void visit_area_fares(tariff const& prices, fare_journey const& j, Visit visit) {
+  auto const from = end_areas{prices, j.origin(), prices.listed_from};
+  auto const to = end_areas{prices, j.destination(), prices.listed_to};
+  for (auto const& f : prices.areas.fares) {
+    if (from.fit(f.from) && to.fit(f.to) && fits_network(prices, f.network, j.run) &&
+        (j.leg_groups.empty() || std::ranges::binary_search(j.leg_groups, f.leg_group)) &&
+        fits_areas_visited(prices, f, j) && fits_times(prices, f, j)) {
+      visit(f);
+    }
+  }
 }
 
 }  // namespace
+
+bool fits_network(tariff const& prices, std::int32_t network, service const& run) {
+  // Catalogues of release 0.1.0 store no route ids, and their networks list route names.
+  auto const& route = run.route.empty() ? run.kind : run.route;
+  auto const has = [&](std::vector<std::string> const& routes) {
+    return std::ranges::binary_search(routes, route);
+  };
+  auto const& networks = prices.areas.networks;
+  if (network == kUnlistedArea) return std::ranges::none_of(networks, has);
+  return network == kAnyArea || has(networks[static_cast<std::size_t>(network)]);
+}
 
 std::optional<std::int64_t> fare_journey::metres() const {
   auto const begin = run.calls[std::to_underlying(from)].distance_m;
@@ -194,20 +215,14 @@ std::optional<std::int64_t> fare_journey::metres() const {
 area_fare const* area_fare_for(tariff const& prices,
                                fare_journey const& j,
                                passenger_type passenger) {
-  auto const& fares = prices.areas.fares;
-  if (fares.empty()) {
+  if (prices.areas.fares.empty()) {
     return nullptr;
   }
-  auto const from = end_areas{prices, j.origin(), prices.listed_from};
-  auto const to = end_areas{prices, j.destination(), prices.listed_to};
   auto const* best = static_cast<area_fare const*>(nullptr);
-  for (auto const& f : fares) {
-    auto const fits = from.fit(f.from) && to.fit(f.to) && fits_network(prices, f.network, j.run) &&
-                      f.place_class.value_or(j.place_class) == j.place_class &&
-                      f.passenger.value_or(passenger) == passenger &&
-                      fits_areas_visited(prices, f, j) && fits_times(prices, f, j);
-    if (!fits) {
-      continue;
+  visit_area_fares(prices, j, [&](area_fare const& f) {
+    if (f.place_class.value_or(j.place_class) != j.place_class ||
+        f.passenger.value_or(passenger) != passenger) {
+      return;
     }
     // A fare made for this kind of passenger goes before one for anybody.
     auto const rank = [](area_fare const& a) {
@@ -216,8 +231,19 @@ area_fare const* area_fare_for(tariff const& prices,
     if (best == nullptr || rank(f) < rank(*best)) {
       best = &f;
     }
-  }
+  });
   return best;
+}
+
+std::vector<std::int32_t> leg_groups_for(tariff const& prices, fare_journey const& j) {
+  auto out = std::vector<std::int32_t>{};
+  visit_area_fares(prices, j, [&](area_fare const& f) {
+    if (f.leg_group >= 0) {
+      out.push_back(f.leg_group);
+    }
+  });
+  std::ranges::sort(out);
+  return out;
 }
 
 std::optional<fare_parts> base_fare(tariff const& prices, fare_journey const& j) {

@@ -23,8 +23,8 @@ inline constexpr auto kFarePartNames =
 inline constexpr auto kTransferClockNames =
     std::to_array<std::string_view>({"departure_to_arrival", "departure_to_departure",
                                      "arrival_to_departure", "arrival_to_arrival"});
-inline constexpr auto kTransferSumNames =
-    std::to_array<std::string_view>({"first_and_transfer", "both_and_transfer", "transfer_only"});
+inline constexpr auto kTransferSumNames = std::to_array<std::string_view>(
+    {"first_and_transfer", "both_and_transfer", "transfer_only", "through"});
 
 std::optional<passenger_type> passenger_by_name(std::string_view);  // "adult", "child" ...
 std::optional<seat_position> berth_by_name(std::string_view);       // "lower", "middle", "upper"

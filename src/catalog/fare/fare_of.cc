@@ -1,7 +1,5 @@
 #include "catalog/fare/fare_of.h"
 
-#include <algorithm>
-
 #include "catalog/fare/base_fare.h"
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_fare.h"
@@ -42,7 +40,8 @@ result<fare_answer> fare_by(tariff const& prices,
   return made;
 }
 
-// An operator's own type is priced as an adult first.
+}  // namespace
+
 passenger_type priced_type(fare_question const& q) {
   return q.category == nullptr
              ? q.passenger
@@ -69,46 +68,6 @@ fare_journey journey_of(timetable const& schedule, fare_question const& q) {
           .berth = q.berth,
           .day = q.day};
 }
-
-bool in_time(transfer_fare const& t,
-             timetable const& schedule,
-             fare_question const& a,
-             fare_question const& b) {
-  using clock = transfer_fare::clock;
-  if (t.duration_max_s < 0) {
-    return true;
-  }
-  auto const from_departure =
-      t.measured == clock::departure_to_arrival || t.measured == clock::departure_to_departure;
-  auto const to_arrival =
-      t.measured == clock::departure_to_arrival || t.measured == clock::arrival_to_arrival;
-  auto const begins = from_departure ? schedule.departs_at(a.run, a.day, a.from)
-                                     : schedule.arrives_at(a.run, a.day, a.to);
-  auto const ends = to_arrival ? schedule.arrives_at(b.run, b.day, b.to)
-                               : schedule.departs_at(b.run, b.day, b.from);
-  return ends - begins <= seconds{t.duration_max_s};
-}
-
-bool fits_group(std::int32_t wanted, std::int32_t group) {
-  return wanted == kAnyArea || wanted == group;
-}
-
-// A rule that names groups goes before one for any.
-transfer_fare const* transfer_between(tariff const& prices, std::int32_t from, std::int32_t to) {
-  auto const* best = static_cast<transfer_fare const*>(nullptr);
-  auto const named = [](transfer_fare const& t) {
-    return (t.from_group != kAnyArea ? 1 : 0) + (t.to_group != kAnyArea ? 1 : 0);
-  };
-  for (auto const& t : prices.areas.transfers) {
-    if (fits_group(t.from_group, from) && fits_group(t.to_group, to) &&
-        (best == nullptr || named(t) > named(*best))) {
-      best = &t;
-    }
-  }
-  return best;
-}
-
-}  // namespace
 
 result<fare_answer> fare_of(tariff const& prices,
                             timetable const& schedule,
@@ -143,60 +102,6 @@ result<minor_units> price_of(tariff const& prices,
                                     .day = {}};
   auto const made = TRY(fare_by(prices, journey, type, {}));
   return made.to_pay;
-}
-
-result<minor_units> fare_of_journey(tariff const& prices,
-                                    timetable const& schedule,
-                                    std::span<fare_question const> legs) {
-  using sum = transfer_fare::sum;
-  auto total = minor_units{};
-  auto last = minor_units{};
-  auto group = std::int32_t{-1};
-  auto transfers = std::int32_t{0};
-  auto first = std::size_t{0};  // leg that the transfers in a row began with
-  for (auto i = std::size_t{0}; i < legs.size(); ++i) {
-    auto const leg = TRY(fare_of(prices, schedule, legs[i]));
-    auto const* const zone =
-        area_fare_for(prices, journey_of(schedule, legs[i]), priced_type(legs[i]));
-    auto const here = zone == nullptr ? -1 : zone->leg_group;
-    auto const* const t =
-        i > 0 && group >= 0 && here >= 0 ? transfer_between(prices, group, here) : nullptr;
-    auto const joined = t != nullptr && (t->count_max < 0 || transfers < t->count_max) &&
-                        in_time(*t, schedule, legs[first], legs[i]);
-    if (!joined) {
-      total += leg.to_pay;
-      transfers = 0;
-      first = i;
-    } else {
-      total += t->amount;
-      total += t->costs == sum::both_and_transfer ? leg.to_pay : minor_units{};
-      if (t->costs == sum::transfer_only) {
-        total = total - last;
-      }
-      ++transfers;
-    }
-    last = joined ? minor_units{} : leg.to_pay;
-    group = here;
-  }
-  return total;
-}
-
-minor_units transfer_discount(tariff const& prices,
-                              timetable const& schedule,
-                              std::span<fare_question const> legs,
-                              minor_units total) {
-  if (legs.size() < 2 || prices.areas.transfers.empty()) {
-    return {};
-  }
-  auto const together = fare_of_journey(prices, schedule, legs);
-  auto apart = minor_units{};
-  for (auto const& leg : legs) {
-    apart += fare_of(prices, schedule, leg).value_or(fare_answer{}).to_pay;
-  }
-  if (!together || *together >= apart) {
-    return {};
-  }
-  return rounded_share(total, count(apart - std::max(*together, minor_units{})), count(apart), {});
 }
 
 }  // namespace chepiao

@@ -17,9 +17,14 @@ struct fare_question {
   place_class_id place_class{};
   passenger_type passenger = passenger_type::adult;
   instant sold_at;
-  std::int32_t load_permille = 0;      // sold share of the class's places, 0 to 1000
-  std::optional<seat_position> berth;  // none: where berths differ, the dearest
+  std::int32_t load_permille = 0;                // sold share of the class's places, 0 to 1000
+  std::optional<seat_position> berth;            // none: where berths differ, the dearest
   passenger_category const* category = nullptr;  // if there is one, it replaces `passenger`
+
+  station_id origin() const { return run.calls[std::to_underlying(from)].at; }
+  station_id destination() const { return run.calls[std::to_underlying(to)].at; }
+  instant departs(timetable const& schedule) const { return schedule.departs_at(run, day, from); }
+  instant arrives(timetable const& schedule) const { return schedule.arrives_at(run, day, to); }
 };
 
 struct fare_answer {
@@ -33,8 +38,8 @@ struct fare_answer {
 // timeframes are in the tariff.
 result<fare_answer> fare_of(tariff const&, timetable const&, fare_question const&);
 
-// What the legs of one journey cost together: each its fare, and where a transfer fare joins two of
-// them, less or more as it says. In the order of travel.
+// The least that the legs cost together, in the order of travel: each its own fare, or what
+// through fares, joins and transfer rules make of them.
 result<minor_units> fare_of_journey(tariff const&,
                                     timetable const&,
                                     std::span<fare_question const> legs);

@@ -94,9 +94,17 @@ struct transfer_fare {
   enum class sum : std::uint8_t {  // GTFS fare_transfer_type 0 to 2
     first_and_transfer,
     both_and_transfer,
-    transfer_only
+    transfer_only,
+    through  // Fares v1: one fare of the group, from the first leg's start to the last one's end
   } costs{};
   minor_units amount{};  // of the transfer
+};
+
+// Two legs on routes of one network that are priced as one (GTFS fare_leg_join_rules.txt).
+struct leg_join {
+  std::int32_t network = 0;
+  // Where the first ends and the second begins; none: any one station.
+  std::optional<std::pair<station_id, station_id>> stations{};
 };
 
 struct area_tables {
@@ -107,6 +115,9 @@ struct area_tables {
   std::vector<std::string> leg_groups;
   std::vector<area_fare> fares;  // sorted by `from`
   std::vector<transfer_fare> transfers;
+  std::vector<leg_join> joins;
+
+  bool has_transfer_fares() const { return !transfers.empty() || !joins.empty(); }
 };
 
 }  // namespace chepiao

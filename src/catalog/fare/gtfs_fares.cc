@@ -97,13 +97,6 @@ void note_routes_without_fare(area_tables const& made, gtfs_fare_job const& job)
   }
 }
 
-void note_transfer_fares(gtfs_input const& input) {
-  if (has_rows(input, "fare_leg_join_rules.txt")) {
-    input.report().note({input.file_of("fare_leg_join_rules.txt"), 0, "transfer_fares_not_applied",
-                         "legs are not joined into one, so each is charged its own fare"});
-  }
-}
-
 }  // namespace
 
 std::optional<tariff> gtfs_fares(std::filesystem::path const& zip_or_folder,
@@ -126,9 +119,7 @@ std::optional<tariff> gtfs_fares(std::filesystem::path const& zip_or_folder,
     if (has_v2) {
       read_fares_v2(job);
     }
-    if (!made.areas.fares.empty()) {
-      note_transfer_fares(input);
-    } else if (has_v1) {
+    if (made.areas.fares.empty() && has_v1) {
       made.areas = {};
       read_fares_v1(job);
       if (map.mirror == gtfs_fare_map::direction::both_ways) {

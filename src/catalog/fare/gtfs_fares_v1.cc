@@ -117,18 +117,15 @@ class v1_reader {
     };
     auto const made = transfer_fare{.count_max = limit_in(transfers),
                                     .duration_max_s = limit_in(duration),
-                                    .measured = transfer_fare::clock::departure_to_departure};
+                                    .measured = transfer_fare::clock::departure_to_departure,
+                                    .costs = transfer_fare::sum::through};
     auto const is_allowed = transfers && made.count_max != 0 && made.duration_max_s != 0;
     return is_allowed ? std::optional{made} : std::nullopt;
   }
 
-  // The leg group of a fare that covers further legs at the same fare, or -1. One that leads from
-  // zone to zone says nothing about a journey that goes on to a third.
+  // The leg group of a fare that includes transfers, or -1.
   std::int32_t add_transfer(fare const& each) {
-    auto const leaves_zone = [](auto const& rule) {
-      return rule.first.from != rule.first.to || !rule.second.empty();
-    };
-    if (!each.transfer || std::ranges::any_of(each.rules, leaves_zone)) {
+    if (!each.transfer) {
       return -1;
     }
     auto& made = job_.made.transfers.emplace_back(*each.transfer);

@@ -41,6 +41,7 @@ class v2_reader {
     table("rider_categories.txt", &v2_reader::read_riders);
     table("fare_products.txt", &v2_reader::read_products);
     table("fare_leg_rules.txt", &v2_reader::read_leg_rules);
+    table("fare_leg_join_rules.txt", &v2_reader::read_join_rules);
     table("fare_transfer_rules.txt", &v2_reader::read_transfer_rules);
   }
 
@@ -87,14 +88,23 @@ class v2_reader {
         continue;
       }
       places_.area(t[area]);
-      if (auto const at = feed_.stops.find(t[stop]); !at) {
-        t.reject("orphan_stop", t.problem(stop, "is not in stops.txt"));
-      } else if (auto const station = job_.known.stations[*at]) {
+      if (auto const station = station_in(t, stop)) {
         places_.put_in(t[area], *station);
-      } else {
-        t.ignore("stop_not_served", t.problem(stop, "has no trains"));
       }
     }
+  }
+
+  // Nothing when the row has been rejected or ignored.
+  std::optional<station_id> station_in(gtfs_table& t, gtfs_table::column stop) const {
+    auto const at = feed_.stops.find(t[stop]);
+    if (!at) {
+      t.reject("orphan_stop", t.problem(stop, "is not in stops.txt"));
+      return std::nullopt;
+    }
+    if (!job_.known.stations[*at]) {
+      t.ignore("stop_not_served", t.problem(stop, "has no trains"));
+    }
+    return job_.known.stations[*at];
   }
 
   void read_timeframes(gtfs_table& t) {
@@ -285,6 +295,47 @@ class v2_reader {
     }
   }
 
+  // A network that no leg rule names keeps the fares of unlisted ones, although it is listed now.
+  std::int32_t joined_network(std::string const& id) {
+    auto& fares = job_.made.fares;
+    auto const listed = job_.made.networks.size();
+    auto const network = places_.network(id, networks_.at(id));
+    auto const written = job_.made.networks.size() > listed ? fares.size() : 0;
+    for (auto i = std::size_t{0}; i < written; ++i) {
+      if (fares[i].network == kUnlistedArea) {
+        fares.emplace_back(area_fare{fares[i]}).network = network;
+      }
+    }
+    if (fares.size() > kRowsMax) {
+      throw unusable_feed{"unreadable_fares",
+                          "fare_leg_join_rules.txt: its networks have over 1,000,000 fares"};
+    }
+    return network;
+  }
+
+  void read_join_rules(gtfs_table& t) {
+    auto const network = t.required("from_network_id");
+    auto const onward = t.required("to_network_id");
+    auto const from = t.optional("from_stop_id");
+    auto const to = t.optional("to_stop_id");
+    while (t.next()) {
+      auto const id = id_in(t, network);
+      if (!networks_.contains(id)) {
+        t.reject("unknown_network", t.problem(network, "has no routes"));
+      } else if (id_in(t, onward) != id) {
+        t.reject("bad_transfer", t.problem(onward, "must be the same as from_network_id"));
+      } else if (t[from].empty() != t[to].empty()) {
+        t.reject("bad_transfer", "from_stop_id and to_stop_id must both be filled, or neither");
+      } else if (t[from].empty()) {
+        job_.made.joins.push_back({.network = joined_network(id)});
+      } else if (auto const ends = station_in(t, from)) {
+        if (auto const begins = station_in(t, to)) {
+          job_.made.joins.push_back({joined_network(id), std::pair{*ends, *begins}});
+        }
+      }
+    }
+  }
+
   void read_transfer_rules(gtfs_table& t) {
     auto const from = t.optional("from_leg_group_id");
     auto const to = t.optional("to_leg_group_id");
@@ -308,7 +359,14 @@ class v2_reader {
         if (prices == nullptr) {
           continue;
         }
-        made.amount = prices->front().amount;
+        auto const for_adults = std::ranges::find_if(*prices, [](gtfs_price const& p) {
+          return p.passenger.value_or(passenger_type::adult) == passenger_type::adult;
+        });
+        if (for_adults == prices->end()) {
+          t.ignore("fare_left_out", t.problem(id, "has no price for adults"));
+          continue;
+        }
+        made.amount = for_adults->amount;
       }
       made.from_group = t[from].empty() ? kAnyArea : leg_group(id_in(t, from));
       made.to_group = t[to].empty() ? kAnyArea : leg_group(id_in(t, to));

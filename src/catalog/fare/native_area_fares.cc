@@ -50,6 +50,8 @@ class native_area_reader {
         "transfer_fares.csv",
         {{"from_group", "to_group", "amount"}, {"count_max", "seconds_max", "measured", "costs"}},
         [this](auto& row) { add_transfer(row); });
+    tables_.read("fare_joins.csv", {{"network"}, {"from", "to"}},
+                 [this](auto& row) { add_join(row); });
     return std::move(made_);
   }
 
@@ -202,10 +204,27 @@ class native_area_reader {
         .measured = choice_in<transfer_fare::clock>(row, "measured", kTransferClockNames),
         .costs = choice_in<transfer_fare::sum>(row, "costs", kTransferSumNames),
         .amount = minor_units{row.signed_number("amount", 0)}};
+    if (made.costs == transfer_fare::sum::through &&
+        (row["from_group"].empty() || row["from_group"] != row["to_group"] ||
+         made.amount != minor_units{})) {
+      row.reject("bad_transfer", "a through fare needs one group in both columns, and amount 0");
+    }
     if (row.usable()) {
       made.from_group = leg_group_in(row, "from_group");
       made.to_group = leg_group_in(row, "to_group");
       made_.transfers.push_back(made);
+    }
+  }
+
+  void add_join(fare_table_row& row) {
+    auto made =
+        leg_join{.network = index_in(row, required_cell(row, "network"), networks_,
+                                     "unknown_network", "fare_networks.csv has no network")};
+    if (!row["from"].empty() || !row["to"].empty()) {
+      made.stations = {row.station("from"), row.station("to")};
+    }
+    if (row.usable()) {
+      made_.joins.push_back(made);
     }
   }
 

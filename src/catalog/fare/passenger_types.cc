@@ -102,13 +102,19 @@ passenger_category const* find_category(tariff const& prices, std::string_view c
   return found == prices.categories.end() ? nullptr : &*found;
 }
 
+bool is_type_offered(tariff const& prices, std::string_view code) {
+  auto const built_in = passenger_by_name(code);
+  return find_category(prices, code) != nullptr ||
+         (built_in && (*built_in == passenger_type::adult || prices.categories.empty() ||
+                       has_own_price(prices, *built_in)));
+}
+
 std::vector<passenger_category> offered_passenger_types(tariff const& prices) {
   auto out = std::vector<passenger_category>{};
   for (auto const& each : kBuiltInTypes) {
     auto const code = passenger_name(each.type);
     auto const* const described = find_category(prices, code);
-    if (described == nullptr && each.type != passenger_type::adult && !prices.categories.empty() &&
-        !has_own_price(prices, each.type)) {
+    if (!is_type_offered(prices, code)) {
       continue;
     }
     auto& type = out.emplace_back(

@@ -31,8 +31,10 @@ inline constexpr auto kPassengerCategoriesMax = std::size_t{32};
 // Null for a code that is unknown, and for a built-in type that the operator has not described.
 passenger_category const* find_category(tariff const&, std::string_view code);
 
-// The types that a buyer chooses from, adult first, with names for the built-in ones. A tariff
-// without categories offers all four; otherwise a built-in type needs a description or a price.
+// A tariff without categories offers all four built-in types. Otherwise it offers adults, and the
+// types that have a description or a price.
+bool is_type_offered(tariff const&, std::string_view code);
+// All of those, adult first, with names for the built-in ones.
 std::vector<passenger_category> offered_passenger_types(tariff const&);
 
 }  // namespace chepiao

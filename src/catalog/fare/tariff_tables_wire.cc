@@ -158,8 +158,30 @@ void get_area_fares(fare::v1::Tariff const& message, tariff& t) {
          .count_max = in.count_max(),
          .duration_max_s = in.duration_max_s(),
          .measured = checked(in.measured(), transfer_fare::clock::arrival_to_arrival),
-         .costs = checked(in.costs(), transfer_fare::sum::transfer_only),
+         .costs = checked(in.costs(), transfer_fare::sum::through),
          .amount = minor_units{in.amount()}});
+  }
+}
+
+void put_joins(tariff const& t, fare::v1::Tariff& message) {
+  for (auto const& join : t.areas.joins) {
+    auto& out = *message.add_joins();
+    out.set_network(static_cast<std::uint32_t>(join.network));
+    if (join.stations) {
+      out.set_from_station(std::to_underlying(join.stations->first));
+      out.set_to_station(std::to_underlying(join.stations->second));
+    }
+  }
+}
+
+void get_joins(fare::v1::Tariff const& message, tariff& t) {
+  for (auto const& in : message.joins()) {
+    auto& join = t.areas.joins.emplace_back();
+    join.network = static_cast<std::int32_t>(in.network());
+    check_index(join.network, t.areas.networks.size());
+    if (in.has_from_station()) {
+      join.stations = {station_id{in.from_station()}, station_id{in.to_station()}};
+    }
   }
 }
 
@@ -185,6 +207,7 @@ void put_tables(tariff const& t, fare::v1::Tariff& message) {
     message.add_leg_groups(group);
   }
   put_area_fares(t, message);
+  put_joins(t, message);
 }
 
 void get_tables(fare::v1::Tariff const& message, tariff& t) {
@@ -202,6 +225,7 @@ void get_tables(fare::v1::Tariff const& message, tariff& t) {
   get_timeframes(message, t);
   t.areas.leg_groups.assign(message.leg_groups().begin(), message.leg_groups().end());
   get_area_fares(message, t);
+  get_joins(message, t);
 }
 
 }  // namespace chepiao

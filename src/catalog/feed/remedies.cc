@@ -140,7 +140,7 @@ constexpr auto kImportRemedies = std::to_array<coded_words>({
       "请更正该编号，或补充、更正它所引用的行。"}},
     {"unknown_rider",
      {"List the category in rider_categories.txt, and give it a passenger type with --fare-map.",
-      "请在 rider_categories.txt 中列出该类别，并用 --fare-map 指定旅客类型。"}},
+      "请在 rider_categories.txt 中列出该类别，并用 --fare-map 指定票种。"}},
     {"circle_of_parents",
      {"Leave parent_station empty for the station.", "车站本身的 parent_station 应留空。"}},
     {"stop_name_missing", {"Give the stop a name.", "请填写站名。"}},

@@ -81,6 +81,7 @@ constexpr auto kGtfsLayouts = std::to_array<gtfs_layout>({
      "leg_group_id network_id from_area_id to_area_id from_timeframe_group_id "
      "to_timeframe_group_id rule_priority",
      "transfer_only"},
+    {"fare_leg_join_rules.txt", "from_network_id to_network_id", "from_stop_id to_stop_id", ""},
     {"fare_transfer_rules.txt", "fare_transfer_type",
      "from_leg_group_id to_leg_group_id transfer_count duration_limit duration_limit_type "
      "fare_product_id",
@@ -92,7 +93,7 @@ constexpr auto kGtfsLayouts = std::to_array<gtfs_layout>({
 
 // Files that are counted but not read: first the specification's, then extensions.
 constexpr auto kUnreadGtfsFiles = std::string_view{
-    "attributions.txt booking_rules.txt fare_leg_join_rules.txt fare_media.txt levels.txt "
+    "attributions.txt booking_rules.txt fare_media.txt levels.txt "
     "location_group_stops.txt location_groups.txt networks.txt pathways.txt shapes.txt "
     "agency_jp.txt calendar_attributes.txt checkpoints.txt directions.txt facilities.txt "
     "facilities_properties.txt fare_rider_categories.txt farezone_attributes.txt lines.txt "

@@ -24,7 +24,7 @@ constexpr auto kNativeFiles = std::to_array<std::string_view>(
      "rates.csv",          "passengers.csv",     "fares.toml",         "rules.toml",
      "formations.toml",    "fare_networks.csv",  "fare_times.csv",     "transfer_fares.csv",
      "transfer_trips.csv", "transfer_rules.csv", "through_trains.csv", "calendars.csv",
-     "routes.csv"});
+     "routes.csv",         "fare_joins.csv"});
 constexpr auto kPriceFiles = std::to_array<std::string_view>(
     {"fares.csv", "area_fares.csv", "bands.csv", "rates.csv", "fares.toml"});
 

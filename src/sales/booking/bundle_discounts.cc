@@ -40,6 +40,56 @@ std::size_t first_leg_back(timetable const& schedule, std::span<journey_leg cons
   return turn;
 }
 
+std::vector<fare_question> fare_questions(pricing const& at,
+                                          passenger_ref const& who,
+                                          std::span<leg_place const> places) {
+  auto out = std::vector<fare_question>{};
+  for (auto const& place : places) {
+    out.push_back(fare_question_of({at.rules, place, at.now, {}}, place.stops, who,
+                                   load_permille(place, place.stops), std::nullopt));
+  }
+  return out;
+}
+
+// Whether a transfer fare joins the new legs of a change to the legs of the journey that stay.
+bool has_transfer_to_rest(pricing const& at,
+                          passenger_ref const& who,
+                          travel_plan const& plan,
+                          ticket_set const& replaced) {
+  auto const is_replaced = [&](journey_leg const& leg) {
+    return has_ticket(replaced, leg.tickets.front());
+  };
+  auto const journey = std::ranges::find_if(
+      plan, [&](party_journey const& each) { return std::ranges::any_of(each.legs, is_replaced); });
+  auto const fresh = fare_questions(at, who, at.places);
+  auto all = std::vector<fare_question>{};
+  auto first_fresh = std::optional<std::size_t>{};
+  for (auto const& leg : journey->legs) {
+    auto const* const run = at.rules.schedule.find(leg.departure.service);
+    if (is_replaced(leg) && !first_fresh) {
+      first_fresh = all.size();
+      std::ranges::copy(fresh, std::back_inserter(all));
+    } else if (!is_replaced(leg) && run != nullptr &&
+               std::to_underlying(leg.to) < run->calls.size()) {
+      all.push_back({.run = *run,
+                     .day = leg.departure.day,
+                     .from = leg.from,
+                     .to = leg.to,
+                     .place_class = leg.place_class,
+                     .passenger = who.type,
+                     .sold_at = at.now,
+                     .berth = {},
+                     .category = fresh.front().category});
+    }
+  }
+  auto const cost = [&](std::span<fare_question const> legs) {
+    return fare_of_journey(at.rules.prices, at.rules.schedule, legs).value_or(minor_units{});
+  };
+  auto const before = first_fresh.value_or(0);
+  return cost(all) < cost(std::span{all}.first(before)) + cost(fresh) +
+                         cost(std::span{all}.subspan(before + fresh.size()));
+}
+
 // For the passenger's tickets on the legs from `first` to before `end`.
 void add_transfer_discount(pricing const& at,
                            passenger_ref const& who,
@@ -56,11 +106,7 @@ void add_transfer_discount(pricing const& at,
   if (std::ranges::any_of(own, [](held_ticket const& t) { return t.offer->pass.has_value(); })) {
     return;
   }
-  auto questions = std::vector<fare_question>{};
-  for (auto const& place : at.places.subspan(first, end - first)) {
-    questions.push_back(fare_question_of({at.rules, place, at.now, {}}, place.stops, who,
-                                         load_permille(place, place.stops), std::nullopt));
-  }
+  auto const questions = fare_questions(at, who, at.places.subspan(first, end - first));
   auto const discount =
       transfer_discount(at.rules.prices, at.rules.schedule, questions, total_price(own));
   if (discount == minor_units{}) {
@@ -219,7 +265,7 @@ void add_bundle_discounts(pricing const& at,
                           std::span<passenger_ref const> party,
                           std::span<held_ticket> tickets) {
   auto const& products = *at.rules.products;
-  auto const has_transfers = !at.rules.prices.areas.transfers.empty();
+  auto const has_transfers = at.rules.prices.areas.has_transfer_fares();
   auto const legs = at.places.size() > 1 && (has_transfers || products.return_percent > 0)
                         ? expected_legs(at.rules.schedule, at.places)
                         : std::vector<journey_leg>{};
@@ -246,11 +292,13 @@ void add_bundle_discounts(pricing const& at,
 
 void carry_bundle_discounts(pricing const& at,
                             passenger_ref const& who,
-                            ticket_set const& old,
+                            replaced_legs const& replaced,
                             bool inherits,
                             std::size_t together,
                             std::uint16_t new_bundle,
                             std::span<held_ticket> tickets) {
+  auto old = replaced.live;
+  add_to(old, ticket_ids_in(replaced.lost));
   auto bundles = bundle_states{};
   auto old_fares = minor_units{};  // before the discounts that have not been carried yet
   for (auto const id : ticket_ids_in(old)) {
@@ -263,6 +311,8 @@ void carry_bundle_discounts(pricing const& at,
     old_fares += bundle.amount;
     keeps_journey = keeps_journey || (key.first == discount_kind::transfer && !bundle.is_whole());
   }
+  keeps_journey = keeps_journey && (at.now < replaced.free_until ||
+                                    has_transfer_to_rest(at, who, *replaced.plan, old));
   if (!keeps_journey || !inherits) {
     add_transfer_discount(at, who, {0, at.places.size()}, new_bundle, tickets);
   }
@@ -275,7 +325,7 @@ void carry_bundle_discounts(pricing const& at,
     auto const base = std::exchange(old_fares, old_fares - bundle.amount);
     bundle.amount = is_transfer || takes_discounts ? bundle.amount : minor_units{};
     auto const leaves_group = key.first == discount_kind::group && together < bundle.parts_min;
-    if (inherits && !leaves_group && (!is_transfer || !bundle.is_whole())) {
+    if (inherits && !leaves_group && (!is_transfer || (keeps_journey && !bundle.is_whole()))) {
       inherit(key, bundle, base, tickets);
     }
   }

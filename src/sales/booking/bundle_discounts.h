@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <span>
 
+#include "sales/booking/replaced_legs.h"
 #include "sales/booking/ticket_pricing.h"
 
 // Discounts for tickets that are bought together: transfers, returns and groups. Whoever gives up a
@@ -14,12 +15,12 @@ namespace chepiao {
 void add_bundle_discounts(pricing const&, std::span<passenger_ref const>, std::span<held_ticket>);
 
 // For one passenger's new legs in a change, which are one journey. They take over the discounts of
-// the tickets `old` as a share of their fare if `inherits`. Transfer fares are worked out anew,
-// unless a part of the old journey stays. A group discount needs enough passengers `together`.
-// `new_bundle` is a number that the booking has not used.
+// the replaced tickets as a share of their fare if `inherits`. Transfer fares are worked out anew,
+// unless one joins the new legs to a part of the old journey that stays. A group discount needs
+// enough passengers `together`. `new_bundle` is a number that the booking has not used.
 void carry_bundle_discounts(pricing const&,
                             passenger_ref const&,
-                            ticket_set const& old,
+                            replaced_legs const& replaced,
                             bool inherits,
                             std::size_t together,
                             std::uint16_t new_bundle,

@@ -21,6 +21,7 @@
 #include "sales/booking/replaced_legs.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
+#include "sales/command/product_refusals.h"
 
 namespace chepiao {
 namespace {
@@ -163,9 +164,11 @@ class change_planner {
   }
 
   result<void> check_new_legs() {
-    if (std::cmp_greater(legs_.size(), sale_.rules.limits.legs_per_order_max) ||
-        legs_.size() * party_.size() > book::kTicketsPerOrderMax) {
+    if (std::cmp_greater(legs_.size(), sale_.rules.limits.legs_per_order_max)) {
       return refuse(refusal_code::invalid_field, "legs");
+    }
+    if (legs_.size() * party_.size() > book::kTicketsPerOrderMax) {
+      return refuse(refusal_code::too_many_tickets, "legs");
     }
     for (auto const& leg : legs_) {
       auto const place = TRY(check_leg(book_, sale_, leg.departure, {leg.from, leg.to},
@@ -239,7 +242,7 @@ class change_planner {
     auto const is_owed = now_ < old.free_until;
     auto const stays_with_group = is_owed || plan_.places.front().id == old.legs.front().departure;
     carry_bundle_discounts(
-        at, party_[passenger], products.old_tickets(), is_same_way || is_owed,
+        at, party_[passenger], old, is_same_way || is_owed,
         stays_with_group ? kPartyMax : party_.size(),
         static_cast<std::uint16_t>(kFirstBundleOfChanges + orders * kPartyMax + passenger), own);
     set_tickets(passenger, std::move(own));

@@ -27,9 +27,12 @@ changed_products::changed_products(pricing const& at,
   add_to(tickets_, ticket_ids_in(old.lost));
 }
 
+ticket_row changed_products::old_ticket(std::size_t leg) const {
+  return at_.state.ticket(old_.legs[std::min(leg, old_.legs.size() - 1)].tickets.front());
+}
+
 ticket_offer const& changed_products::old_offer(std::size_t leg) const {
-  auto const& b = at_.state;
-  return *b.offer(b.ticket(old_.legs[std::min(leg, old_.legs.size() - 1)].tickets.front()));
+  return *at_.state.offer(old_ticket(leg));
 }
 
 minor_units changed_products::old_extras_price() const {
@@ -90,6 +93,10 @@ result<void> changed_products::add_extra(sold_extra const& old,
     unit.price = is_owed()          ? minor_units{}
                  : extra != nullptr ? extra_at_current_price(at_, *extra, ticket).price
                                     : old.price;
+  } else if (extra != nullptr && extra->percent > 0 && !is_owed() &&
+             ticket.public_price > old_ticket(ticket.leg).public_price()) {
+    // Otherwise a share of the fare could be bought for a short ride, and taken on a long one.
+    unit.price = std::max(old.price, extra_at_current_price(at_, *extra, ticket).price);
   }
   chepiao::add_extra(ticket, std::move(unit));
   return {};

@@ -30,12 +30,12 @@ class changed_products {
   // the fee on the difference, raised if cheaper tickets would give back some of that.
   minor_units carry_forfeit(minor_units difference_fee, std::span<held_ticket> tickets) const;
 
-  ticket_set const& old_tickets() const { return tickets_; }  // live and lost
   minor_units old_extras_price() const;
 
  private:
   bool is_owed() const { return at_.now < old_.free_until; }
-  ticket_offer const& old_offer(std::size_t leg) const;  // of the last old leg, beyond it
+  ticket_row old_ticket(std::size_t leg) const;  // of the last old leg, beyond it
+  ticket_offer const& old_offer(std::size_t leg) const;
   result<void> add_extra(sold_extra const& old, std::size_t nth, held_ticket&) const;
 
   pricing const& at_;

@@ -49,7 +49,9 @@ result<void> check_legs_asked(hold_seats const& asked, sale_limits const& limits
     parts += most;
   }
   if (asked.passengers.size() * parts > book::kTicketsPerOrderMax) {
-    return refuse(refusal_code::invalid_field, "legs");
+    // A small party gets here only by changing seats, which earlier releases refused this way.
+    auto const is_group = asked.passengers.size() > kTogetherMax;
+    return refuse(is_group ? refusal_code::too_many_tickets : refusal_code::invalid_field, "legs");
   }
   return {};
 }

@@ -127,7 +127,9 @@ result<checked_wish> check_wish(book const& b,
       return refuse(refusal_code::product_not_offered, "product");
     }
   }
-  auto const terms = terms_of(s.rules, place, now, product.name.code);
+  // As in an order, rule sets know only the fares that the operator has defined.
+  auto const is_defined = product.name.code != kStandardFare || s.rules.products->has_own_default;
+  auto const terms = terms_of(s.rules, place, now, is_defined ? product.name.code : "");
   auto const sale = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
   auto fare = TRY(fare_of_party(sale, people, product, std::nullopt));
   auto berths = TRY(fares_by_berth(sale, people, product, fare));

@@ -22,11 +22,14 @@ bool resolve_type(tariff const& prices, passenger_ref& who) {
   auto const code = type_code(who.type, who.category);
   auto const* const own = find_category(prices, code);
   auto const built_in = passenger_by_name(code);
+  // An infant on a lap needs no fare.
+  auto const is_sold =
+      is_type_offered(prices, code) || (who.on_lap && built_in == passenger_type::child);
   who.type = own != nullptr && own->needs_companion.value_or(false)
                  ? passenger_type::child
                  : built_in.value_or(passenger_type::adult);
   who.category = own != nullptr ? own->name.code : std::string{};
-  return own != nullptr || built_in.has_value();
+  return is_sold;
 }
 
 result<void> resolve_types(tariff const& prices, std::span<passenger_ref> party) {
@@ -55,6 +58,18 @@ int trips_per_year(selling_rules const& rules, passenger_type type, std::string_
   auto const is_student = category.empty() ? type == passenger_type::student
                                            : category == passenger_name(passenger_type::student);
   return is_student ? rules.limits.student_trips_per_year : 0;
+}
+
+bool is_age_of_type(tariff const& prices,
+                    sale_limits const& limits,
+                    std::string_view code,
+                    int age) {
+  auto const usual_max =
+      code == passenger_name(passenger_type::child) ? limits.child_age_limit - 1 : age;
+  auto const* const own = find_category(prices, code);
+  return own != nullptr
+             ? own->age_min.value_or(age) <= age && age <= own->age_max.value_or(usual_max)
+             : age <= usual_max;
 }
 
 shared_offer offer_of_type(selling_rules const& rules, passenger_ref const& who) {

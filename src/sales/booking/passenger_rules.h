@@ -13,11 +13,14 @@
 namespace chepiao {
 
 // Sets `category` to the code of the operator's type if the tariff has one, and `type` to the
-// built-in type whose rules apply: `child` for whoever needs a companion. False, and an adult, for
-// a code that the tariff does not know.
+// built-in type whose rules apply: `child` for whoever needs a companion. False for a type that
+// is not offered; a code that the tariff does not know becomes an adult.
 bool resolve_type(tariff const&, passenger_ref&);
 // The same for all. Refusal: invalid_field.
 result<void> resolve_types(tariff const&, std::span<passenger_ref>);
+
+// `age` is in whole years.
+bool is_age_of_type(tariff const&, sale_limits const&, std::string_view code, int age);
 
 // The rest is for passengers that are resolved. `category` is as in passenger_ref.
 

@@ -29,6 +29,9 @@ inline constexpr auto kProducts = std::to_array<refusal_row>({
      "A voucher cannot be used for this order"},
     {"gift_card_used", 409, "礼品卡已使用，不能退款",
      "The gift card has been used, so it cannot be refunded"},
+    {"too_many_tickets", 422, "一个订单最多 64 张车票（每人每程一张），请将各程或乘车人分开下单",
+     "An order can have 64 tickets, one for each passenger and leg. Book each direction on its "
+     "own, or split the group"},
 });
 
 inline constexpr auto unknown_product = refusal_id{kProducts, "unknown_product"};
@@ -44,5 +47,6 @@ inline constexpr auto pass_has_reservations = refusal_id{kProducts, "pass_has_re
 inline constexpr auto unknown_voucher = refusal_id{kProducts, "unknown_voucher"};
 inline constexpr auto voucher_not_applicable = refusal_id{kProducts, "voucher_not_applicable"};
 inline constexpr auto gift_card_used = refusal_id{kProducts, "gift_card_used"};
+inline constexpr auto too_many_tickets = refusal_id{kProducts, "too_many_tickets"};
 
 }  // namespace chepiao::refusal_code

@@ -89,6 +89,10 @@ struct sale_limits {
   guest_rule guest_checkout = guest_rule::off;  // whether people may buy without an account
   // Whether the shop offers vouchers and refunds as credit, also without gift cards on sale.
   voucher_rule vouchers = voucher_rule::off;
+
+  // Child tickets, unless the type has its own ages, and travel on a lap are for those under these.
+  int child_age_limit = 14;
+  int lap_age_limit = 6;
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

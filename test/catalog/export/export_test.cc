@@ -117,6 +117,10 @@ g,rail,-1,two,peak,low
 # fare_transfer_rules.txt
 from_leg_group_id,to_leg_group_id,transfer_count,fare_transfer_type,fare_product_id
 g,g,1,1,back
+# fare_leg_join_rules.txt
+from_network_id,to_network_id,from_stop_id,to_stop_id
+rail,rail,,
+rail,rail,A1,-B
 )";
 
 constexpr auto kRichLine = R"(# network.toml
@@ -259,6 +263,9 @@ TEST(native_export, round_trips_all_that_a_gtfs_feed_can_hold) {
   ASSERT_EQ(prices.areas.transfers.size(), 1U);
   EXPECT_EQ(prices.areas.transfers[0].amount, minor_units{-500});
   EXPECT_EQ(prices.areas.transfers[0].costs, transfer_fare::sum::both_and_transfer);
+  ASSERT_EQ(prices.areas.joins.size(), 2U);
+  EXPECT_FALSE(prices.areas.joins[0].stations);
+  EXPECT_EQ(prices.areas.joins[1].stations.value().second, again.schedule->station_by_code("-B"));
 }
 
 TEST(native_export, round_trips_every_kind_of_native_fare_and_the_demo) {
@@ -405,6 +412,23 @@ TEST(gtfs_export, publishes_only_fares_that_all_trains_of_a_route_share) {
   EXPECT_THAT(text_of(files, "stops.txt"), HasSubstr("\nA,甲,,,A\n"));
   EXPECT_THAT(text_of(files, "translations.txt"), HasSubstr("\nstops,stop_name,en,Jia,A\n"));
   EXPECT_EQ(text_of(files, "transfers.txt"), "from_stop_id,to_stop_id,transfer_type\nA,B,3\n");
+}
+
+TEST(gtfs_export, publishes_the_default_fare_with_the_transfers_that_it_includes) {
+  auto const feed = inline_feed{kRichLine};
+  feed.put("fares.toml", "");
+  feed.put("area_fares.csv", "amount,leg_group\n1000,flat\n");
+  feed.put("products.toml", R"(product = [{ code = "flex", default = true, percent = 120 }])");
+  auto const published = [&](std::string const& costs) {
+    feed.put("transfer_fares.csv",
+             "from_group,to_group,amount,count_max,seconds_max,measured,costs\n"
+             "flat,flat,0,1,3600,departure_to_departure," +
+                 costs);
+    return text_of(export_gtfs(read(feed_format::native, feed.path()).bundle, {"", "1", kToday}),
+                   "fare_attributes.txt");
+  };
+  EXPECT_THAT(published("through"), HasSubstr("\nfare1200t0,12.00,CNY,1,1,1,3600\n"));
+  EXPECT_EQ(published("first_and_transfer"), "absent");
 }
 
 TEST(native_export, round_trips_real_feeds) {

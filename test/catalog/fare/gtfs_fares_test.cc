@@ -2,6 +2,7 @@
 
 #include <fstream>
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -563,6 +564,79 @@ TEST_F(transfers, come_back_from_the_file_as_they_were) {
   }
   auto const legs = std::vector{feed_.ask("1", 0, 1), feed_.ask("2", 1, 2)};
   EXPECT_EQ(fare_of_journey(*again, feed_.schedule_, legs), minor_units{390});
+}
+
+// Alewife to Broadway in zone 1 at 8:00, and on to Charles in zone 2 on the other route at 12:20.
+std::int64_t price_with_change(feed_of const& feed) {
+  auto const legs = std::vector{feed.ask("1", 0, 1), feed.ask("2", 1, 2)};
+  return count(fare_of_journey(*feed.prices_, feed.schedule_, legs).value());
+}
+
+feed_of v1_feed(std::string const& fares, std::string const& rules) {
+  return feed_of{"# fare_attributes.txt\nfare_id,price,currency_type,transfers,transfer_duration\n" +
+                 fares + "# fare_rules.txt\nfare_id,route_id,origin_id,destination_id,contains_id\n" +
+                 rules};
+}
+
+TEST(fares_v1, between_zones_are_charged_once_within_their_transfers) {
+  for (auto const* rules :
+       {"near,,z1,z1,\nfar,,z1,z2,\n", "near,,,,z1\nfar,,,,z1\nfar,,,,z2\n",
+        "near,,z1,z1,\nfar,r1,z1,z2,\nfar,r2,z1,z2,\n"}) {
+    SCOPED_TRACE(rules);
+    EXPECT_EQ(price_with_change(v1_feed("near,2,USD,0,\nfar,5,USD,1,15600\n", rules)), 500);
+    EXPECT_EQ(price_with_change(v1_feed("near,2,USD,,\nfar,5,USD,1,15599\n", rules)), 700);
+    EXPECT_EQ(price_with_change(v1_feed("near,2,USD,,\nfar,5,USD,0,\n", rules)), 700);
+  }
+}
+
+TEST(fares_v1, cover_a_transfer_only_if_one_of_them_has_both_routes) {
+  EXPECT_EQ(price_with_change(v1_feed("a,2,USD,,\nb,3,USD,,\n", "a,r1,,,\nb,r2,,,\n")), 500);
+}
+
+TEST(fares_v1, with_transfers_are_chosen_where_they_are_cheaper_than_two_without) {
+  EXPECT_EQ(price_with_change(v1_feed("one,1.75,USD,0,\nall,2,USD,,\n", "")), 200);
+  EXPECT_EQ(price_with_change(v1_feed("one,1.75,USD,0,\nall,4,USD,,\n", "")), 350);
+}
+
+TEST(fares_v1, cost_at_least_the_dearest_leg_and_end_after_a_long_wait) {
+  auto const feed = v1_feed("near,2,USD,,\nfar,5,USD,,\n", "near,,z1,z1,\nfar,,z1,z2,\n");
+  auto const back = std::vector{feed.ask("1", 0, 2), feed.ask("2", 0, 1)};
+  EXPECT_EQ(fare_of_journey(*feed.prices_, feed.schedule_, back), minor_units{500});
+  auto const overnight =
+      std::vector{feed.ask("1", 0, 1), feed.ask("1", 1, 2, passenger_type::adult, "2026-11-24")};
+  EXPECT_EQ(fare_of_journey(*feed.prices_, feed.schedule_, overnight), minor_units{700});
+}
+
+TEST(leg_joins, price_two_legs_as_one_at_their_stops) {
+  for (auto const* network : {"rail", ""}) {
+    auto const price_with = [&](std::string const& join) {
+      auto const feed = feed_of{
+          leg_rules(fmt::format(",{0},core,core,subway,,\n,{0},core,outer,zone,,\n", network)) +
+          "# fare_leg_join_rules.txt\nfrom_network_id,to_network_id,from_stop_id,to_stop_id\n" +
+          join};
+      auto const folder = test::temporary_folder{};
+      auto files = system_io{};
+      save_tariff(files, folder.path(), *feed.prices_);
+      auto const legs = std::vector{feed.ask("1", 0, 1), feed.ask("1", 1, 2)};
+      return count(
+          fare_of_journey(*load_tariff(files, folder.path()), feed.schedule_, legs).value());
+    };
+    EXPECT_EQ(price_with("rail,rail,,\n"), 650);
+    EXPECT_EQ(price_with("rail,rail,b,b\n"), 650);
+    EXPECT_EQ(price_with("rail,rail,a1,a1\n"), 890);
+    EXPECT_EQ(price_with("express,express,,\nrail,express,,\nrail,rail,b,\n"), 890);
+  }
+}
+
+TEST_F(transfers, take_the_rule_for_their_number) {
+  feed_.prices_->areas.transfers = {
+      {.from_group = 0, .to_group = 0, .count_max = 2, .amount = minor_units{50}},
+      {.from_group = 0, .to_group = 0, .count_max = 1},
+      {.to_group = 2}};
+  auto const leg = feed_.ask("1", 0, 1);
+  EXPECT_EQ(together({leg, leg}), 240);
+  EXPECT_EQ(together({leg, leg, leg}), 290);
+  EXPECT_EQ(price_with_change(feed_), 1'440) << "an empty group is none that another rule names";
 }
 
 }  // namespace

@@ -201,5 +201,26 @@ TEST(caltrain, sells_its_36_pairs_of_zones) {
       minor_units{1'500});
 }
 
+TEST(caltrain, charges_a_ride_in_two_legs_as_one) {
+  NEEDS_FEED("gtfs-caltrain-2023");
+  auto made = import_of(feed);
+  auto const prices = gtfs_fares(feed, made.schedule, gtfs_fare_map::built_in(), made.report);
+  for (auto const& run : made.schedule.services) {
+    auto const leg = [&](std::size_t from, std::size_t to) {
+      return fare_question{.run = run,
+                           .day = *parse_service_day("2023-11-01"),
+                           .from = static_cast<stop_index>(from),
+                           .to = static_cast<stop_index>(to),
+                           .sold_at = {},
+                           .berth = {}};
+    };
+    auto const last = run.calls.size() - 1;
+    for (auto at = std::size_t{1}; at < last; ++at) {
+      EXPECT_EQ(fare_of_journey(*prices, made.schedule, std::vector{leg(0, at), leg(at, last)}),
+                fare_of(*prices, made.schedule, leg(0, last)).value().to_pay);
+    }
+  }
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -69,6 +69,9 @@ class presets : public testing::Test {
   static void expect_neutral(catalog_bundle const& bundle) {
     auto const limits = limits_of(bundle);
     EXPECT_EQ(limits.student_trips_per_year, 0);
+    EXPECT_EQ(limits.child_age_limit, 16);
+    EXPECT_EQ(limits.lap_age_limit, 4);
+    EXPECT_EQ(limits.passengers_per_order_max, 64);
     EXPECT_EQ(limits.cancellations_per_day_max, 0);
     EXPECT_EQ(limits.identity_documents, sale_limits::identity_rule::optional);
     EXPECT_EQ(limits.vouchers, sale_limits::voucher_rule::off);
@@ -82,6 +85,8 @@ class presets : public testing::Test {
   static void expect_china_railway(catalog_bundle const& bundle) {
     EXPECT_EQ(bundle.preset, "");
     EXPECT_EQ(limits_of(bundle).presale_days, 15);
+    EXPECT_EQ(limits_of(bundle).child_age_limit, 14);
+    EXPECT_EQ(limits_of(bundle).lap_age_limit, 6);
     EXPECT_EQ(limits_of(bundle).student_trips_per_year, 4);
     EXPECT_EQ(types_of(bundle).size(), 4U);
     EXPECT_EQ(bundle.prices->rounding_step, 50);

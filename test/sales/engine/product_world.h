@@ -20,6 +20,7 @@ product = [
   { code = "saver", percent = 50, capacity = 2, days_ahead_min = 1, discounts = false },
   { code = "bike", kind = "extra", category = "bicycle", amount = 300, capacity = 1 },
   { code = "bag", kind = "extra", amount = 100, per_ticket_max = 2 },
+  { code = "dog", kind = "extra", percent = 50 },
   { code = "seat", kind = "extra", category = "seat_choice", amount = 50 },
   { code = "two", kind = "pass", amount = 1500, rides = 2, valid_days = 5, stations = ["A", "B"], refund_fee_percent = 10 },
   { code = "week", kind = "pass", amount = 7000, valid_days = 7 },
@@ -76,6 +77,8 @@ inline small_world world_with_products() {
 class product_test : public testing::Test {
  protected:
   static constexpr auto kBuyer = account_id{1};
+
+  explicit product_test(small_world network = world_with_products()) : world{std::move(network)} {}
 
   void TearDown() override {
     expect_clean(sales.history);
@@ -138,7 +141,7 @@ class product_test : public testing::Test {
     sales.machine.load(in);
   }
 
-  small_world world = world_with_products();
+  small_world world;
   desk sales{world};
 };
 

@@ -26,6 +26,14 @@ TEST_F(passenger_types, price_and_name_a_ticket) {
   EXPECT_EQ(ask(as("senoir", hold_of(2, {leg(0, 0, 2)}))), "invalid_field");
 }
 
+TEST_F(passenger_types, that_are_built_in_but_not_offered_are_refused) {
+  auto hold = hold_of(1, {leg(0, 0, 2)}, 2);
+  hold.passengers.back().type = passenger_type::student;
+  EXPECT_EQ(ask(hold), "invalid_field");
+  hold.passengers.back().type = passenger_type::child;
+  EXPECT_EQ(ask(hold), "ok");
+}
+
 TEST_F(passenger_types, keep_their_price_in_a_change) {
   buy(as("senior", hold_of(1, {leg(0, 0, 2)})));
   ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
@@ -126,6 +134,33 @@ TEST_F(fare_products, and_promo_codes_reach_the_waitlist) {
   EXPECT_EQ(order(2).tickets.at(0).offer->passenger.code, "senior");
 }
 
+test::small_world world_with_rules_for_standard() {
+  auto world = test::world_with_products();
+  world.products = {};
+  for (auto& set : world.after_sale->sets) {
+    std::ranges::fill(set.selector.products, "standard");
+  }
+  return world;
+}
+
+class standard_fare : public test::product_test {
+ protected:
+  standard_fare() : product_test{world_with_rules_for_standard()} {}
+};
+
+TEST_F(standard_fare, has_the_same_rules_in_an_order_and_on_the_waitlist) {
+  auto const sold = buy(hold_of(1, {leg(1, 0, 2)}, 4));
+  ASSERT_EQ(ask(join_waitlist{
+                .order = id(2),
+                .account = kBuyer,
+                .wishes = {{.departure = leg(1, 0, 2).departure, .to = stop_index{2}}},
+                .passengers = {{.passenger = passenger_id{5}, .document = document_hash{5}}}}),
+            "ok");
+  ASSERT_EQ(pay(2), "ok");
+  refund(1);
+  EXPECT_EQ(order(2).tickets.at(0).rules, sold.tickets[0].rules);
+}
+
 using bundle_discounts = test::product_test;
 
 TEST_F(bundle_discounts, of_a_return_are_paid_back_with_half_of_it) {
@@ -176,6 +211,50 @@ TEST_F(bundle_discounts, reach_a_group_that_fills_the_vehicle) {
   EXPECT_EQ(ask(hold_of(2, {leg(0, 0, 1)})), "sold_out");
 }
 
+// Any journey costs 1,000, with transfers for six hours.
+test::small_world world_with_through_fare() {
+  auto world = test::world_with_products();
+  auto& areas = world.prices.areas;
+  areas.fares.emplace_back().amount = minor_units{1'000};
+  areas.fares.back().leg_group = 0;
+  areas.leg_groups = {"flat"};
+  areas.transfers = {{.from_group = 0,
+                      .to_group = 0,
+                      .duration_max_s = 6 * 3600,
+                      .costs = transfer_fare::sum::through}};
+  world.prices.build_index();
+  return world;
+}
+
+class through_fares : public test::product_test {
+ protected:
+  through_fares() : product_test{world_with_through_fare()} {
+    EXPECT_EQ(count(buy(hold_of(1, {leg(0, 0, 1), leg(1, 1, 2)})).total), 1'000);
+  }
+  std::int64_t due_for_second_leg(leg_request fresh) {
+    auto request = change(1, 2, std::move(fresh));
+    request.tickets = {1};
+    EXPECT_EQ(ask(request), "ok");
+    return count(order(2).due);
+  }
+};
+
+TEST_F(through_fares, leave_no_leg_at_half_price_after_a_refund) {
+  EXPECT_EQ(refund(1, {1}), 0);
+}
+
+TEST_F(through_fares, stay_in_a_change_within_their_time) {
+  auto other_seat = leg(1, 1, 2);
+  other_seat.seats = {{"01", "02A"}};
+  EXPECT_EQ(due_for_second_leg(other_seat), 50);
+}
+
+TEST_F(through_fares, end_when_a_leg_moves_to_another_day) {
+  auto later = leg(1, 1, 2);
+  later.departure.day = kToday + 5;
+  EXPECT_EQ(due_for_second_leg(later), 1'000);
+}
+
 class extras : public test::product_test {
  protected:
   static change_extras set(std::uint64_t from,
@@ -202,6 +281,12 @@ TEST_F(extras, are_part_of_the_price_and_of_the_refund) {
   EXPECT_EQ(count(buy(with_extra(hold_of(1, {leg(0, 0, 2)}), "bag", 2)).total), 2'200);
   EXPECT_EQ(refund(1), 2'200);
   EXPECT_EQ(ask(with_extra(hold_of(2, {leg(0, 0, 2)}), "bag", 3)), "too_many_extras");
+}
+
+TEST_F(extras, at_a_share_of_the_fare_cost_more_on_a_longer_ride) {
+  EXPECT_EQ(count(buy(with_extra(hold_of(1, {leg(0, 0, 1)}), "dog")).total), 1'500);
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
+  EXPECT_EQ(count(order(2).total), 3'000);
 }
 
 TEST_F(extras, are_limited_by_segment) {
