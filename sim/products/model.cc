@@ -307,7 +307,17 @@ void model::on(order_granted const& e) {
   for (auto const& t : e.tickets) {
     o.tickets.push_back({.held = t, .lowest_fare = undiscounted_fare(t)});
   }
+  issue(e.order);
+}
+
+void model::issue(order_id id) {
+  auto& o = orders_.at(id);
   o.status = order_status::ticketed;
+  if (!o.replaces) {
+    ++totals_["orders"];
+    totals_["sold_tickets"] += std::ssize(o.tickets);
+    totals_["gross"] += o.price;
+  }
 }
 
 void model::give_up(order_id id, order_status next) {
@@ -341,6 +351,10 @@ void model::on(tickets_changed const& e) {
          count(e.returned), left_over);
   pay_back(e.order, count(e.returned));
   moved_[ledger_account::fees] += fees;
+  totals_["change_fees"] += fees;
+  auto const given_back = std::ssize(ticket_ids_in(change.parts()));
+  totals_["changed_tickets"] += change.keeps_places ? 0 : given_back;
+  totals_["net_change_tickets"] += std::ssize(o.tickets) - given_back;
   edit_booking(e.order).reclaimed += o.reclaimed;
   touched_.push_back(e.order);
 }
@@ -362,7 +376,8 @@ void model::on(tickets_refunded const& e) {
       (booking.is_disrupted && e.cause == refund_cause::asked) || count(e.fee - e.reclaimed) == fee,
       "a refund of {} keeps {} instead of {}", e.order, count(e.fee - e.reclaimed), fee);
   pay_back(e.order, count(e.amount), e.voucher);
-  moved_[ledger_account::fees] += count(e.fee);
+  add_refund(count(e.amount), count(e.fee));
+  totals_["refunded_tickets"] += std::ssize(e.tickets);
   booking.reclaimed += count(e.reclaimed);
   booking.is_excused |= e.cause != refund_cause::asked || e.amount == minor_units{};
   touched_.push_back(e.order);
@@ -378,12 +393,15 @@ void model::on(card_ordered const& e) {
 
 void model::on(card_issued const& e) {
   auto& o = orders_.at(e.order);
-  o.status = order_status::ticketed;
-  if (o.card.value().kind == product_kind::gift_card) {
-    demand(o.redeemed == 0, "a voucher has paid for the gift card {}", e.order);
-    o.gift_voucher = e.voucher;
-    change_voucher(e.voucher, o.price);
+  if (o.card.value().kind == product_kind::pass) {
+    issue(e.order);
+    return;
   }
+  demand(o.redeemed == 0, "a voucher has paid for the gift card {}", e.order);
+  o.status = order_status::ticketed;
+  o.gift_voucher = e.voucher;
+  change_voucher(e.voucher, o.price);
+  totals_["gift_cards"] += o.price;
 }
 
 void model::on(card_refunded const& e) {
@@ -392,10 +410,12 @@ void model::on(card_refunded const& e) {
          "the card {} is refunded without being paid for", e.order);
   if (o.gift_voucher != voucher_id{}) {
     change_voucher(o.gift_voucher, -o.price);
+    totals_["gift_cards"] -= o.price;
+  } else {
+    add_refund(count(e.amount), count(e.fee));
   }
   o.card_used = o.price - count(e.amount + e.fee);
   pay_back(e.order, count(e.amount), e.voucher);
-  moved_[ledger_account::fees] += count(e.fee);
   touched_.push_back(e.order);
 }
 
@@ -405,17 +425,25 @@ void model::change_voucher(voucher_id id, cents by) {
   demand((vouchers_[id] += by) >= 0, "a voucher is overdrawn by {}", -vouchers_[id]);
 }
 
+void model::add_refund(cents amount, cents fee) {
+  moved_[ledger_account::fees] += fee;
+  totals_["refunded"] += amount;
+  totals_["refund_fees"] += fee;
+}
+
 void model::pay_back(order_id id, cents amount, voucher_id credit) {
   auto& booking = edit_booking(id);
   booking.returned += amount;
   if (credit != voucher_id{}) {
     change_voucher(credit, amount);
+    totals_["credited"] += amount;
     return;
   }
   for (auto const& part : take_funds(orders_.at(id).paid_with, amount)) {
     amount -= part.left;
     if (part.voucher != voucher_id{}) {
       change_voucher(part.voucher, part.left);
+      totals_["returned"] += part.left;
     } else {
       moved_[ledger_account::payouts] += part.left;
     }
@@ -435,6 +463,7 @@ void model::on(payment_received const& e) {
   if (!e.pays_for) {
     moved_[account_of(begun.method)] -= count(begun.amount);
     moved_[ledger_account::payouts] += count(begun.amount);
+    totals_["late_payments"] += count(begun.amount);
   }
 }
 
@@ -459,6 +488,7 @@ void model::on(voucher_redeemed const& e) {
   demand(o.is_unpaid() && amount == std::min(vouchers_[e.voucher], o.price - o.redeemed),
          "a voucher with {} pays {} of {}", vouchers_[e.voucher], amount, o.price - o.redeemed);
   change_voucher(e.voucher, -amount);
+  totals_["redeemed"] += amount;
   o.redeemed += amount;
   o.paid_with.push_back({e.voucher, amount});
   edit_booking(e.order).paid += amount;
@@ -467,6 +497,7 @@ void model::on(voucher_redeemed const& e) {
 void model::on(voucher_adjusted const& e) {
   change_voucher(e.voucher, count(e.amount));
   moved_[ledger_account::goodwill] -= count(e.amount);
+  totals_[e.amount > minor_units{} ? "goodwill" : "voided"] += std::abs(count(e.amount));
 }
 
 cents model::earned_by(sold_order const& o) const {

@@ -70,6 +70,9 @@ struct sold_booking {
 // Units in use: of a fare on a departure (segment 0), of an extra on a segment, or of a pass.
 using usage = std::map<std::tuple<std::string, departure_id, int>, int>;
 
+// By the names of the reports' columns.
+using figures = std::map<std::string, std::int64_t>;
+
 cents sum_of(std::span<held_ticket const>);
 cents discounts_of(held_ticket const&);
 cents undiscounted_fare(held_ticket const&);  // without extras; net of a promo code
@@ -88,6 +91,7 @@ class model {
   sold_booking const& booking_of(order_id id) const { return bookings_.at(order(id).booking); }
   std::map<voucher_id, cents> const& vouchers() const { return vouchers_; }
   std::map<ledger_account, cents> balances() const;
+  figures const& totals() const { return totals_; }
 
   usage in_use() const;
   // Whether limited products have room for the tickets, if `replaced` are given back.
@@ -112,7 +116,7 @@ class model {
   void on(order_granted const&);
   void on(order_cancelled const& e) { give_up(e.order, order_status::cancelled); }
   void on(order_expired const& e) { give_up(e.order, order_status::expired); }
-  void on(order_ticketed const& e) { orders_.at(e.order).status = order_status::ticketed; }
+  void on(order_ticketed const& e) { issue(e.order); }
   void on(payment_begun const&);
   void on(payment_received const&);
   void on(payment_captured const&);
@@ -129,9 +133,11 @@ class model {
   sold_booking& edit_booking(order_id id) { return bookings_.at(order(id).booking); }
   void inherit(sold_order& fresh, exchange const&);
   void set_place(order_id, std::uint8_t ticket, ticket_place, std::string const& label);
+  void issue(order_id);
   void give_up(order_id, order_status);
   void pay_back(order_id, cents, voucher_id credit = {});
   void change_voucher(voucher_id, cents);
+  void add_refund(cents amount, cents fee);
   std::optional<int> capacity_of(std::string const& key) const;
   cents earned_by(sold_order const&) const;
   void check_booking(sold_booking const&) const;
@@ -145,6 +151,7 @@ class model {
   std::map<payment_id, payment_begun> payments_;
   std::map<voucher_id, cents> vouchers_;
   std::map<ledger_account, cents> moved_;  // the accounts that do not follow from the state above
+  figures totals_;                         // of all that has happened
 };
 
 }  // namespace chepiao::sim::products

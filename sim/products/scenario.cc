@@ -15,6 +15,7 @@
 #include "sim/journal_fold.h"
 #include "sim/products/decision_check.h"
 #include "sim/products/random_command.h"
+#include "sim/products/report_check.h"
 #include "sim/products/view_check.h"
 #include "sim/steps.h"
 #include "test/sales/verify/resumed_audit.h"
@@ -78,6 +79,7 @@ class scenario {
       settle();
     }
     check_journal();
+    check_reports(server_->log(), lists_);
     return std::move(out_);
   }
 

@@ -1,16 +1,13 @@
-// Reports against the engine's ledger, over random histories of many days.
+// Reports against the engine's ledger, over random histories of many days. Products and vouchers
+// are in the simulator: sim/products/report_check.cc.
 
 #include <chrono>
-#include <map>
 #include <set>
 #include <variant>
 
 #include <gtest/gtest.h>
 
-#include "back_office/reports/dashboard_sums.h"
-#include "sales/booking/ledger.h"
-#include "test/back_office/reports/reported_history.h"
-#include "test/sales/engine/audited.h"
+#include "test/back_office/reports/ledger_comparison.h"
 #include "test/sales/engine/memory_archive.h"
 #include "test/support/seeded_rng.h"
 
@@ -23,7 +20,6 @@ using test::kToday;
 
 constexpr auto kBuyer = account_id{1};
 constexpr auto kClerk = account_id{2};
-constexpr auto kPromoCode = "TENTH";
 constexpr auto kAllDays = day_range{kToday, kToday + 60};
 
 // Buyers, staff and a card provider who act at random. Most refusals are expected.
@@ -44,20 +40,6 @@ class random_business {
     : choice < 83 ? receive_late_payment()
     : choice < 92 ? reverse()
                   : settle();
-    engine.run_timers();
-  }
-
-  // Requires product_world().
-  void step_with_products() {
-    has_products_ = true;
-    auto const choice = rng_.below(100);
-    choice < 55   ? step()
-    : choice < 67 ? buy_card()
-    : choice < 77 ? ride_with_pass()
-    : choice < 91 ? change_extras_of_a_ticket()
-    : choice < 93 ? swap_coaches()
-    : choice < 98 ? give_goodwill()
-                  : ask(void_voucher{any_voucher(), kClerk});
     engine.run_timers();
   }
 
@@ -101,9 +83,6 @@ class random_business {
     if (!order) {
       return;
     }
-    for (auto n = std::uint64_t{2}; has_products_ && below(2) == 0; ++n) {
-      ask(redeem_voucher{order->order, kBuyer, any_voucher(), {n, order->order.low}});
-    }
     auto const payment = payment_id{1, order->order.low};
     auto const way = below(10);
     if (way < 2) {
@@ -130,64 +109,7 @@ class random_business {
   void buy() {
     auto hold = test::hold_of(++next_order_, {any_leg()}, 1 + below(3U));
     hold.channel = sales_channel{below<std::uint8_t>(3)};
-    if (has_products_) {
-      hold.legs.front().product = below(2) == 0 ? "saver" : "";
-      hold.passengers.front().category = below(3) == 0 ? "senior" : "";
-      hold.passengers.back().extras = some_extras();
-      hold.promo = some_promo();
-    }
     pay(engine.ask(hold));
-  }
-
-  std::optional<promo_claim> some_promo() {
-    return has_products_ && below(3) == 0 ? std::optional{promo_claim{.code = kPromoCode}}
-                                          : std::nullopt;
-  }
-  std::vector<extra_request> some_extras() {
-    auto out = std::vector<extra_request>{};
-    for (auto const* const code : {"bike", "bag"}) {
-      if (below(2) == 0) {
-        out.push_back({code});
-      }
-    }
-    return out;
-  }
-  // Of a recent gift card, refund or goodwill.
-  voucher_id any_voucher() {
-    for (auto tries = 0; tries < 10; ++tries) {
-      auto const order = engine.machine.find_order(any_order());
-      if (order && order->vouchers.voucher != voucher_id{}) {
-        return order->vouchers.voucher;
-      }
-    }
-    return voucher_from((goodwill_ - below(2U)) << 2U, false);
-  }
-  void give_goodwill() {
-    ask(issue_voucher{voucher_from(++goodwill_ << 2U, false), minor_units{1 + below(30'000)},
-                      kClerk});
-  }
-  void buy_card() {
-    auto const buyer = test::hold_of(++next_order_, {});
-    auto request = order_card{.order = buyer.order, .account = kBuyer, .product = "gift"};
-    if (below(2) == 0) {
-      request.product = "three";
-      request.holder = holder_ = buyer.passengers.front();
-      holder_.pass = request.order;
-    }
-    pay(engine.ask(request));
-  }
-  void ride_with_pass() {
-    auto hold = test::hold_of(++next_order_, {any_leg()});
-    hold.passengers = {holder_};
-    hold.passengers.front().extras = some_extras();
-    pay(engine.ask(hold));
-  }
-  void change_extras_of_a_ticket() {
-    auto const old = any_order();
-    pay(engine.ask(change_extras{old, kBuyer, {0, ++next_order_}, {{0, some_extras()}}}));
-  }
-  void swap_coaches() {
-    ask(restock_departure{any_departure(), below(2) == 0 ? "G9" : "G17", {any_departure()}});
   }
   void wait_for_seats() {
     auto const leg = any_leg();
@@ -196,8 +118,7 @@ class random_business {
                                  .account = kBuyer,
                                  .wishes = {{leg.departure, leg.from, leg.to, leg.place_class},
                                             {leg.departure, leg.from, leg.to, place_class_id{1}}},
-                                 .passengers = party.passengers,
-                                 .promo = some_promo()}));
+                                 .passengers = party.passengers}));
     if (below(5) == 0) {
       ask(cancel_order{party.order, kBuyer});
     }
@@ -216,7 +137,6 @@ class random_business {
   void refund() {
     auto request = refund_tickets{any_order(), kBuyer, some_tickets()};
     request.waived = below(4) == 0 ? std::optional{fee_waiver{kClerk}} : std::nullopt;
-    request.as_credit = has_products_ && below(3) == 0;
     ask(request);
   }
   void disrupt() {
@@ -256,83 +176,9 @@ class random_business {
   timetable const& schedule_;
   test::seeded_rng rng_;
   std::uint64_t next_order_ = 1;
-  bool has_products_ = false;
-  std::uint64_t goodwill_ = 1;
-  passenger_ref holder_{passenger_id{1}, document_hash{1}};  // of the latest pass
   std::vector<payment_id> late_;
   std::vector<std::pair<payment_id, minor_units>> received_;
 };
-
-std::int64_t balance_of(day_closed const& books, ledger_account account) {
-  auto const line =
-      std::ranges::find(books.balances, std::to_underlying(account), &day_closed::line::account);
-  return line == books.balances.end() ? 0 : count(line->balance);
-}
-
-// Returns the last books.
-day_closed expect_each_closed_day(test::reported_history& sums, std::span<record const> history) {
-  auto last = day_closed{};
-  for (auto const& entry : history) {
-    for (auto const& each : entry.events) {
-      if (auto const* const books = std::get_if<day_closed>(&each)) {
-        auto const totals = sums.build(report_kind::revenue, {books->day, books->day}).totals;
-        auto const moved = [&](ledger_account account) {
-          return balance_of(*books, account) - balance_of(last, account);
-        };
-        SCOPED_TRACE(to_text(books->day));
-        EXPECT_EQ(column_sum(totals, "revenue"), moved(ledger_account::revenue));
-        EXPECT_EQ(column_sum(totals, "fees"), moved(ledger_account::fees));
-        EXPECT_EQ(column_sum(totals, "reversals"), -moved(ledger_account::reversals));
-        auto const vouchers = sums.build(report_kind::vouchers, {books->day, books->day}).totals;
-        EXPECT_EQ(column_sum(vouchers, "outstanding"),
-                  balance_of(*books, ledger_account::vouchers));
-        EXPECT_EQ(column_sum(vouchers, "voided") - column_sum(vouchers, "goodwill"),
-                  moved(ledger_account::goodwill));
-        last = *books;
-      }
-    }
-  }
-  return last;
-}
-
-void expect_every_view_to_add_up(test::reported_history& sums, day_closed const& books) {
-  auto const revenue = balance_of(books, ledger_account::revenue);
-  // Counted by another fold, from the tickets that are still valid.
-  auto const tickets =
-      column_sum(sums.build(report_kind::segment_load, kAllDays).totals, "tickets");
-  for (auto const kind : {report_kind::sales, report_kind::origin_destination}) {
-    for (auto const by : definition_of(kind).groupings) {
-      for (auto const period : {period_length::day, period_length::week, period_length::month}) {
-        auto const report =
-            sums.build({.kind = kind, .days = kAllDays, .period = period, .by = by});
-        for (auto const* const table : {&report.totals, &report.series, &report.page}) {
-          EXPECT_EQ(column_sum(*table, "revenue"), revenue);
-          EXPECT_EQ(column_sum(*table, "tickets"), tickets);
-        }
-      }
-    }
-  }
-  for (auto const by : definition_of(report_kind::products).groupings) {
-    auto const report = sums.build({.kind = report_kind::products, .days = kAllDays, .by = by});
-    EXPECT_EQ(column_sum(report.page, "revenue"), revenue);
-    EXPECT_EQ(column_sum(report.series, "revenue"), revenue);
-    EXPECT_EQ(column_sum(report.totals, "tickets"), tickets);
-  }
-  EXPECT_EQ(column_sum(sums.build(report_kind::tax, kAllDays).page, "income"),
-            revenue + balance_of(books, ledger_account::fees));
-  auto const waitlist = sums.build(report_kind::unmet_demand, kAllDays);
-  for (auto const* const figure : {"unmet", "requested", "waiting"}) {
-    EXPECT_EQ(column_sum(waitlist.page, figure), column_sum(waitlist.totals, figure));
-  }
-  EXPECT_EQ(column_sum(waitlist.totals, "waiting"), 0);
-  auto by_quarter = minor_units{};
-  for (auto const& quarter : sums.store->read([](sql::connection& db) {
-         return sales_by_quarter(db, {}, instant{}, instant::max());
-       })) {
-    by_quarter += quarter.sum.revenue;
-  }
-  EXPECT_EQ(count(by_quarter), revenue);
-}
 
 // The history as release 0.1.0 would have written it, followed by the upgrade.
 std::vector<record> with_routes_last(std::vector<record> history) {
@@ -372,8 +218,7 @@ TEST(report_totals, equal_the_ledger_on_every_day_of_random_histories) {
     }
     business.wait(6 * 24h);  // until every train has run and every day is closed
     sums.follow(history);
-    auto const books = expect_each_closed_day(sums, history);
-    expect_every_view_to_add_up(sums, books);
+    EXPECT_EQ(test::ledger_comparison(sums, history, kAllDays).differences(), "");
     for (auto const& each : history) {
       auto const* const back = std::get_if<payment_restored>(&each.events.front());
       restored += back != nullptr && !back->what.row.reversals.empty() ? 1 : 0;
@@ -408,53 +253,12 @@ test::small_world product_world() {
   world.prices.categories = {{.name = {"senior", "老年", "Senior"}, .percent = 70}};
   world.products = product_book::parse(R"(
     product = [
-      { code = "saver", percent = 60, capacity = 4 },
       { code = "bike", kind = "extra", amount = 3000, capacity = 2 },
-      { code = "bag", kind = "extra", amount = 701 },
       { code = "three", kind = "pass", amount = 50000, rides = 3, valid_days = 4, refund_fee_percent = 10 },
       { code = "gift", kind = "gift_card", amount = 25000 },
-    ]
-    discounts = { group = [{ passengers_min = 3, percent = 15 }] })",
+    ])",
                                        "products.toml");
   return world;
-}
-
-TEST(report_totals, equal_the_ledger_with_products_and_vouchers) {
-  auto const world = product_world();
-  auto seen = std::set<std::string>{};  // kinds of products, and figures that were not zero
-  for (auto seed = std::uint64_t{1}; seed <= 4 && !HasFailure(); ++seed) {
-    SCOPED_TRACE(seed);
-    auto business = random_business{world, seed};
-    ASSERT_TRUE(business.engine.ask(
-        create_promo_code{kPromoCode, {.percent_off = 10, .money = {}, .max_uses = 40}}));
-    auto const& history = business.engine.history;
-    auto sums = test::reported_history{test::snapshot_of(world)};
-    for (auto step = 1; step <= 900; ++step) {
-      business.step_with_products();
-      if (step % 10 == 0) {
-        sums.follow(history);
-      }
-    }
-    business.wait(20 * 24h);  // until every card is closed, too
-    sums.follow(history);
-    expect_every_view_to_add_up(sums, expect_each_closed_day(sums, history));
-    test::expect_clean(history);
-
-    auto const products = sums.build(report_kind::products, kAllDays);
-    auto const vouchers = sums.build(report_kind::vouchers, kAllDays).totals;
-    EXPECT_EQ(column_sum(products.page, "gift_cards"), column_sum(vouchers, "gift_cards"));
-    for (auto const& row : products.page.rows) {
-      seen.insert(std::get<report_label>(row.at(1)).code);
-    }
-    for (auto const& field : vouchers.fields) {
-      if (column_sum(vouchers, field.name) != 0) {
-        seen.emplace(field.name);
-      }
-    }
-  }
-  EXPECT_EQ(seen, (std::set<std::string>{"fare", "extra", "pass", "pass_ride", "gift_card",
-                                         "gift_cards", "goodwill", "credited", "returned",
-                                         "redeemed", "voided", "outstanding"}));
 }
 
 TEST(product_reports, show_each_product_at_its_own_tax_rate) {
@@ -486,6 +290,28 @@ TEST(product_reports, show_each_product_at_its_own_tax_rate) {
   EXPECT_EQ(column_sum(sums.build(report_kind::sales, today).totals, "changed_tickets"), 0);
   EXPECT_EQ(test::table_text(sums.build(report_kind::tax, today).page),
             "2026-11-22 2026-11-22 0 57025 57025 0\n2026-11-22 2026-11-22 200 3000 2500 500\n");
+}
+
+TEST(product_reports, tax_the_standard_fare_and_the_fee_of_a_pass_as_invoices_do) {
+  auto const world = product_world();
+  auto sales = test::desk{world};
+  auto const hold = test::hold_of(1, {test::leg_of(service_id{0}, 0, 1, kToday + 10)});
+  auto const pass = order_card{{0, 3}, kBuyer, "three", hold.passengers.front(), kToday + 1};
+  for (auto const& order : {command_body{hold}, command_body{pass}}) {
+    auto const id = sales.ask(order).value().order;
+    ASSERT_TRUE(sales.ask(pay_order{id, kBuyer, payment_method::sandbox}));
+  }
+  ASSERT_TRUE(sales.ask(refund_tickets{pass.order, kBuyer, {}}));
+
+  auto catalog = test::snapshot_of(world);
+  catalog.content.invoice_terms =
+      "[seller]\nname = 'Rail'\n[[tax]]\nfrom = 2020-01-01\npermille = 0\n"
+      "[[tax]]\nfrom = 2020-01-01\npermille = 200\nproducts = ['standard', 'three']\n";
+  auto sums = test::reported_history{std::move(catalog)};
+  sums.follow(sales.history);
+  auto const tax = sums.build(report_kind::tax, {kToday, kToday});
+  ASSERT_EQ(tax.page.rows.size(), 1U) << test::table_text(tax.page);
+  EXPECT_TRUE(test::table_text(tax.page).starts_with("2026-11-22 2026-11-22 200 "));
 }
 
 }  // namespace
