@@ -107,12 +107,7 @@ std::string counter_pdf(paper_order const& order,
   auto const& labels = ticket_labels_in(language);
   return pdf_drawn(labels.title, [&](page_pen& pen) {
     auto y = 0.0;
-    if (order.card) {
-      auto slip = slip_layout{pen, paper};
-      add_card(slip, *order.card, order, language);
-      slip.draw();
-      y = kPageHeight;  // a gift card is given away without its receipt
-    } else if (paper == paper_size::roll) {
+    if (paper == paper_size::roll) {
       for (auto const& ticket : order.tickets) {
         if (&ticket != &order.tickets.front()) {
           pen.next_page();
@@ -123,6 +118,15 @@ std::string counter_pdf(paper_order const& order,
       }
     } else if (!order.tickets.empty()) {
       y = draw_tickets(pen, order, language);
+    }
+    if (order.card) {
+      if (!order.tickets.empty()) {
+        pen.next_page();
+      }
+      auto slip = slip_layout{pen, paper};
+      add_card(slip, *order.card, order, language);
+      slip.draw();
+      y = kPageHeight;  // a gift card is given away without its receipt
     }
     if (receipt.lines.empty() && !receipt.is_unavailable) {
       return;

@@ -21,7 +21,7 @@ struct cash_receipt {
   bool is_unavailable = false;  // the cash records could not be read in time
 };
 
-// An order's usable tickets or its card, and its cash receipt, as a PDF. On a roll each has a page
+// An order's usable tickets, its card and its cash receipt as a PDF. On a roll each has a page
 // of its own. Throws std::runtime_error.
 std::string counter_pdf(paper_order const&, cash_receipt const&, paper_language, paper_size);
 

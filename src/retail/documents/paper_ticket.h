@@ -28,7 +28,7 @@ struct paper_ticket {
   std::string place;  // "Coach 05, seat 12F", or that one stands
   std::string passenger;
   std::string passenger_kind = {};  // "Child"
-  std::string document;  // masked
+  std::string document;             // masked
   std::string price;
   std::string barcode;  // what it says
   // For calendars; with any delay.
@@ -44,8 +44,8 @@ struct paper_ticket {
 
 // A pass or a voucher as it is printed.
 struct paper_card {
-  std::string title;  // "Pass"
-  std::string name;   // of the product
+  std::string title;                                           // "Pass"
+  std::string name;                                            // of the product
   std::vector<std::pair<std::string, std::string>> rows = {};  // labels and values
   std::string barcode = {};                                    // of a pass
   std::string code = {};                                       // of a voucher
@@ -56,9 +56,9 @@ struct paper_card {
 struct paper_order {
   std::string number;
   std::string operator_name;
-  std::vector<paper_ticket> tickets;  // those that can be used
-  std::string reference = {};         // the booking's
-  std::optional<paper_card> card = {};  // printed in place of tickets
+  std::vector<paper_ticket> tickets;    // those that can be used
+  std::string reference = {};           // the booking's
+  std::optional<paper_card> card = {};  // printed after the tickets
 };
 
 }  // namespace chepiao

@@ -1,8 +1,10 @@
+#include <fstream>
 #include <string>
 #include <utility>
 
 #include <gtest/gtest.h>
 
+#include "test/agency/reports/readers.h"
 #include "test/server/api/booking_shop.h"
 
 // Fares, extras, passes, gift cards and vouchers at the counter.
@@ -232,6 +234,22 @@ TEST_F(counter_products, orders_a_card_once_for_a_key) {
   EXPECT_EQ(text_at(order(901), "/code"), "idempotency_key_reused");
 }
 
+TEST_F(counter_products, stores_no_guest_for_a_refused_card) {
+  auto const order = [&](object const& card, char const* email) {
+    return world.connect().post("/api/v1/admin/counter/card-orders",
+                                boost::json::serialize(object{{"card", card}, {"email", email}}),
+                                as(clerk, "same"));
+  };
+  auto late = pass_for(900).at("card").as_object();
+  late["first_day"] = "2020-01-01";
+  EXPECT_EQ(text_at(order(late, "a@example.com"), "/field"), "first_day");
+  EXPECT_EQ(text_at(order({{"product", "gift"}, {"price", 500}}, "b@example.com"), "/code"),
+            "quote_outdated");
+  // A stored guest would keep the key to its own address.
+  EXPECT_EQ(text_at(order({{"product", "gift"}, {"price", 600}}, "c@example.com"), "/status"),
+            "RESERVED");
+}
+
 TEST_F(counter_products, adds_and_removes_an_extra_that_only_the_counter_sells) {
   auto const extras = [](value const& order, list const& wanted) {
     return object{
@@ -259,6 +277,28 @@ TEST_F(counter_products, changes_the_fare_on_the_same_train) {
   auto const made = counter(booking_path(sold) + "/changes", change_of(tickets_of(sold), {leg}));
   EXPECT_EQ(at(take_cash(made.at("order")), "/tickets/0/product/code"), "flex");
   EXPECT_EQ(cash_in_drawer(), "1000");
+}
+
+TEST_F(counter_products, prints_the_credit_of_a_booking_that_keeps_other_tickets) {
+  auto const sold = take_cash(counter("counter/orders", purchase({ride("G1"), ride("G32")})));
+  auto const bicycle =
+      object{{"ticket_id", tickets_of(sold).at(0)}, {"extras", list{object{{"code", "bicycle"}}}}};
+  take_cash(counter(counter_path(sold) + "/extras", {{"tickets", list{bicycle}}}).at("order"));
+  counter(booking_path(sold) + "/refunds",
+          {{"ticket_ids", list{tickets_of(sold).at(1)}}, {"as_credit", true}});
+  auto const code = text_at(voucher_of(sold, clerk), "/code");
+  auto const pages_for = [&](std::string const& token) {
+    auto const folder = temporary_folder{};
+    auto const path = "admin/" + counter_path(sold) + "/tickets.pdf?scope=booking&lang=en";
+    std::ofstream{folder.path() / "a.pdf", std::ios::binary} << send("GET", path, {}, token).body;
+    return sheets::test::pdf_pages(folder.path() / "a.pdf");
+  };
+  auto const pages = pages_for(clerk);
+  ASSERT_EQ(pages.size(), 3U);
+  EXPECT_TRUE(pages[0].contains("Bicycle") && pages[1].contains(code)) << pages[0] << pages[1];
+  for (auto const& page : pages_for(hire("colleague", "clerk"))) {
+    EXPECT_FALSE(page.contains(code));
+  }
 }
 
 }  // namespace

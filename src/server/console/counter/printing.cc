@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <ranges>
 #include <span>
 #include <utility>
@@ -124,14 +125,22 @@ shift_report shift_report_of(request_context const& c, shift_view const& view) {
   return out;
 }
 
+// The orders of a booking share one voucher, and any of them may have added to it.
 std::optional<paper_card> card_to_print(request_context const& c,
-                                        order_view const& order,
+                                        std::span<order_view const> orders,
                                         paper_language language) {
   auto const papers = ticket_documents(c);
-  if (order.vouchers.voucher == voucher_id{}) {
-    return papers.pass(order, language);
+  auto const handled = std::ranges::find_if(orders, [&](order_view const& each) {
+    return each.vouchers.voucher != voucher_id{} && may_see_voucher(c, each.order);
+  });
+  if (handled == orders.end()) return papers.pass(orders.front(), language);
+  auto whole = *handled;
+  for (auto const& each : orders) {
+    if (each.order != whole.order && each.vouchers.voucher == whole.vouchers.voucher) {
+      whole.vouchers.credited += each.vouchers.credited;
+    }
   }
-  return may_see_voucher(c, order.order) ? papers.voucher(order, language) : std::nullopt;
+  return papers.voucher(whole, language);
 }
 
 result<http::response> print_tickets(request_context const& c,
@@ -141,9 +150,7 @@ result<http::response> print_tickets(request_context const& c,
   auto const options = print_options_of(query);
   auto const form = barcode_form_named(query.format);
   auto tickets = ticket_documents(c).printed(orders, options.language, form);
-  if (tickets.tickets.empty()) {
-    tickets.card = card_to_print(c, orders.back(), options.language);
-  }
+  tickets.card = card_to_print(c, orders, options.language);
   auto const receipt = TRY(receipt_of(c, orders, query.tendered));
   if (tickets.tickets.empty() && !tickets.card && receipt.lines.empty()) {
     return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date

@@ -14,6 +14,7 @@
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/personal_text.h"
 #include "platform/base/await_result.h"
+#include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/payment_id.h"
@@ -158,16 +159,27 @@ result<account_id> customer_named(request_context const& c, std::string const& u
   return found->id;
 }
 
+// Stores nothing.
 result<account_id> card_buyer(request_context const& c,
                               contract::NewCounterCardOrder const& body,
                               std::string_view key) {
-  if (body.username) {
-    if (body.email || body.phone) return refuse(refusal_code::invalid_field, "username");
-    return customer_named(c, *body.username);
-  }
-  auto const contact = TRY(walk_in_contact(body));
-  return await_result<account_id>(
-      [&](auto done) { c.accounts.guests().create(c.caller, key, contact, std::move(done)); });
+  if (!body.username) return c.accounts.guests().id_for(c.caller, key);
+  if (body.email || body.phone) return refuse(refusal_code::invalid_field, "username");
+  return customer_named(c, *body.username);
+}
+
+// As check_before_storing(). A card has no quote, but none is free, and the engine checks the price
+// after the rest. So an order at no price is either refused, or answered as a repeat.
+result<void> check_card_before_storing(request_context const& c,
+                                       order_card order,
+                                       std::string_view meaning) {
+  auto const* const card = c.catalog.products.find(
+      order.product, order.holder ? product_kind::pass : product_kind::gift_card);
+  auto const shown = std::exchange(order.expected_price, minor_units{});
+  auto const answer = submit_for_owner(c, std::move(order), meaning);
+  auto const has_price = card != nullptr && shown.value_or(card->amount) == card->amount;
+  if (answer || (has_price && answer.error().code == refusal_code::quote_outdated)) return {};
+  return std::unexpected{answer.error()};
 }
 
 result<order_response> create_counter_card_order(
@@ -179,17 +191,26 @@ result<order_response> create_counter_card_order(
   auto const& holder = request.holder;
   order.account = TRY(card_buyer(c, body, key));
   order.order = c.random.next_order_id(c.time.now());
+  auto const contact = TRY(walk_in_contact(body));
   auto without_holder = body.card;  // the digest has only the holder's id
   without_holder.holder.reset();
   auto meaning = contract::to_json(without_holder);
   if (holder) {
-    auto const known = TRY(await_result<std::vector<known_traveller>>(
-        [&](auto done) { c.accounts.remember(order.account, {*holder}, std::move(done)); }));
+    auto const known = TRY(c.accounts.ids_of(order.account, {*holder}));
     order.holder = passenger_ref{.passenger = known.at(0).passenger,
                                  .document = known.at(0).document_key,
                                  .type = holder->type,
                                  .category = holder->category};
     meaning += v1::meaning_of(std::vector{*order.holder});
+  }
+  TRY(check_card_before_storing(c, order, meaning));
+  if (!body.username) {
+    TRY(await_result<account_id>(
+        [&](auto done) { c.accounts.guests().create(c.caller, key, contact, std::move(done)); }));
+  }
+  if (holder) {
+    TRY(await_result<std::vector<known_traveller>>(
+        [&](auto done) { c.accounts.remember(order.account, {*holder}, std::move(done)); }));
   }
   auto const held = TRY(submit_for_owner(c, std::move(order), meaning));
   return new_counter_order_response(c, held);
