@@ -59,6 +59,7 @@ operations:
     permission: {zh: 变更附加服务, en: Change extras, roles: [customer]}
     priority: money
     rateLimit: hold
+    scoresRisk: false # it takes no seats
     parameters: [*order, IdempotencyKey]
     body: ExtrasChange
     responses:
@@ -97,7 +98,6 @@ operations:
     access: guest
     permission: {zh: 使用代金券, en: Pay with a voucher, roles: [customer]}
     priority: money
-    rateLimit: hold
     parameters: [*order, IdempotencyKey]
     body: VoucherCode
     responses:

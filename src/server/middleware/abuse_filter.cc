@@ -243,7 +243,7 @@ void abuse_filter::on_durable(std::uint64_t, shared_records const& records) {
 
 void abuse_filter::hear(event const& happened, instant at) {
   if (auto const* const held = std::get_if<order_reserved>(&happened);
-      held && !held->tickets.empty()) {
+      held && !held->tickets.empty() && !(held->replaces && held->replaces->keeps_places)) {
     auto const departure = held->tickets.front().departure;
     auto const version = parts_.catalog.current();
     auto const* const train = version->schedule().find(departure.service);

@@ -161,5 +161,30 @@ TEST_F(product_accounts, a_watch_job_that_cannot_buy_its_products_is_refused) {
             "waitlist");
 }
 
+TEST(bot_mitigation, takes_neither_a_voucher_nor_an_extra_for_a_new_order) {
+  auto rules = guard_rules{};
+  rules.risks.grades = {0, 10, 1'000, 1'000, 1'000};  // one finding is enough for a challenge
+  rules.risks.gathered_seats = 2;
+  auto world = shop{shop::generous(), world_with_fares(), rules};
+  auto const boss = world.hire("boss");
+  auto const wei = world.sign_up("wei");
+  auto client = world.connect();
+  auto const post = [&](std::string const& path, std::string const& body, char const* key) {
+    return client.post("/api/v1" + path, body, as(wei, key));
+  };
+  auto const voucher = client.post("/api/v1/admin/vouchers", R"({"amount":90000,"reason":"Late"})",
+                                   as(boss, "issue"));
+  auto const code = R"({"code":")" + text_at(voucher, "/code") + R"("})";
+  world.advance(std::chrono::minutes{1});
+  auto const id = text_at(post("/orders", order_body(departure()), "hold"), "/order_id");
+
+  post("/voucher-checks", code, "check");  // an order right after this would look hasty
+  EXPECT_EQ(post("/orders/" + id + "/vouchers", code, "pay").status, 200);
+  auto const extras = fmt::format(R"({{"tickets":[{{"ticket_id":"{}-1"{}]}})", id, kWithBike);
+  EXPECT_EQ(post("/orders/" + id + "/extras", extras, "bike").status, 201);
+  world.advance(std::chrono::minutes{1});
+  EXPECT_EQ(post("/orders", order_body(departure(1)), "next").status, 201);
+}
+
 }  // namespace
 }  // namespace chepiao::test::product_accounts_tests
