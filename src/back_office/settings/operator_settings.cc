@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -112,12 +113,19 @@ json::object description_of(selling_setting const& row, selling_settings const& 
 draft_result<json::array> read_tax_rates(field_reader const& in) {
   constexpr auto kProductsPerRateMax = std::size_t{200};
   auto by_day = std::map<std::pair<service_day, std::vector<std::string>>, std::int64_t>{};
+  auto rated = std::set<std::pair<service_day, std::string>>{};
   for (auto const& rate : TRY(in.objects("tax-rates", 0, kTaxRatesMax))) {
     TRY(rate.only({"from", "permille", "products"}));
     auto const from = TRY(rate.day("from"));
     if (!from) return rate.fail("from", "is required", "不能为空");
     auto key = std::pair{*from, TRY(rate.texts("products", 0, kProductsPerRateMax))};
     auto const permille = TRY(rate.number("permille", 0, kTaxPermilleMax));
+    for (auto const& code : key.second) {
+      if (!rated.emplace(*from, code).second) {
+        return rate.fail("products", "has a product that already has a rate from this date",
+                         "包含在该日期已设置税率的产品");
+      }
+    }
     if (!by_day.emplace(std::move(key), permille).second) {
       return rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
     }

@@ -4,7 +4,9 @@
 #include <fstream>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <stdexcept>
+#include <utility>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -56,8 +58,15 @@ invoice_terms invoice_terms::parse(std::string_view text, std::string const& nam
     whole.fail("[seller] is missing");
   }
   auto out = invoice_terms{.seller = read_seller({file, *seller}), .taxes = {}};
+  auto rated = std::set<std::pair<std::string, std::string>>{};
   for (auto const* const tax : whole.list("tax")) {
-    out.taxes.push_back(read_rate(whole.nested(*tax, "tax")));
+    auto const reader = whole.nested(*tax, "tax");
+    auto const& added = out.taxes.emplace_back(read_rate(reader));
+    for (auto const& code : added.products) {
+      if (!rated.emplace(added.from, code).second) {
+        reader.fail(fmt::format("products: {} already has a rate from {}", code, added.from));
+      }
+    }
   }
   std::ranges::stable_sort(out.taxes, {}, &rate::from);
   return out;

@@ -134,7 +134,10 @@ std::vector<invoice_line> lines_of(order_view const& o) {
     out.push_back({.text = "退票费 Refund fee", .gross = kept});
   }
   if (o.replaces && count(o.replaces->fee) > 0) {
-    out.push_back({.text = "改签费 Change fee", .gross = o.replaces->fee});
+    auto const* const text = o.replaces->keeps_places
+                                 ? "取消附加服务的手续费 Fee for removed extras"
+                                 : "改签费 Change fee";
+    out.push_back({.text = text, .gross = o.replaces->fee});
   }
   return out;
 }

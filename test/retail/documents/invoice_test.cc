@@ -152,5 +152,14 @@ TEST(invoice, has_a_subtotal_for_each_rate) {
   EXPECT_FALSE(xml.contains("<cbc:ID>O<")) << "BR-O-11";
 }
 
+TEST(invoice_terms, refuse_two_rates_for_a_product_from_one_day) {
+  constexpr auto kTerms = R"(seller.name = "Demo Rail"
+tax = [
+  { from = 2025-01-01, permille = 190, products = ["bike", "pet"] },
+  { from = 2025-01-01, permille = 70, products = ["pet"] },
+])";
+  EXPECT_THROW(invoice_terms::parse(kTerms, "invoices.toml"), std::runtime_error);
+}
+
 }  // namespace
 }  // namespace chepiao

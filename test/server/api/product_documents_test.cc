@@ -197,5 +197,25 @@ TEST_F(product_documents, a_voucher_lowers_no_invoice) {
             text_at(held, "/total/amount"));
 }
 
+TEST_F(product_documents, the_fee_for_a_removed_extra_is_not_invoiced_as_a_change_fee) {
+  auto const order = book(1, R"(,"extras":[{"code":"tandem"}])");
+  auto const without =
+      paid(post("/orders/" + order + "/extras",
+                R"({"tickets":[{"ticket_id":")" + order + R"(-1","extras":[]}]})", ana_));
+  invoice(without);
+  EXPECT_TRUE(get(without, "/invoice.xml").body.contains("Fee for removed extras"));
+}
+
+TEST_F(product_documents, the_settings_refuse_two_tax_rates_for_a_product_from_one_day) {
+  auto headers = as(staff_, "rates");
+  headers.emplace_back("Content-Type", "application/json");
+  auto const saved =
+      client_.request("PATCH", "/api/v1/admin/catalog/settings", R"({"values":{"tax-rates":[
+      {"from":"2026-01-01","permille":190,"products":["tandem","ten"]},
+      {"from":"2026-01-01","permille":70,"products":["ten"]}]}})",
+                      headers);
+  EXPECT_TRUE(text_at(saved, "/field").ends_with("tax-rates[1].products")) << saved.body;
+}
+
 }  // namespace
 }  // namespace chepiao::test::product_document_tests
