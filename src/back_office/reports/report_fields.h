@@ -20,7 +20,7 @@ inline constexpr report_field
     kDestination{"destination", label, "到达站", "Destination"},
     kProduct{"product", label, "产品", "Product"},
     kProductKind{"kind", label, "类别", "Kind"},
-    kPassengerType{"passenger_type", label, "旅客类型", "Passenger type"},
+    kPassengerType{"passenger_type", label, "票种", "Passenger type"},
     kTrain{"train", text, "车次", "Train"},
     kDate{"date", text, "开行日期", "Date"},
     kDeparture{"departure_id", text, "班次编号", "Departure ID"},

@@ -62,7 +62,7 @@ outbound::email_content compose(draft email, booking_link const& link) {
   add_amounts(email);
   if (email.update.first_order().card) {
     if (link.has_token) {
-      email.add(email.say("持有上方链接即可查看或退掉该订单，请勿转发。",
+      email.add(email.say("凭上方链接即可查看订单或申请退款，请勿转发。",
                           "Anyone who has the link above can view or refund this booking, so keep "
                           "it private."),
                 block_style::note);

@@ -83,7 +83,7 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
   if (by_voucher > minor_units{} && !order.waits_for) {
     out.emplace_back(d.say("代金券支付", "Paid by voucher"), minus(by_voucher));
     paid = paid - by_voucher;
-    label = d.say("其余实付", "Rest paid");
+    label = d.say("另行支付", "Rest paid");
   }
   if (news.amount > minor_units{}) {
     out.emplace_back(d.say("退款", "Refund"), news.amount);

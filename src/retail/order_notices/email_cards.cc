@@ -12,11 +12,11 @@ namespace {
 
 void add_voucher_code(draft& d, voucher_id voucher) {
   if (!d.buyers.voucher_code) {
-    d.add(d.say("代码请在订单页面查看。", "Its code is on your booking page."));
+    d.add(d.say("兑换码请在订单页面查看。", "Its code is on your booking page."));
     return;
   }
   d.add(d.buyers.voucher_code(voucher), block_style::highlight);
-  d.add(d.say("支付时输入此代码，余额可下次使用。任何知道代码的人都能使用，请妥善保管。",
+  d.add(d.say("支付时输入兑换码，余额可下次使用。任何知道兑换码的人都能使用，请妥善保管。",
               "Enter this code when you pay. What is left stays on it. Anyone who knows the code "
               "can spend it, so keep it safe."));
 }
@@ -41,8 +41,8 @@ headline card_headline(draft const& d, order_news const& news, card_terms const&
       card.kind == product_kind::pass ? d.say("通票", "pass") : d.say("礼品卡", "gift card");
   auto const& name = d.words().name(card.name);
   if (news.is_refund()) {
-    return {d.say("{}已退", "Your {} has been refunded", kind),
-            d.say("您的{}“{}”（订单 {}）已退，不能再使用。",
+    return {d.say("{}已退款", "Your {} has been refunded", kind),
+            d.say("您的{}“{}”（订单 {}）已退款，不能再使用。",
                   "We have refunded your {} “{}” (booking {}), and it can no longer be used.", kind,
                   name, d.reference())};
   }
@@ -66,7 +66,7 @@ void add_card(draft& d) {
   d.content.blocks.push_back(
       {.style = block_style::card,
        .text = d.words().name(terms.name),
-       .detail = is_valid ? "" : d.say("已退，不能再使用", "Refunded: no longer valid"),
+       .detail = is_valid ? "" : d.say("已退款，不能再使用", "Refunded: no longer valid"),
        .rows = is_pass ? pass_rows(d, terms)
                        : std::vector<outbound::email_row>{
                              {d.say("面值", "Value"), d.money(terms.price)}}});
@@ -82,7 +82,7 @@ void add_card(draft& d) {
 void add_credit(draft& d) {
   for (auto const& news : d.update.news) {
     if (news.credit != voucher_id{} && news.amount > minor_units{}) {
-      d.add(d.say("退款 {} 已存入代金券，不会退回原支付方式。代金券代码：",
+      d.add(d.say("退款 {} 已存入代金券，不会退回原支付方式。兑换码：",
                   "Your refund of {} is credit on a voucher, and is not paid out. Its code is:",
                   d.money(news.amount)));
       add_voucher_code(d, news.credit);

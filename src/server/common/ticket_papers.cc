@@ -88,7 +88,8 @@ std::string proof_note(tariff const& prices, held_ticket const& t, bool zh) {
   if (type == nullptr) {
     return {};
   }
-  auto const& proof = zh ? type->proof_zh : type->proof_en;
+  auto const in_chinese = type->proof_en.empty() || (zh && !type->proof_zh.empty());
+  auto const& proof = in_chinese ? type->proof_zh : type->proof_en;
   return proof.empty() ? "" : (zh ? "请携带：" : "Please carry: ") + proof;
 }
 
@@ -299,10 +300,10 @@ std::optional<paper_card> ticket_papers::voucher(order_view const& order,
   auto const value = is_gift ? order.total : order.vouchers.credited;
   auto out = paper_card{
       .title = zh ? "代金券" : "Voucher",
-      .name = zh ? "退款余额" : "Refund credit",
+      .name = zh ? "退款代金券" : "Refund credit",
       .rows = {{zh ? "面值" : "Value when issued", price_on_paper(value, order.money)}},
       .code = voucher_code(people.signature(), id),
-      .note = zh ? "支付时输入此代码，余额可下次使用。任何知道代码的人都能使用，请妥善保管。"
+      .note = zh ? "支付时输入兑换码，余额可下次使用。任何知道兑换码的人都能使用，请妥善保管。"
                  : "Enter this code when you pay. What is left stays on it. Anyone who knows the "
                    "code can spend it, so keep it safe.",
       .is_test = is_test_voucher(id)};

@@ -688,7 +688,7 @@ TEST_F(letters_about_products, have_the_code_of_a_gift_card_only_in_the_body_of_
                 *catalog_.current());
   auto const copy = booking_email(update, world_.schedule, test::guest_buyers(),
                                   {"other@example.org", outbound::language::zh});
-  EXPECT_TRUE(email_says(copy, "代码请在订单页面查看"));
+  EXPECT_TRUE(email_says(copy, "兑换码请在订单页面查看"));
   EXPECT_FALSE(copy.facts.contains(outbound::kWithTicketsFact));
 }
 

@@ -136,7 +136,7 @@ result<std::string> manifest_sheet(crew_manifest const& m,
   auto const has_products =
       std::ranges::any_of(m.lines, [](auto const& line) { return !line.products.empty(); });
   if (has_products) {
-    add("票价与附加服务", "Fare and extras", 30);
+    add("票价类型与附加服务", "Fare and extras", 30);
   }
   table.next = [&m, has_products, next = std::size_t{0}](sheets::row& row) mutable {
     if (next == m.lines.size()) {

@@ -269,7 +269,7 @@ draft_result<contract::PriceTest> test_draft_price(request_context const& c) {
   if (!has_passenger_type(built.content, test.type) &&
       !has_passenger_type(built.parent.content, test.type)) {
     return field_reader{query}.fail("type", "must be the code of a passenger type",
-                                    "应为旅客类型的代码");
+                                    "应为票种的代码");
   }
   auto const now = c.time.now();
   auto out =
