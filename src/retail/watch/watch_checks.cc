@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_types.h"
 #include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/search.h"
@@ -13,6 +12,8 @@
 #include "retail/watch/train_wish.h"
 #include "retail/watch/watch_options.h"
 #include "retail/watch/watch_products.h"
+#include "sales/booking/passenger_rules.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 
@@ -45,9 +46,7 @@ char const* request_field_of(watch_criterion criterion) {
 bool travels_accompanied(catalog_snapshot const& catalog, passenger_ref const& who) {
   auto const by_settings = who.type == passenger_type::child &&
                            catalog.limits.children == sale_limits::child_rule::accompanied;
-  auto const* const own =
-      find_category(catalog.prices(), who.category.empty() ? passenger_name(who.type)
-                                                           : std::string_view{who.category});
+  auto const* const own = find_category(catalog.prices(), type_code(who.type, who.category));
   return own != nullptr ? own->needs_companion.value_or(by_settings) : by_settings;
 }
 
@@ -68,6 +67,10 @@ result<void> check_watch_party(watch_wish const& wish, catalog_snapshot const& c
         std::ranges::find(party.begin(), each, each->document, &passenger_ref::document) != each) {
       return refuse(refusal_code::duplicate_passenger,
                     fmt::format("passengers[{}].document_number", each - party.begin()));
+    }
+    if (!is_type_offered(catalog.prices(), type_code(each->type, each->category))) {
+      return refuse(refusal_code::product_not_offered,
+                    fmt::format("passengers[{}].type", each - party.begin()));
     }
   }
   auto const is_dependent = [&](passenger_ref const& who) {

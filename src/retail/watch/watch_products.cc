@@ -6,12 +6,21 @@
 
 #include <fmt/format.h>
 
-#include "catalog/fare/fare_names.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
 namespace {
+
+// The other conditions depend on the train or the day, and a sale that was stopped may resume.
+bool is_sold_to_job(product const& what, passenger_ref const& who) {
+  auto const allows = [](std::vector<std::string> const& list, std::string_view code) {
+    return list.empty() || std::ranges::find(list, code) != list.end();
+  };
+  return allows(what.conditions.channels, "web") &&
+         allows(what.conditions.passenger_types, type_code(who.type, who.category));
+}
 
 result<void> check_watched_extras(passenger_ref const& who,
                                   product_book const& products,
@@ -20,6 +29,7 @@ result<void> check_watched_extras(passenger_ref const& who,
   for (auto const& each : who.extras) {
     auto const* const extra = products.find(each.code, product_kind::extra);
     if (extra == nullptr) return refuse(refusal_code::unknown_product, field);
+    if (!is_sold_to_job(*extra, who)) return refuse(refusal_code::product_not_offered, field);
     units[each.code] += each.quantity;
     if (units[each.code] > extra->per_ticket_max) {
       return refuse(refusal_code::too_many_extras, field);
@@ -43,6 +53,7 @@ result<void> check_watch_products(watch_wish const& wish, product_book const& pr
   if (may_wait && fare->capacity) return refuse(refusal_code::product_not_offered, "waitlist");
   for (auto i = std::size_t{0}; i < wish.passengers.size(); ++i) {
     auto const& who = wish.passengers[i];
+    if (!is_sold_to_job(*fare, who)) return refuse(refusal_code::product_not_offered, "product");
     TRY(check_watched_extras(who, products, fmt::format("passengers[{}].extras", i)));
     if (may_wait && !who.extras.empty()) return refuse(refusal_code::invalid_field, "waitlist");
   }
@@ -68,8 +79,7 @@ std::size_t passengers_with_products(watch_wish const& wish,
   auto const* const fare = fare_of_job(products, wish);
   auto served = std::size_t{0};
   for (auto const& who : wish.passengers) {
-    sale.passenger_type =
-        who.category.empty() ? passenger_name(who.type) : std::string_view{who.category};
+    sale.passenger_type = type_code(who.type, who.category);
     if (!take(fare, free_counts::kContingent, 1) || !std::ranges::all_of(who.extras, take_extra)) {
       break;
     }

@@ -15,8 +15,8 @@ namespace chepiao {
 // Null if the catalog no longer has it.
 product const* fare_of_job(product_book const&, watch_wish const&);
 
-// What no train can cure. Refusals: unknown_product, too_many_extras; and with `waitlist`, which
-// keeps no place for an extra or in a contingent, invalid_field and product_not_offered.
+// What no train can cure. Refusals: unknown_product, product_not_offered, too_many_extras; and
+// invalid_field for extras with `waitlist`, which keeps no place for them.
 result<void> check_watch_products(watch_wish const&, product_book const&);
 
 // For how many of the passengers, from the first on, a ride has their fare and their extras left.
