@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "retail/order_notices/guest_link.h"
 #include "retail/watch/watch_records.h"
 #include "sales/read_model/order_store.h"
 
@@ -11,6 +12,9 @@ namespace chepiao::app {
 namespace {
 
 bool names_traveller(stored_order const& order, passenger_id traveller) {
+  if (order.card) {
+    return order.card->terms.holder == traveller;
+  }
   // An order on the waitlist has no tickets yet.
   return order.tickets.empty() ||
          std::ranges::count(order.tickets, traveller, &held_ticket::passenger) > 0;
@@ -29,14 +33,15 @@ bool is_traveller_in_use(order_store& orders,
   if (!jobs.empty() && jobs.front().created_at >= cutoff) {
     return true;
   }
+  auto is_recent = false;  // the oldest order that was read
   auto cursor = std::string{};
   for (auto i = 0; i < kPages; ++i) {
     auto page = orders.orders_of(account, cursor, kPageSize);
     for (auto const& order : page.orders) {
-      if (order.created_at < cutoff) {
-        return false;
-      }
-      if (names_traveller(order, traveller)) {
+      is_recent = order.created_at >= cutoff;
+      // A pass can be valid for years after its sale.
+      auto const counts = is_recent || (was_ticketed(order) && journey_end(order) >= cutoff);
+      if (counts && names_traveller(order, traveller)) {
         return true;
       }
     }
@@ -45,7 +50,7 @@ bool is_traveller_in_use(order_store& orders,
     }
     cursor = *std::move(page.next);
   }
-  return true;
+  return is_recent;
 }
 
 }  // namespace chepiao::app

@@ -10,9 +10,9 @@ class watch_records;
 
 namespace chepiao::app {
 
-// Whether an order since `cutoff` names the traveller, or may: the account has a watch job or a
-// waitlist order from that time, or more than the 1,000 orders that are read. The read
-// model must be up to date. Throws sql::error.
+// Whether an order that was made or valid since `cutoff` names the traveller, or may: the account
+// has a watch job, a waitlist order or more than the 1,000 orders that are read from that time. The
+// read model must be up to date. Throws sql::error.
 bool is_traveller_in_use(
     order_store&, watch_records const&, account_id, passenger_id, instant cutoff);
 

@@ -97,5 +97,21 @@ TEST(traveller_use, is_a_recent_order_or_watch_job) {
   EXPECT_TRUE(is_traveller_in_use(orders, watch, test::kAlice, named, later));
 }
 
+TEST(traveller_use, is_a_pass_that_was_valid_in_the_period_and_only_for_its_holder) {
+  auto const folder = test::temporary_folder{};
+  auto orders = order_store{folder.path()};
+  auto const watch = watch_records{folder.path()};
+  auto sale = card_ordered{};
+  sale.order = test::order_number(1);
+  sale.account = test::kAlice;
+  sale.card.kind = product_kind::pass;
+  auto const holder = sale.card.holder = passenger_id{7};
+  auto const ends = sale.card.refundable_until = test::kMorning + std::chrono::days{800};
+  test::apply(orders, 1, {sale, payment_captured{.order = sale.order}, card_issued{sale.order}});
+  EXPECT_TRUE(is_traveller_in_use(orders, watch, test::kAlice, holder, ends));
+  EXPECT_FALSE(is_traveller_in_use(orders, watch, test::kAlice, holder, ends + seconds{1}));
+  EXPECT_FALSE(is_traveller_in_use(orders, watch, test::kAlice, passenger_id{1}, test::kMorning));
+}
+
 }  // namespace
 }  // namespace chepiao::app::retention_tests
