@@ -36,6 +36,11 @@ passenger_category read_category_row(fare_table_row& row) {
       row.reject("bad_passenger_type", value_problem("needs_companion", cell, "is not 1 or 0"));
     }
   }
+  // Any other code defines a type, which anybody could then book.
+  if (out.name.code == "total" || out.name.code == "sum") {
+    row.reject("unknown_passenger_type",
+               value_problem("type", row["type"], "is a spreadsheet's row of totals; delete it"));
+  }
   if (auto const problem = check_category(out)) {
     auto const* const code = problem->field == "type"      ? "unknown_passenger_type"
                              : problem->field == "percent" ? "bad_percent"

@@ -6,6 +6,17 @@
 #include "catalog/fare/passenger_types.h"
 
 namespace chepiao {
+namespace {
+
+// As a neutral preset leaves them. Until the operator defines types, programs that know only the
+// four built-in ones keep working.
+bool has_preset_types(tariff const& prices) {
+  return prices.categories.size() == 1 &&
+         prices.categories.front() ==
+             passenger_category{.name = built_in_name(passenger_type::child)};
+}
+
+}  // namespace
 
 std::string_view type_code(passenger_type type, std::string_view category) {
   return category.empty() ? passenger_name(type) : category;
@@ -23,8 +34,9 @@ bool resolve_type(tariff const& prices, passenger_ref& who) {
   auto const* const own = find_category(prices, code);
   auto const built_in = passenger_by_name(code);
   // An infant on a lap needs no fare.
-  auto const is_sold =
-      is_type_offered(prices, code) || (who.on_lap && built_in == passenger_type::child);
+  auto const is_sold = is_type_offered(prices, code) ||
+                       (who.on_lap && built_in == passenger_type::child) ||
+                       (built_in && has_preset_types(prices));
   who.type = own != nullptr && own->needs_companion.value_or(false)
                  ? passenger_type::child
                  : built_in.value_or(passenger_type::adult);

@@ -66,6 +66,11 @@ TEST_F(product_import, refuses_an_unknown_code_with_its_key) {
   }
 }
 
+TEST_F(product_import, makes_no_passenger_type_of_a_row_of_totals) {
+  put("passengers.csv", "type,percent\nchild,50\nsenior,30\nTotal,80\n");
+  EXPECT_EQ(read().prices->categories.back().name.code, "senior");
+}
+
 TEST_F(product_import, only_warns_when_the_timetable_drops_a_station) {
   define_bike("stations = ['A', 'B']");
   auto const first = read();

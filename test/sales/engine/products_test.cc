@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "catalog/bundle/presets.h"
+#include "sales/booking/passenger_rules.h"
 #include "test/sales/engine/product_world.h"
 
 namespace chepiao::products_tests {
@@ -32,6 +34,15 @@ TEST_F(passenger_types, that_are_built_in_but_not_offered_are_refused) {
   EXPECT_EQ(ask(hold), "invalid_field");
   hold.passengers.back().type = passenger_type::child;
   EXPECT_EQ(ask(hold), "ok");
+}
+
+TEST(preset_passenger_types, leave_all_built_in_ones_orderable) {
+  auto prices = tariff{};
+  prices.categories = coach_preset().categories;
+  auto student = passenger_ref{.type = passenger_type::student};
+  EXPECT_TRUE(resolve_type(prices, student));
+  prices.categories.front().age_max = 11;
+  EXPECT_FALSE(resolve_type(prices, student));
 }
 
 TEST_F(passenger_types, keep_their_price_in_a_change) {
