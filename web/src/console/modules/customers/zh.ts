@@ -34,7 +34,7 @@ export default {
   account: '账号信息',
   travellers: '乘车人',
   noTravellers: '还没有乘车人',
-  passengerType: '旅客类型',
+  passengerType: '票种',
   orders: '订单',
   disabledSince: '该账号已于 {time} 停用，不能登录或购票，已购车票仍然有效。',
   exportData: '导出个人数据',

@@ -48,7 +48,7 @@ export default {
     more: 'Show more orders',
     groups: { orders: 'Orders', customers: 'Customers', trains: 'Trains', pages: 'Pages' },
   },
-  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Other extras for' },
+  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Extras changed from' },
   tickets: {
     heading: 'Tickets',
     number: 'Ticket number',
@@ -75,8 +75,8 @@ export default {
       not_running: 'Reported as cancelled or not stopping', running_again: 'Running again',
       payout: 'Refund paid out', payout_failed: 'Refund failed', external_refund: 'Refunded at the provider', dispute_opened: 'Dispute open',
       dispute_lost: 'Dispute lost', reversal_cancelled: 'Dispute or external refund reversed', confirmation_resent: 'Confirmation resent',
-      card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed',
-      extras_requested: 'Other extras ordered', extras_changed: 'Reissued with other extras', extras_completed: 'Extras changed',
+      card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed', discount_returned: 'Withheld discount refunded',
+      extras_requested: 'Change of extras requested', extras_changed: 'Reissued with different extras', extras_completed: 'Extras changed',
     },
   },
   notes: {
@@ -104,7 +104,7 @@ export default {
   waiver: {
     action: 'Refund without a fee',
     text: 'These tickets are refunded in full. Their seats are released at once and cannot be restored. Your name and the reason are recorded, and the customer is notified.',
-    cardText: 'What is unused of it is refunded, and it can no longer be used. Your name and the reason are recorded.',
+    cardText: 'The unused value is refunded, and the card can no longer be used. Your name and the reason are recorded.',
     leavesChild: 'A child’s ticket would stay valid without an adult in this order.',
     reason: 'Reason',
     sum: 'The customer gets back {amount}',

@@ -11,7 +11,7 @@ export default {
   overridden: '已被覆盖',
   overriddenBy: '服务器启动时使用了 {source}，当前生效的值是：{value}。',
   rate: '税率（%）',
-  rateProducts: '仅适用于这些产品代码（可不填）',
+  rateProducts: '仅适用于这些产品代码（可选）',
   rateFrom: '{from} 起 {percent}%',
   addRate: '添加税率',
   repeatedDate: '与前面的日期重复',

@@ -21,7 +21,7 @@ export default {
   reasonHint: 'For the audit log. Name the booking, and leave out personal details.',
   reasonMissing: 'Enter a reason',
   issue: 'Issue voucher',
-  once: 'Pass the code on now. It cannot be shown again.',
+  once: 'Give the customer the code now. It cannot be shown again.',
   another: 'Issue another',
   shopOff: 'Vouchers are switched off in the selling settings, so the shop has no field for the code. Switch them on before you hand one out.',
 } satisfies typeof zh

@@ -1,6 +1,6 @@
 export default {
   title: '代金券',
-  description: '礼品卡、补偿券和退款代金券，可支付订单的全部或部分金额。',
+  description: '代金券来自礼品卡、赠送或退款，可支付订单的全部或部分金额。',
   code: '兑换码',
   codeMissing: '请输入兑换码',
   balance: '余额 {amount}',
@@ -12,7 +12,7 @@ export default {
   voidHeading: '作废剩余的 {amount}？',
   voidText: '用于遗失或被盗的代金券。余额不予退还，且不能撤销。',
   voided: '已作废 {amount}',
-  issueHeading: '发放补偿代金券',
+  issueHeading: '赠送代金券',
   amount: '金额',
   amountMissing: '请输入大于零的金额',
   reason: '原因',
