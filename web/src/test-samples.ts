@@ -1,4 +1,4 @@
-import type { BoardingTicket, Booking, BookingJourney, ExtraOffer, FareOffer, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderCard, OrderLeg, Product, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, Booking, BookingJourney, ExtraOffer, FareOffer, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderCard, OrderLeg, Product, Schemas, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
@@ -111,6 +111,8 @@ const anywhere = { kinds: [], numbers: [], classes: [], stations: [] }
 export const sampleProduct = (code: string, name: string, changes: Partial<Product> = {}): Product => ({
   code, name, name_en: name, kind: 'fare', description: '', description_en: '', percent: 100, amount: yuan(0), scope: anywhere, passenger_types: [], days_ahead_min: 0, ...changes,
 })
+
+export const sampleCatalog = (...products: Product[]): Schemas['Products'] => ({ products, return_percent: 0, group_discounts: [] })
 
 export const sampleExtra = (changes: Partial<ExtraOffer> = {}): ExtraOffer => ({
   code: 'bicycle', name: '自行车', name_en: 'Bicycle', category: 'bicycle', description: '', description_en: '', price: yuan(9), per_ticket_max: 1, passenger_types: [], ...changes,

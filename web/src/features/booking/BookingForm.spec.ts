@@ -2,6 +2,7 @@ import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
+import { lapInfant } from '@/features/passenger/passengerKind'
 import { useDraftStore } from '@/stores/draft'
 import { signInWith } from '@/test-access'
 import { sampleLeg, yuan } from '@/test-samples'
@@ -22,7 +23,7 @@ async function focusAfter(code: string, field: string): Promise<Element> {
   const draft = useDraftStore()
   draft.choose(journey, ['second'])
   draft.chooseInbound(journey, ['second'])
-  draft.setParty(['adult', 'infant'])
+  draft.setParty(['adult', lapInfant])
   draft.passengers = draft.passengers.map((who, n) => ({ ...who, name: 'Li', document_type: 'passport', document_number: `E123456${n}` }))
   const form = mount(BookingForm, { attachTo: document.body, global: { stubs: { RouterLink: RouterLinkStub, TermsSection: true, LegalLinks: true } } })
   await form.get('form').trigger('submit')

@@ -8,6 +8,7 @@ import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { atFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
+import { sellsExtras } from '@/features/product/rideExtras'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import SeatSection from '@/features/seat/SeatSection.vue'
 import TermsSection from '@/features/terms/TermsSection.vue'
@@ -27,8 +28,8 @@ import UnconfirmedOrder from './UnconfirmedOrder.vue'
 import type { TicketProducts } from './useBookingProducts'
 import { useCheckout } from './useCheckout'
 
-const ExtrasSection = defineAsyncComponent(() => import('./ExtrasSection.vue'))
 const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
+const PartyExtras = defineAsyncComponent(() => import('@/features/product/PartyExtras.vue'))
 const PassSection = defineAsyncComponent(() => import('./PassSection.vue'))
 
 const emit = defineEmits<{ placed: [order: Order] }>()
@@ -63,7 +64,6 @@ const pricedLegs = computed(() =>
 )
 // The next step that a larger party would reach.
 const groupDiscount = computed(() => catalog.catalog?.group_discounts.find(({ passengers_min }) => draft.seatsNeeded > 1 && draft.seatsNeeded < passengers_min))
-const hasExtras = computed(() => products.extras.offers.value.flat().length > 0 || products.extras.problem.value || problemAt('extras'))
 
 // Booking another train from the waitlist dialog removes the control that had the focus.
 watch(() => draft.chosen?.journey, () => form.value?.querySelector<HTMLElement>('input:checked')?.focus(), { flush: 'post' })
@@ -130,10 +130,13 @@ async function focusError(): Promise<void> {
         <FormProblem :problem="problemAt('party')" />
       </PassengerSection>
       <FormProblem :problem="problemAt('waitlist')" />
+      <UiNotice v-if="waitlist.active && sellsExtras()">{{ pt('extras.waitlist') }}</UiNotice>
       <WaitlistSection v-if="waitlist.active" :request="waitlist" />
       <template v-else>
         <GuestCheckout />
-        <ExtrasSection v-if="hasExtras" :extras="products.extras"><FormProblem :problem="problemAt('extras')" /></ExtrasSection>
+        <div v-if="products.extras.problem.value" tabindex="-1" data-form-error class="outline-none"><UiProblem :problem="products.extras.problem.value" :retry="products.extras.load" /></div>
+        <FormProblem :problem="problemAt('extras')" />
+        <PartyExtras v-if="products.extras.offers.value.flat().length" v-model="draft.passengers" :offers="products.extras.offers.value" :hint="pt('extras.optional')" />
         <SeatSection
           v-if="seatedLegs.length"
           :legs="seatedLegs"

@@ -3,11 +3,12 @@ import { useId } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import type { PassengerKind } from '@/features/passenger/passengerKind'
 import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { money } from '@/i18n/format'
 import { fallbacksOf } from './useBookingLegs'
 
-const { passengers, legCount } = defineProps<{ offers: readonly ClassOffer[]; passengers: number; legCount: number }>()
+const { passengers, kinds, legCount } = defineProps<{ offers: readonly ClassOffer[]; passengers: number; kinds: PassengerKind[]; legCount: number }>()
 const chosen = defineModel<string>({ required: true })
 
 const { t } = useI18n()
@@ -18,9 +19,9 @@ const hasSeats = (offer: ClassOffer): boolean => offer.available >= passengers
 const isOpen = (offer: ClassOffer): boolean => offer.price !== null && (hasSeats(offer) || fallbacksOf(offer, passengers, legCount).length > 0)
 
 function priceText(offer: ClassOffer): string {
-  const { price } = atLowestFare(offer, passengers)
+  const { price } = atLowestFare(offer, { passengers, kinds })
   if (!price) return ''
-  return faresLeft(offer, passengers).length > 1 ? t('journey.fromPrice', { price: money(price) }) : money(price)
+  return faresLeft(offer, { passengers, kinds }).length > 1 ? t('journey.fromPrice', { price: money(price) }) : money(price)
 }
 
 function availability(offer: ClassOffer): string {

@@ -8,6 +8,7 @@ import JourneyTimes from '@/features/journey/JourneyTimes.vue'
 import LegHeading from '@/features/journey/LegHeading.vue'
 import { isSold } from '@/features/journey/legOffers'
 import LegState from '@/features/journey/LegState.vue'
+import { kindOf } from '@/features/passenger/passengerKind'
 import WatchOffer from '@/features/watch/WatchOffer.vue'
 import { dayOf, dayText } from '@/i18n/format'
 import { useDraftStore } from '@/stores/draft'
@@ -40,6 +41,7 @@ const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex ==
         :aria-label="legs.length > 1 ? $t('booking.classOf', { service: each.leg.service }) : $t('booking.class')"
         :offers="each.offers"
         :passengers="draft.seatsNeeded"
+        :kinds="draft.passengers.map(kindOf)"
         :leg-count="legs.length"
         :class="journey.legs.length > 1 ? 'mt-2' : 'mt-4'"
         @update:model-value="draft.setClass(index, each.legIndex, $event)"

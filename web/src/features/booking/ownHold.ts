@@ -25,13 +25,14 @@ export function heldPrice({ tickets, total, promo_code, discount }: Order, passe
 }
 
 // Whether `hold` explains why an order for `legs` was refused.
-export function causesRefusal(hold: Order, { code, field }: Problem, legs: readonly { leg: Leg; classCode: string; seats: SeatChoice[] }[]): boolean {
+export function causesRefusal(hold: Order, { code, field }: Problem, legs: readonly { leg: Leg; classCode: string; seats: SeatChoice[]; product?: string }[]): boolean {
   if (code === 'unpaid_order_exists') return true
   if (code === 'ticket_exists' || code === 'journey_conflict') return overlapsHold(hold, legs)
   if (code === 'pass_used_up') return hold.tickets.some(({ pass }) => pass)
   if (code === 'extra_sold_out') return overlapsHold(hold, legs) && hold.tickets.some(({ extras }) => extras?.some((extra) => field === `extras.${extra.code}`))
-  return legs.some(({ leg, classCode, seats }, index) => {
+  return legs.some(({ leg, classCode, seats, product }, index) => {
     if (!field?.startsWith(`legs[${index}]`)) return false
+    if (code === 'product_sold_out') return hold.tickets.some((ticket) => ticket.departure_id === leg.departure_id && ticket.product?.code === product)
     return heldSeats(hold, leg, classCode).some((own) => code === 'sold_out' || (code === 'seat_taken' && seats.some((seat) => sameSeat(seat, own))))
   })
 }

@@ -2,8 +2,7 @@ import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import type { Problem } from '@/api/problem'
 import type { ExtraOffer, NewPassenger, Order, Schemas } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
-import { isSelectable, unitsOf } from '@/features/product/extraChoice'
-import { isForType } from '@/features/product/productStore'
+import { chosenExtras, isSelectable } from '@/features/product/extraChoice'
 import { extrasOfJourney, extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
 import { useDraftStore } from '@/stores/draft'
 import type { BookingLeg } from './useBookingLegs'
@@ -41,11 +40,7 @@ export function useBookingExtras(legs: () => readonly BookingLeg[], hold: () => 
   const positionsOf = (journey: number): number[] => legs().flatMap(({ journeyIndex }, position) => (journeyIndex === journey ? position : []))
   const offers = computed(() => draft.chosenJourneys.map((_, journey) => extrasOfJourney(positionsOf(journey).map((position) => offersOn(legs()[position]!))).filter(isSelectable)))
 
-  const chosenBy = (who: NewPassenger, journey: number): { code: string; quantity: number }[] =>
-    (offers.value[journey] ?? []).flatMap((offer) => {
-      const quantity = unitsOf(who.extraCounts?.[journey], offer.code)
-      return quantity && !who.on_lap && isForType(offer, who.type) ? { code: offer.code, quantity } : []
-    })
+  const chosenBy = (who: NewPassenger, journey: number): ReturnType<typeof chosenExtras> => chosenExtras(who, journey, offers.value[journey] ?? [])
   const hasChosen = (): boolean => draft.passengers.some(({ extraCounts = {} }) => Object.values(extraCounts).some((counts) => Object.values(counts).some(Boolean)))
 
   return {

@@ -1,8 +1,8 @@
 import { shallowReactive, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { FareOffer, NewPassenger } from '@/api/types'
-import { cheapestFare, hasEnough, isWaitable } from '@/features/product/fareChoice'
-import { isForType, useProductStore } from '@/features/product/productStore'
+import { cheapestFare, hasEnough, hasFareChoice, isWaitable } from '@/features/product/fareChoice'
+import { useProductStore } from '@/features/product/productStore'
 import { dayOf } from '@/i18n/format'
 import { tabRef } from '@/stores/tabState'
 import type { BookingLeg } from './useBookingLegs'
@@ -28,14 +28,13 @@ export function useBookingFares(legs: () => readonly BookingLeg[], payersOn: (le
   const selected = tabRef<Record<string, string>>('checkout.fares', () => ({}))
   const refreshed = shallowReactive(new Map<string, FareOffer[]>())
 
-  watch(() => legs().some(({ offer }) => (offer?.products?.length ?? 0) > 1), (hasFares) => hasFares && void products.load(), { immediate: true })
+  watch(() => legs().some(({ offer }) => hasFareChoice(offer)), (hasFares) => hasFares && void products.load(), { immediate: true })
 
   function faresOn(leg: BookingLeg): LegFares {
     const types = payersOn(leg).map(({ type }) => type)
     const all = (refreshed.get(leg.key) ?? leg.offer?.products ?? []).filter((fare) => leg.fallback !== 'waitlist' || isWaitable(fare))
     const offers = all.length > 1 && types.length ? all : []
-    const fitsParty = ({ code }: FareOffer): boolean => types.every((type) => isForType(products.find(code) ?? { passenger_types: [] }, type))
-    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? cheapestFare(offers.filter((fare) => hasEnough(fare, types.length) && fitsParty(fare)))
+    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? cheapestFare(offers.filter((fare) => hasEnough(fare, types.length) && products.isForAll(fare.code, types)))
     return { offers, chosen, types }
   }
 

@@ -7,7 +7,8 @@ import type { ClassOffer, Journey, NewOrder, NewPassenger, OrderCard, Settings }
 import { useDraftStore } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
-import { sampleExtra, sampleFares, sampleLeg, sampleOrder, samplePass, yuan } from '@/test-samples'
+import { sampleExtra, sampleFares, sampleLeg, sampleOrder, samplePass, sampleTicket, yuan } from '@/test-samples'
+import { causesRefusal } from './ownHold'
 import { useCheckout } from './useCheckout'
 
 const seat: ClassOffer = { class: 'second', name: '', name_en: '', available: 9, price: yuan(100), products: sampleFares }
@@ -99,4 +100,11 @@ it('joins the waitlist with a fare that has no contingent, and a promo code', as
   await checkout.submit()
   expect(join.mock.lastCall?.[0]).toMatchObject({ product: 'standard', promo_code: 'SPRING' })
   expect(join.mock.lastCall?.[0].passengers).toEqual([person('A')])
+})
+
+it('blames the buyer’s unpaid order for a sold-out fare only if it holds that fare', () => {
+  const ticket = sampleTicket(1, { product: { code: 'saver', name: '', name_en: 'Saver' } })
+  const refusal = { code: 'product_sold_out', status: 409, text: undefined, field: 'legs[0].product' }
+  const leg = { leg: sampleLeg({ departure_id: ticket.departure_id }), classCode: 'second', seats: [] }
+  expect(['saver', 'early'].map((product) => causesRefusal(sampleOrder({ tickets: [ticket] }), refusal, [{ ...leg, product }]))).toEqual([true, false])
 })

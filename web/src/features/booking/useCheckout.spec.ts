@@ -6,6 +6,7 @@ import { ApiError, networkProblem } from '@/api/problem'
 import type { ClassOffer, OrderQuote, Settings } from '@/api/types'
 import { guestApi } from '@/features/guest/guestApi'
 import { useGuestStore } from '@/features/guest/guestStore'
+import { lapInfant } from '@/features/passenger/passengerKind'
 import { useDraftStore } from '@/stores/draft'
 import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
@@ -218,7 +219,7 @@ it('keeps the form over a reload, until signing out', async () => {
 
 it('keeps typed passengers when the party of the search changes', () => {
   const draft = useDraftStore()
-  draft.setParty(['adult', 'infant'])
+  draft.setParty(['adult', lapInfant])
   draft.passengers = draft.passengers.map((who, index) => ({ ...who, name: `P${index}` }))
   draft.setParty(['adult', 'adult', 'child'])
   expect(draft.passengers.map(({ name, type }) => `${type} ${name}`)).toEqual(['adult P0', 'adult ', 'child P1'])

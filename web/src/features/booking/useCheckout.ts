@@ -115,7 +115,7 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
     const attempt = (): Promise<void> => (request ? submission.send({ waitlist: request }) : placeOrder(body))
     await attempt()
     if (submission.problem.value?.status === 401 && (await prepareBuyer(needsAccount))) await attempt()
-    if (submission.problem.value) await own.findConflict(submission.problem.value, booking.legs.value)
+    if (submission.problem.value) await own.findConflict(submission.problem.value, booking.legs.value.map((leg, index) => ({ ...leg, product: body.legs[index]?.product })))
   }
 
   const action = useAsyncAction(async (replaced?: Order) => {

@@ -18,12 +18,14 @@ export interface HoldConflict {
   canReplace: boolean
 }
 
+type OrderedLeg = BookingLeg & { product?: string }
+
 interface OwnHold {
   // The order last placed in this tab, while it is unpaid.
   hold: ComputedRef<Order | undefined>
   conflict: Ref<HoldConflict | undefined>
   refresh: () => Promise<Order | undefined>
-  findConflict: (refusal: Problem, legs: readonly BookingLeg[]) => Promise<void>
+  findConflict: (refusal: Problem, legs: readonly OrderedLeg[]) => Promise<void>
   cancel: (order: Order) => Promise<void>
 }
 
@@ -50,7 +52,7 @@ export function useOwnHold(): OwnHold {
     return guest.checkout ? (await guestApi.orders(guest.checkout.token)).orders : []
   }
 
-  async function findConflict(refusal: Problem, legs: readonly BookingLeg[]): Promise<void> {
+  async function findConflict(refusal: Problem, legs: readonly OrderedLeg[]): Promise<void> {
     // Orders from other tabs and devices are looked for only when the server says that there is one.
     const own = hold.value && causesRefusal(hold.value, refusal, legs) ? hold.value : undefined
     if (!own && refusal.code !== 'unpaid_order_exists') return

@@ -13,6 +13,7 @@ import { refundText, ridesText, scopeRows, spentText, validityText } from './car
 const { order, card } = defineProps<{ order: Order; card: OrderCard }>()
 
 const isPaid = computed(() => order.status === 'TICKETED')
+const isLive = computed(() => isPaid.value || order.status === 'RESERVED')
 const saved = useLoad(() => savedPassBarcode(order.order_id))
 const { data: fresh, problem, load } = useLoad(() => fetchPassBarcode(order.order_id))
 const svg = computed(() => fresh.value ?? saved.data.value)
@@ -29,7 +30,7 @@ const rows = computed(() => [
 
 <template>
   <article class="overflow-hidden rounded-2xl border bg-card" :class="isPaid ? 'border-rail/40' : 'border-line'" :aria-label="nameOf(card)">
-    <header v-if="isPaid || order.status === 'RESERVED'" class="flex items-center justify-between gap-3 bg-rail-soft px-5 py-2 text-rail-deep">
+    <header v-if="isLive" class="flex items-center justify-between gap-3 bg-rail-soft px-5 py-2 text-rail-deep">
       <span class="text-lg font-semibold">{{ ridesText(card) }}</span>
       <span class="text-sm font-medium">{{ spentText(card) ?? $t(`ticket.status.${order.status}`) }}</span>
     </header>
@@ -42,7 +43,7 @@ const rows = computed(() => [
             <dd>{{ text }}</dd>
           </div>
         </dl>
-        <p class="text-sm text-muted">{{ refundText(card) }}</p>
+        <p v-if="isLive" class="text-sm text-muted">{{ refundText(card) }}</p>
       </div>
       <div v-if="isPaid" class="flex shrink-0 items-center gap-x-5 gap-y-2 sm:w-44 sm:flex-col sm:text-center">
         <button v-if="problem && !svg" type="button" class="size-32 shrink-0 rounded-lg p-2 text-sm text-muted underline ring-1 ring-line" @click="load">{{ $t('ticket.codeFailed') }}</button>

@@ -3,6 +3,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney, Order, Settings } from '@/api/types'
 import { isBroken, ticketsOf } from '@/features/itinerary/bookingTickets'
+import { lapInfant } from '@/features/passenger/passengerKind'
 import { typeName } from '@/features/passenger/passengerTypes'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
@@ -63,7 +64,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
       <legend class="font-semibold">{{ $t('change.who') }}</legend>
       <label v-for="{ index, name, type, on_lap } in candidates" :key="index" :class="choice">
         <input v-model="chosen" type="checkbox" :value="index" class="size-5 shrink-0 accent-rail" />
-        <span class="wrap-anywhere">{{ name }} <span class="ms-1 text-sm text-muted">{{ typeName(on_lap ? 'infant' : type) }}</span></span>
+        <span class="wrap-anywhere">{{ name }} <span class="ms-1 text-sm text-muted">{{ typeName(on_lap ? lapInfant : type) }}</span></span>
       </label>
     </fieldset>
   </div>

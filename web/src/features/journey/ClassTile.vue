@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // A class with its price and what is left of it for the party. Nothing can be chosen before `opensAt`.
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
-import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
+import { atLowestFare, faresLeft, hasFareChoice } from '@/features/product/fareChoice'
+import { useProductStore } from '@/features/product/productStore'
 import { clockTime, money } from '@/i18n/format'
 import { availabilityOf, partyTotal, type Party } from './legOffers'
 
@@ -18,7 +19,9 @@ const { t } = useI18n()
 const className = useClassName()
 const availability = computed(() => availabilityOf(offer, party))
 const enabled = computed(() => !opensAt && ['seats', 'standing', 'waitlist'].includes(availability.value))
-const lowest = computed(() => atLowestFare(offer, party.passengers))
+// The products say who may have each fare.
+watch(() => hasFareChoice(offer) && !useProductStore().catalog, (lacksProducts) => lacksProducts && void useProductStore().load(), { immediate: true })
+const lowest = computed(() => atLowestFare(offer, party))
 const total = computed(() => partyTotal(lowest.value, party))
 const isPlentiful = computed(() => !opensAt && availability.value === 'seats' && offer.available > fewAtMost)
 const status = computed(() => {
@@ -40,7 +43,7 @@ const status = computed(() => {
     <span>{{ className(offer) }}</span>
     <span class="flex flex-wrap items-baseline gap-x-1.5 sm:flex-col">
       <span v-if="lowest.price" class="text-[0.9375rem] font-semibold whitespace-nowrap sm:text-lg" :class="enabled && availability !== 'waitlist' ? 'text-rail' : 'text-muted'">
-        {{ faresLeft(offer, party.passengers).length > 1 ? $t('journey.fromPrice', { price: money(lowest.price) }) : money(lowest.price) }}
+        {{ faresLeft(offer, party).length > 1 ? $t('journey.fromPrice', { price: money(lowest.price) }) : money(lowest.price) }}
       </span>
       <span v-if="total" class="text-muted">{{ $t('party.total', { price: money(total) }) }}</span>
       <span :class="isPlentiful ? 'text-muted max-sm:sr-only' : { 'font-medium text-warn': enabled || opensAt }">{{ status }}</span>

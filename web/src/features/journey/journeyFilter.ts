@@ -51,7 +51,7 @@ export function filtered(journeys: readonly Journey[], filter: JourneyFilter, pa
 // Infinity when it cannot be booked.
 const lowestPrice = (journey: Journey, filter: JourneyFilter, party: Party): number =>
   offersByLeg(journey, { ...filter, onlyAvailable: true }, party)
-    .map((offers) => Math.min(...offers.map((offer) => atLowestFare(offer, party.passengers).price?.amount ?? Infinity)))
+    .map((offers) => Math.min(...offers.map((offer) => atLowestFare(offer, party).price?.amount ?? Infinity)))
     .reduce((sum, amount) => sum + amount, 0)
 
 export function sorted(journeys: readonly Journey[], by: SortBy, filter: JourneyFilter, party: Party): Journey[] {

@@ -1,5 +1,5 @@
 import type { ClassOffer, Journey, Leg, Money } from '@/api/types'
-import type { PassengerKind } from '@/features/passenger/passengerKind'
+import { lapInfant, type PassengerKind } from '@/features/passenger/passengerKind'
 
 // Who travels, and what they can do when seats run out.
 export interface Party {
@@ -31,7 +31,7 @@ type Priced = Pick<ClassOffer, 'price' | 'child_price'>
 // The fare as far as a search knows it: other discounts need a quote.
 export function fareOf({ price, child_price }: Priced, kind: PassengerKind): Money | undefined {
   if (!price) return undefined
-  if (kind === 'infant') return { ...price, amount: 0 }
+  if (kind === lapInfant) return { ...price, amount: 0 }
   return (kind === 'child' && child_price) || price
 }
 

@@ -38,6 +38,13 @@ const disrupted = computed(() => {
 const brokenBeforePayment = computed(() => (booking.value && isUnpaid(firstOrder(booking.value)) ? booking.value.journeys.filter(isBroken) : []))
 const hasCounterRefund = computed(() => Boolean(booking.value?.money.refunded.amount) && booking.value?.money.history.some(({ method }) => method === 'counter'))
 const card = computed(() => booking.value && firstOrder(booking.value).card)
+// A booking's refunds go to one voucher, and those of test tickets to another. The key changes with each refund.
+const credits = computed(() =>
+  [false, true].flatMap((isTest) => {
+    const orders = booking.value?.orders.filter(({ refunded_as_credit, tickets }) => refunded_as_credit && tickets.some(({ test }) => test) === isTest) ?? []
+    return orders[0] ? { order: orders[0], key: [isTest, ...orders.map((order) => order.refunded_as_credit?.amount)].join() } : []
+  }),
+)
 const endedText = computed(() => booking.value && endedOrderText(booking.value))
 </script>
 
@@ -61,7 +68,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
         <DisruptionCauses :booking="booking" :journey="journey" />
       </div>
       <OrderCheckout v-for="order in booking.orders" :key="order.order_id" :order="order" @stale="reload" />
-      <OrderVoucher v-for="order in booking.orders.filter((each) => each.refunded_as_credit)" :key="order.order_id" :order="order" />
+      <OrderVoucher v-for="{ order, key } in credits" :key="key" :order="order" />
       <CardDetails v-if="card" :order="firstOrder(booking)" :card="card" />
       <template v-else>
         <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />

@@ -72,3 +72,11 @@ it.each<[string, string, Partial<Booking>, object, string[]]>([
   await flushPromises()
   expect(all.filter((offer) => view.text().includes(offer))).toEqual(offers)
 })
+
+it('judges a ticket with added extras by the terms of its first sale', () => {
+  const first = sampleOrder({ order_id: 'old', status: 'CHANGED', tickets: [], created_at: '2026-11-01T10:00:00+08:00' })
+  const reissued = sampleOrder({ replaces: { ...replaces, extras_only: true }, tickets: [sampleTicket(1, { product: { code: 'flex', name: '', name_en: 'Flex' } })] })
+  vi.mocked(get).mockResolvedValue({ changes: [{}] } as never)
+  mount(BookingTickets, { props: { booking: sampleBooking({ orders: [first, reissued] }) } })
+  expect(vi.mocked(get).mock.lastCall?.[1]).toMatchObject({ query: { product: 'flex', sold_at: first.created_at } })
+})

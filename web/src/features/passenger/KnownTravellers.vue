@@ -36,7 +36,7 @@ function toggle(who: NewPassenger) {
   const fitting = passengers.value.findIndex((each) => isBlank(each) && (each.type === 'child') === (who.type === 'child'))
   const free = fitting < 0 ? passengers.value.findIndex(isBlank) : fitting
   const filled = passengers.value[fitting]?.on_lap ? { ...who, on_lap: true } : who
-  passengers.value = free < 0 ? [...passengers.value, who] : passengers.value.map((each, index) => (index === free ? filled : each))
+  passengers.value = free < 0 ? [...passengers.value, who] : passengers.value.map((each, index) => (index === free ? { ...filled, extraCounts: each.extraCounts } : each))
 }
 </script>
 

@@ -8,7 +8,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { documentsRequired } from './defaultDocument'
-import { kindOf, withKind, type PassengerKind } from './passengerKind'
+import { kindOf, lapInfant, withKind, type PassengerKind } from './passengerKind'
 import { documentTypes, needsDocument, passengerField, type PassengerErrors } from './passengerRules'
 import { hasOwnTypes, typeHint, typeName, typesOnSale } from './passengerTypes'
 
@@ -22,11 +22,8 @@ const problemText = useProblemText()
 const headingId = useId()
 const fields = useTemplateRef('fields')
 const documents = computed(() => documentTypes.map((value) => ({ value, text: t(`passenger.documents.${value}`) })))
-const kinds = computed<readonly PassengerKind[]>(() => {
-  const hasInfants = allowsInfants && typesOnSale().includes('child')
-  // A saved passenger may have a type that is no longer sold.
-  return [...new Set([...typesOnSale(), ...(hasInfants ? ['infant'] : []), kindOf(passenger.value)])]
-})
+// A saved passenger may have a type that is no longer sold.
+const kinds = computed<readonly PassengerKind[]>(() => [...new Set([...typesOnSale(), ...(allowsInfants ? [lapInfant] : []), kindOf(passenger.value)])])
 const types = computed(() => kinds.value.map((value) => ({ value, text: typeName(value) })))
 
 const field = <Key extends keyof NewPassenger>(key: Key): WritableComputedRef<NewPassenger[Key]> =>

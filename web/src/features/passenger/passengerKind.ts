@@ -1,12 +1,15 @@
 import type { NewPassenger, PassengerType } from '@/api/types'
 
-// A passenger type as the shop shows it. To the API, an infant is a child with `on_lap`.
-export type PassengerKind = PassengerType | 'infant'
+// With a space, which no code has: an operator may define a type `infant` that takes a seat.
+export const lapInfant = 'lap infant'
 
-export const kindOf = ({ type, on_lap }: NewPassenger): PassengerKind => (on_lap ? 'infant' : type)
+// A passenger type as the shop shows it. To the API, an infant is a child with `on_lap`.
+export type PassengerKind = PassengerType | typeof lapInfant
+
+export const kindOf = ({ type, on_lap }: NewPassenger): PassengerKind => (on_lap ? lapInfant : type)
 
 export const withKind = ({ name, document_type, document_number, extraCounts }: NewPassenger, kind: PassengerKind): NewPassenger => ({
-  name, document_type, document_number, ...(extraCounts && { extraCounts }), ...(kind === 'infant' ? { type: 'child', on_lap: true } : { type: kind }),
+  name, document_type, document_number, ...(extraCounts && { extraCounts }), ...(kind === lapInfant ? { type: 'child', on_lap: true } : { type: kind }),
 })
 
 // What a search can tell apart: students and disabled veterans are adults there.

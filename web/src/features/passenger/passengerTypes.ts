@@ -3,7 +3,7 @@ import type { Schemas, Ticket } from '@/api/types'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import { i18n } from '@/i18n'
 import { useSettingsStore } from '@/stores/settings'
-import type { PassengerKind } from './passengerKind'
+import { lapInfant, type PassengerKind } from './passengerKind'
 import { passengerTypes, typeOffer } from './passengerRules'
 
 export const typesOnSale = (): readonly string[] => useSettingsStore().settings?.passenger_types?.map(({ code }) => code) ?? passengerTypes
@@ -14,7 +14,10 @@ export const hasOwnTypes = (): boolean => {
   return types !== undefined && (types.length !== passengerTypes.length || types.some(({ code, proof }) => proof || !passengerTypes.includes(code)))
 }
 
-const builtInName = (kind: PassengerKind): string => (kind === 'infant' || passengerTypes.includes(kind) ? i18n.global.t(`passenger.types.${kind}`) : kind)
+function builtInName(kind: PassengerKind): string {
+  if (kind === lapInfant) return i18n.global.t('passenger.types.infant')
+  return passengerTypes.includes(kind) ? i18n.global.t(`passenger.types.${kind}`) : kind
+}
 
 export function typeName(kind: PassengerKind): string {
   const offer = typeOffer(kind)
@@ -23,7 +26,7 @@ export function typeName(kind: PassengerKind): string {
 
 // A ticket keeps the name that its type had when it was sold.
 export function ticketTypeName({ place, passenger, passenger_type_name }: Pick<Ticket, 'place' | 'passenger' | 'passenger_type_name'>): string {
-  if (place === 'lap') return builtInName('infant')
+  if (place === 'lap') return builtInName(lapInfant)
   return passenger_type_name ? nameOf(passenger_type_name) : builtInName(passenger.type)
 }
 

@@ -2,7 +2,7 @@
 // Adds extras to a ticket or removes them, at a quoted cost.
 import { computed, ref, watch } from 'vue'
 import { post } from '@/api/client'
-import type { ExtraOffer, Ticket } from '@/api/types'
+import type { Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import ChangeBalance from '@/features/itinerary/ChangeBalance.vue'
 import { useOrderActions } from '@/features/order/useOrderActions'
@@ -12,9 +12,8 @@ import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { countsOf, extrasBody, isSelectable, unitsOf } from './extraChoice'
+import { countsOf, extrasBody, extrasForTicket, unitsOf } from './extraChoice'
 import ExtrasPicker from './ExtrasPicker.vue'
-import { isForType } from './productStore'
 import { productText as pt } from './productText'
 import { extrasOn } from './rideExtras'
 
@@ -26,17 +25,8 @@ const counts = ref({ ...owned })
 const isChanged = computed(() => Object.keys(counts.value).some((code) => unitsOf(counts.value, code) !== unitsOf(owned, code)))
 const change = computed(() => ({ tickets: [{ ticket_id: ticket.ticket_id, extras: extrasBody(counts.value) }] }))
 
-// What the ticket has can be kept or removed, also if it is no longer on sale.
 const onSale = useLoad((signal) => extrasOn(ticket, ticket.class, signal))
-const offers = computed(() => {
-  const sold = onSale.data.value?.filter((offer) => isSelectable(offer) && isForType(offer, ticket.passenger.type))
-  if (!sold) return undefined
-  const withdrawn = new Map(ticket.extras?.filter((unit) => isSelectable(unit) && !sold.some(({ code }) => code === unit.code)).map((unit) => [unit.code, unit]))
-  return [
-    ...sold.map((offer) => (offer.available === undefined ? offer : { ...offer, available: offer.available + unitsOf(owned, offer.code) })),
-    ...[...withdrawn.values()].map((unit): ExtraOffer => ({ ...unit, description: '', description_en: '', passenger_types: [], per_ticket_max: unitsOf(owned, unit.code) })),
-  ]
-})
+const offers = computed(() => onSale.data.value && extrasForTicket(ticket, onSale.data.value))
 void onSale.load()
 
 const { data: quote, problem: noQuote, pending: quoting, load } = useLoad(async (signal) =>

@@ -2,13 +2,12 @@
 // The extras of one passenger. `taken` are the units that the rest of the party has chosen.
 import { computed } from 'vue'
 import { Accessibility, Bike, Luggage, PawPrint, Tag } from 'lucide-vue-next'
-import type { ExtraOffer } from '@/api/types'
 import { money } from '@/i18n/format'
-import { isSelectable, unitsOf, type ExtraCounts } from './extraChoice'
+import { isSelectable, unitsOf, type ExtraCounts, type ListedExtra } from './extraChoice'
 import { isForType } from './productStore'
 import { descriptionOf, nameOf, productText as pt } from './productText'
 
-const { offers, passengerType, taken } = defineProps<{ offers: readonly ExtraOffer[]; passengerType: string; label: string; taken?: ExtraCounts }>()
+const { offers, passengerType, taken } = defineProps<{ offers: readonly ListedExtra[]; passengerType: string; label: string; taken?: ExtraCounts }>()
 const counts = defineModel<ExtraCounts>({ required: true })
 
 const icons = { bicycle: Bike, luggage: Luggage, pet: PawPrint, wheelchair: Accessibility, other: Tag, seat_choice: Tag }
@@ -23,6 +22,8 @@ const rows = computed(() =>
     }),
 )
 
+const priceText = ({ percent, price }: ListedExtra): string => [percent && pt('extras.share', { percent }), price.amount && money(price)].filter(Boolean).join(' + ') || pt('extras.free')
+
 const set = (code: string, count: number): void => void (counts.value = { ...counts.value, [code]: count })
 </script>
 
@@ -31,7 +32,7 @@ const set = (code: string, count: number): void => void (counts.value = { ...cou
     <label v-for="{ offer, count, free, max } in rows" :key="offer.code" class="flex min-h-12 items-center gap-3 py-1.5" :class="max ? 'cursor-pointer' : 'text-muted'">
       <component :is="icons[offer.category]" class="size-5 shrink-0 text-muted" aria-hidden="true" />
       <span class="min-w-0 grow leading-snug wrap-anywhere">
-        <span class="font-medium">{{ nameOf(offer) }}</span> · <span class="whitespace-nowrap">{{ offer.price.amount ? money(offer.price) : pt('extras.free') }}</span>
+        <span class="font-medium">{{ nameOf(offer) }}</span> · <span class="inline-block">{{ priceText(offer) }}</span>
         <span class="block text-sm text-muted empty:hidden">{{ descriptionOf(offer) }}</span>
         <span v-if="free !== undefined" class="block text-sm" :class="free ? 'text-muted' : 'font-medium'">{{ free ? pt('extras.left', { count: free }) : pt('extras.full') }}</span>
       </span>

@@ -2,12 +2,16 @@ import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
-import type { Order, Quote, Settings } from '@/api/types'
+import { ApiError, networkProblem } from '@/api/problem'
+import type { KnownTraveller, Order, Quote, Settings } from '@/api/types'
 import { endedOrderText } from '@/features/order/endedOrderText'
+import KnownTravellers from '@/features/passenger/KnownTravellers.vue'
 import PassengerForm from '@/features/passenger/PassengerForm.vue'
+import OrderTerms from '@/features/terms/OrderTerms.vue'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import TripCard from '@/features/trip/TripCard.vue'
+import { blankPassenger } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
 import { sampleBooking, sampleExtra, sampleOrder, samplePass, sampleTicket, yuan } from '@/test-samples'
 
@@ -21,7 +25,7 @@ it('offers the operator’s passenger types, with who may have them', () => {
   const passenger_types = [{ ...type, code: 'adult', name: '成人', name_en: 'Adult' }, { ...type, ...senior, age_min: 65, proof: '身份证', proof_en: 'ID card', needs_document: true }]
   useSettingsStore().settings = { documents_required: false, passenger_types } as Settings
   const form = mount(PassengerForm, { props: { n: 1, allowsInfants: true, modelValue: { name: '', document_type: 'passport', document_number: '', type: 'senior' } } })
-  expect(form.get('select').findAll('option').map((option) => option.text())).toEqual(['Adult', 'Senior'])
+  expect(form.get('select').findAll('option').map((option) => option.text())).toEqual(['Adult', 'Senior', 'Infant on lap'])
   expect(form.text()).toContain('Ages 65 and over · Bring: ID card')
   expect(form.text()).toContain('This passenger type needs an ID number')
 })
@@ -65,4 +69,38 @@ it('lists an order without tickets by its pass', () => {
   const text = mount(TripCard, { props: { booking, upcoming: true }, global }).text()
   expect(text).toContain('Ten-trip cardLi Hua · 7 of 10 rides left')
   expect(text).toContain('Confirmed')
+})
+
+it('tells an operator’s own type `infant` from an infant on a lap', async () => {
+  useSettingsStore().settings = { documents_required: false, passenger_types: ['adult', 'child', 'infant'].map((code) => ({ code, name_en: code })) } as Settings
+  const form = mount(PassengerForm, { props: { n: 1, allowsInfants: true, modelValue: blankPassenger() } })
+  expect(form.findAll('option').map((option) => option.text())).toEqual(['adult', 'child', 'infant', 'Infant on lap'])
+  await form.get('select').setValue('infant')
+  expect(form.emitted('update:modelValue')).toEqual([[{ ...blankPassenger(), type: 'infant' }]])
+})
+
+it('keeps the extras of a form that a saved passenger fills', async () => {
+  vi.spyOn(api, 'travellers').mockResolvedValue([{ ...blankPassenger(), name: 'Ann' } as KnownTraveller])
+  const extraCounts = { 0: { bicycle: 1 } }
+  const view = mount(KnownTravellers, { props: { max: 5, modelValue: [{ ...blankPassenger(), extraCounts }] } })
+  await view.get('button').trigger('click')
+  await flushPromises()
+  await view.get('button').trigger('click')
+  expect(view.emitted('update:modelValue')).toMatchObject([[[{ name: 'Ann', extraCounts }]]])
+})
+
+it('can go back to a refund of money when there is no quote for a voucher', async () => {
+  useSettingsStore().settings = { vouchers: true } as Settings
+  vi.spyOn(api, 'refundQuote').mockResolvedValueOnce({ fee: yuan(0), to_return: yuan(70) } as Quote).mockRejectedValue(new ApiError(networkProblem))
+  const dialog = mount(RefundDialog, { props: { bookingId: 'abc', tickets: [sampleTicket(1)], preselected: ['abc-1'] } })
+  await flushPromises()
+  await dialog.findAll('input').at(-1)!.setValue(true)
+  await flushPromises()
+  expect(dialog.text()).toContain('Refund as a voucher')
+})
+
+it.each([[[], true], [['fare'], false]])('shows a waitlist order the default terms only if there is no other fare: %j', (product_kinds, isShown) => {
+  useSettingsStore().settings = { product_kinds } as Settings
+  const order = sampleOrder({ tickets: [], waits_for: { wishes: [{}] } as Order['waits_for'] })
+  expect(mount(OrderTerms, { props: { order }, shallow: true }).find('terms-section-stub').exists()).toBe(isShown)
 })

@@ -1,5 +1,9 @@
 // Chosen extras, and how they are sent and shown.
-import type { ExtraOffer, Schemas, TicketExtra } from '@/api/types'
+import type { ExtraOffer, NewPassenger, Schemas, Ticket, TicketExtra } from '@/api/types'
+import { isForType } from './productStore'
+
+// Until the train is known, an extra may cost `percent` of the fare on top of its price.
+export type ListedExtra = ExtraOffer & { percent?: number }
 
 // The number of units, by the code of the extra.
 export type ExtraCounts = Record<string, number>
@@ -11,6 +15,13 @@ export const isSelectable = ({ category }: Pick<ExtraOffer, 'category'>): boolea
 export const unitsOf = (counts: ExtraCounts | undefined, code: string): number => (counts && Object.hasOwn(counts, code) ? counts[code]! : 0)
 
 export const extrasBody = (counts: ExtraCounts): Schemas['NewExtra'][] => Object.entries(counts).flatMap(([code, quantity]) => (quantity ? { code, quantity } : []))
+
+// What a passenger of a form has chosen for one direction, as far as the form still offers it to them.
+export const chosenExtras = (who: NewPassenger, journey: number, offers: readonly ExtraOffer[]): { code: string; quantity: number }[] =>
+  offers.flatMap((offer) => {
+    const quantity = Math.min(unitsOf(who.extraCounts?.[journey], offer.code), offer.per_ticket_max)
+    return quantity && !who.on_lap && isForType(offer, who.type) ? { code: offer.code, quantity } : []
+  })
 
 // One entry for each extra, with the price of all its units.
 export function groupedExtras(units: readonly TicketExtra[] = []): (TicketExtra & { count: number })[] {
@@ -24,3 +35,14 @@ export function groupedExtras(units: readonly TicketExtra[] = []): (TicketExtra 
 
 export const countsOf = (units: readonly TicketExtra[] = []): ExtraCounts =>
   Object.fromEntries(groupedExtras(units.filter(isSelectable)).map(({ code, count }) => [code, count]))
+
+// What a ticket has can be kept or removed, also if it is fully booked or no longer on sale.
+export function extrasForTicket({ extras = [], passenger }: Ticket, onSale: readonly ExtraOffer[]): ExtraOffer[] {
+  const owned = countsOf(extras)
+  const sold = onSale.filter((offer) => isSelectable(offer) && isForType(offer, passenger.type))
+  const withdrawn = new Map(extras.filter((unit) => isSelectable(unit) && !sold.some(({ code }) => code === unit.code)).map((unit) => [unit.code, unit]))
+  return [
+    ...sold.map((offer) => (offer.available === undefined ? offer : { ...offer, available: offer.available + unitsOf(owned, offer.code) })),
+    ...[...withdrawn.values()].map((unit) => ({ ...unit, description: '', description_en: '', passenger_types: [], per_ticket_max: unitsOf(owned, unit.code) })),
+  ]
+}

@@ -1,5 +1,8 @@
 // Which of a class's fares a party can have.
 import type { ClassOffer, FareOffer } from '@/api/types'
+import type { Party } from '@/features/journey/legOffers'
+import { lapInfant } from '@/features/passenger/passengerKind'
+import { useProductStore } from './productStore'
 
 export const hasEnough = ({ available }: FareOffer, passengers: number): boolean => available === undefined || available >= passengers
 
@@ -11,11 +14,16 @@ export const atFare = (offer: ClassOffer, fare: FareOffer | undefined): ClassOff
 // A fare with a contingent cannot be waited for.
 export const isWaitable = ({ available }: FareOffer): boolean => available === undefined
 
-export function faresLeft(offer: ClassOffer, passengers: number): FareOffer[] {
+export const hasFareChoice = (offer: Pick<ClassOffer, 'products'> | undefined): boolean => (offer?.products?.length ?? 0) > 1
+
+type Travellers = Pick<Party, 'passengers' | 'kinds'>
+
+// None where the class has only one. A search also lists the fares of other passenger types.
+export function faresLeft(offer: ClassOffer, { passengers, kinds = ['adult'] }: Travellers): FareOffer[] {
+  if (!hasFareChoice(offer)) return []
   const hasPlaces = offer.available + (offer.standing ?? 0) >= passengers
-  return offer.products?.filter((fare) => (hasPlaces ? hasEnough(fare, passengers) : isWaitable(fare))) ?? []
+  const types = kinds.filter((kind) => kind !== lapInfant)
+  return offer.products!.filter((fare) => (hasPlaces ? hasEnough(fare, passengers) : isWaitable(fare)) && useProductStore().isForAll(fare.code, types))
 }
 
-// The class at the lowest fare that is left for so many passengers.
-export const atLowestFare = (offer: ClassOffer, passengers: number): ClassOffer =>
-  (offer.products?.length ?? 0) > 1 ? atFare(offer, cheapestFare(faresLeft(offer, passengers))) : offer
+export const atLowestFare = (offer: ClassOffer, party: Travellers): ClassOffer => atFare(offer, cheapestFare(faresLeft(offer, party)))

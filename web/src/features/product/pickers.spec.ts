@@ -1,10 +1,13 @@
 import { mount } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
 import { expect, it } from 'vitest'
 import type { ClassOffer, ExtraOffer } from '@/api/types'
-import { sampleExtra, sampleFares, sampleProduct, yuan } from '@/test-samples'
+import { lapInfant } from '@/features/passenger/passengerKind'
+import { sampleCatalog, sampleExtra, sampleFares, sampleProduct, yuan } from '@/test-samples'
 import ExtrasPicker from './ExtrasPicker.vue'
 import { atLowestFare } from './fareChoice'
 import FarePicker from './FarePicker.vue'
+import { useProductStore } from './productStore'
 import { extrasOfJourney } from './rideExtras'
 
 const products = [sampleProduct('saver', 'Saver'), sampleProduct('flex', '<b>Flex</b>', { passenger_types: ['adult'] })]
@@ -19,9 +22,12 @@ it('compares the fares, and closes those that the party cannot have', () => {
 })
 
 it('prices a class at the lowest fare that the whole party can get', () => {
+  setActivePinia(createPinia())
   const offer: ClassOffer = { class: 'seat', name: '', name_en: '', available: 9, price: yuan(100), products: sampleFares }
-  expect([2, 3].map((passengers) => atLowestFare(offer, passengers).price)).toEqual([yuan(60), yuan(100)])
-  expect(atLowestFare({ ...offer, available: 0 }, 1).price).toEqual(yuan(100))
+  expect([2, 3].map((passengers) => atLowestFare(offer, { passengers }).price)).toEqual([yuan(60), yuan(100)])
+  expect(atLowestFare({ ...offer, available: 0 }, { passengers: 1 }).price).toEqual(yuan(100))
+  useProductStore().catalog = sampleCatalog(sampleProduct('saver', 'Saver', { passenger_types: ['senior'] }))
+  expect([['adult'], ['senior', lapInfant]].map((kinds) => atLowestFare(offer, { passengers: 1, kinds }).price)).toEqual([yuan(100), yuan(60)])
 })
 
 it('offers a passenger the places that the rest of the party has left', async () => {

@@ -12,8 +12,10 @@ export const useProductStore = defineStore('products', () => {
   })
   const products = computed(() => catalog.value?.products ?? [])
   const find = (code: string): Product | undefined => products.value.find((product) => product.code === code)
+  // True of a product that is not known yet.
+  const isForAll = (code: string, types: readonly string[]): boolean => types.every((type) => isForType(find(code) ?? { passenger_types: [] }, type))
 
-  return { catalog, products, problem, load, find }
+  return { catalog, products, problem, load, find, isForAll }
 })
 
 export const isForType = ({ passenger_types }: Pick<Product, 'passenger_types'>, type: string): boolean => !passenger_types.length || passenger_types.includes(type)

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { Settings } from '@/api/types'
 import UiSelect from '@/ui/UiSelect.vue'
-import { adultsMin, noAge, oldestChild, seatsOf, type SearchParty } from './party'
+import { adultsMin, noAge, oldestChild, seatsOf, sellsChildTickets, type SearchParty } from './party'
 
 const { settings } = defineProps<{ settings: Settings; submitted: boolean }>()
 const party = defineModel<SearchParty>({ required: true })
@@ -27,6 +27,7 @@ const setAge = (index: number, age: number): void => set({ childAges: party.valu
         @update:model-value="set({ adults: Number($event) })"
       />
       <UiSelect
+        v-if="sellsChildTickets(settings)"
         :model-value="String(party.childAges.length)"
         :label="$t('party.children')"
         :options="range(party.adults ? 0 : 1, party.childAges.length + room)"
@@ -51,7 +52,7 @@ const setAge = (index: number, age: number): void => set({ childAges: party.valu
         @update:model-value="setAge(index, Number($event))"
       />
     </div>
-    <p class="text-sm text-muted">{{ $t('party.rules', { child: settings.child_age_limit, lap: settings.lap_age_limit }) }}</p>
+    <p class="text-sm text-muted">{{ $t(sellsChildTickets(settings) ? 'party.rules' : 'party.lapRule', { child: settings.child_age_limit, lap: settings.lap_age_limit }) }}</p>
     <p v-if="room <= 0" role="status" class="text-sm text-muted">{{ $t('passenger.limit', { count: settings.passengers_max }) }}</p>
   </div>
 </template>

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Settings } from '@/api/types'
+import { lapInfant } from '@/features/passenger/passengerKind'
 import { kindsOf } from './party'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, wholeDay } from './trip'
 
@@ -21,7 +22,7 @@ it('allows only as many changes as fit into one order', () => {
 it('needs no seat for a lap infant, and an adult ticket for an older child', () => {
   const trip = readTrip({ adults: '2', children: '13,14', infants: '1' }, settings)
   expect(outwardQuery(trip, 4).passengers).toBe(4)
-  expect(kindsOf(trip.party, 14)).toEqual(['adult', 'adult', 'child', 'adult', 'infant'])
+  expect(kindsOf(trip.party, 14)).toEqual(['adult', 'adult', 'child', 'adult', lapInfant])
   expect(tripParameters(trip)).toMatchObject({ adults: 2, children: '13,14', infants: 1 })
 })
 

@@ -6,16 +6,17 @@ import { isBroken } from '@/features/itinerary/bookingTickets'
 import { hasLeft } from '@/features/itinerary/openTickets'
 import { productOf } from './useTicketTerms'
 
-// Other extras are no change of trains.
-function wasChanged({ replaces }: Order, orders: Order[]): boolean {
-  const before = replaces?.extras_only && orders.find(({ order_id }) => order_id === replaces.order_id)
-  return before ? wasChanged(before, orders) : Boolean(replaces && !replaces.extras_only)
+// The order in which the tickets got their trains and terms. A change of extras keeps both.
+function saleOf(order: Order, orders: Order[]): Order {
+  const before = order.replaces?.extras_only && orders.find(({ order_id }) => order_id === order.replaces?.order_id)
+  return before ? saleOf(before, orders) : order
 }
 
 interface Doubt {
   order: Order
   leg: OrderLeg
   product: string | undefined
+  soldAt: string
   isChanged: boolean
 }
 
@@ -25,15 +26,16 @@ function legsInDoubt({ orders, journeys }: Booking): Doubt[] {
   const ticketed = orders.filter(({ status }) => status === 'TICKETED')
   return ticketed.flatMap((order) =>
     order.legs.flatMap((leg) => {
-      const isChanged = wasChanged(order, orders) && !leg.fee_free
+      const { replaces, created_at: soldAt } = saleOf(order, orders)
+      const isChanged = Boolean(replaces) && !leg.fee_free
       const products = new Set(order.tickets.filter((ticket) => ticket.leg === leg.leg).map(productOf))
-      return [...products].filter((product) => hasLeft(leg) || isChanged || (product && !leg.fee_free)).map((product) => ({ order, leg, product, isChanged }))
+      return [...products].filter((product) => hasLeft(leg) || isChanged || (product && !leg.fee_free)).map((product) => ({ order, leg, product, soldAt, isChanged }))
     }),
   )
 }
 
-async function refusedTickets({ order, leg, product, isChanged }: Doubt, signal: AbortSignal): Promise<string[]> {
-  const query = { from: leg.from.code, to: leg.to.code, sold_at: order.created_at, ...(product && { product }) }
+async function refusedTickets({ order, leg, product, soldAt, isChanged }: Doubt, signal: AbortSignal): Promise<string[]> {
+  const query = { from: leg.from.code, to: leg.to.code, sold_at: soldAt, ...(product && { product }) }
   const terms = await get('/departures/{id}/terms', { path: { id: leg.departure_id }, query, signal }).catch(() => undefined)
   const isRefused = terms && (!terms.changes.length || (terms.one_change_only && isChanged))
   return isRefused ? order.tickets.filter((ticket) => ticket.leg === leg.leg && productOf(ticket) === product).map(({ ticket_id }) => ticket_id) : []

@@ -45,8 +45,8 @@ async function confirm(): Promise<void> {
       <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
       <p v-if="paidByVoucher && !asCredit && quote.to_return.amount" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
-      <CreditChoice v-if="store.settings?.vouchers && (quote.to_return.amount || asCredit)" v-model="asCredit" class="mt-2" />
     </div>
+    <CreditChoice v-if="store.settings?.vouchers && (asCredit || (quote?.to_return.amount && !noQuote))" v-model="asCredit" />
     <UiProblem :problem="problem ?? noQuote" class="my-4" />
     <div class="mt-4 flex justify-end gap-3">
       <UiButton @click="$emit('close')">{{ $t('common.back') }}</UiButton>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
-// The code and balance of a gift card, or of an order's refunds as credit. The code is never stored in the browser.
-import { watch } from 'vue'
+// The code and balance of a gift card, or of a booking's refunds as credit. The code is never stored in the browser.
 import { useClipboard } from '@vueuse/core'
 import { get, getBlob } from '@/api/client'
 import type { Order } from '@/api/types'
@@ -18,7 +17,7 @@ const { order } = defineProps<{ order: Order }>()
 
 const { copy, copied } = useClipboard({ legacy: true })
 const { data: voucher, problem, load } = useLoad((signal) => get('/orders/{id}/voucher', { path: { id: order.order_id }, signal }))
-watch(() => order.refunded_as_credit?.amount, load, { immediate: true })
+void load()
 
 const pdf = useAsyncAction(async () =>
   saveFile(await getBlob('/orders/{id}/voucher.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),

@@ -6,7 +6,7 @@ import type { WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useProductStore } from '@/features/product/productStore'
-import { nameOf } from '@/features/product/productText'
+import { countedName, nameOf } from '@/features/product/productText'
 import { dayText, instantText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
@@ -27,8 +27,13 @@ const classText = (code: string) => {
   return known ? className(known) : code
 }
 const catalog = useProductStore()
-if (job.wish.product && !catalog.catalog) void catalog.load()
-const fareText = (code: string): string => nameOf(catalog.find(code) ?? { name: code, name_en: code })
+if ((job.wish.product || job.wish.extras) && !catalog.catalog) void catalog.load()
+const productName = (code: string): string => nameOf(catalog.find(code) ?? { name: code, name_en: code })
+const extrasText = computed(() => {
+  const counts = new Map<string, number>()
+  for (const { code, quantity } of job.wish.extras ?? []) counts.set(code, (counts.get(code) ?? 0) + quantity)
+  return [...counts].map(([code, count]) => countedName(productName(code), count)).join(' · ')
+})
 const looks = { attention: 'bg-warn-soft text-warn', good: 'bg-rail-soft text-rail-deep', over: 'bg-line/60 text-ink' }
 const state = computed(() => jobStateOf(job))
 const orderId = computed(() => job.order_id ?? job.waitlist_order_id)
@@ -70,7 +75,8 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
         <p class="text-muted">
           {{ days }} · {{ departureTimes }} · {{ job.wish.classes.map(classText).join(' / ') }}
           <template v-if="job.wish.services.length"> · {{ job.wish.services.join(' ') }}</template>
-          <template v-if="job.wish.product"> · {{ fareText(job.wish.product) }}</template>
+          <template v-if="job.wish.product"> · {{ productName(job.wish.product) }}</template>
+          <template v-if="extrasText"> · {{ extrasText }}</template>
           <template v-if="job.wish.promo_code"> · {{ job.wish.promo_code }}</template>
           <template v-if="job.wish.group"> · {{ job.wish.group }}</template>
         </p>

@@ -5,9 +5,12 @@ import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
 import type { Settings } from '@/api/types'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
+import { useProductStore } from '@/features/product/productStore'
+import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import StationBox from '@/features/station/StationBox.vue'
 import { useSettingsStore } from '@/stores/settings'
-import { sampleWatchJob } from '@/test-samples'
+import { sampleCatalog, sampleLeg, sampleProduct, sampleWatchJob, yuan } from '@/test-samples'
+import { useWatchDraftStore } from './watchDraft'
 import WatchForm from './WatchForm.vue'
 
 beforeEach(() => {
@@ -50,4 +53,39 @@ it('says what else will do', async () => {
   await flushPromises()
   const ways = [{ from: 'VNP', to: 'AOH' }, { from: 'TJP', to: 'NKH' }]
   expect(add).toHaveBeenCalledWith(expect.objectContaining({ ways, relay: true, longer: true, changes: true, waitlist: true, group: 'spring' }), expect.any(String))
+})
+
+function filledForm() {
+  const seat = { class: 'second', name: '', name_en: '', available: 0, price: yuan(100) }
+  useWatchDraftStore().openFor(sampleLeg(), [seat], [{ name: 'Li Na', document_type: 'passport', document_number: 'E1234567', type: 'adult' }])
+  return mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })
+}
+
+it('asks for extras, which rule out the waitlist', async () => {
+  const add = vi.spyOn(api, 'addWatchJob').mockResolvedValue(sampleWatchJob())
+  useProductStore().catalog = sampleCatalog(
+    sampleProduct('pet', 'Pet', { kind: 'extra', category: 'pet', percent: 25, amount: yuan(2) }),
+    sampleProduct('seat', 'Seat', { kind: 'extra', category: 'seat_choice' }),
+  )
+  const form = filledForm()
+  const waitlist = form.findAll('label').find((each) => each.text().startsWith('Join the waitlist'))!.get('input')
+  await waitlist.setValue(true)
+  const extras = form.get('[aria-label="Extras for Li Na"]')
+  expect(extras.text()).toBe('Pet · 25% of the adult fare + ¥2')
+  await extras.get('input').setValue(true)
+  expect([waitlist.element.checked, waitlist.element.disabled]).toEqual([false, true])
+  await form.trigger('submit')
+  expect(add.mock.lastCall?.[0]).toMatchObject({ waitlist: false, passengers: [{ extras: [{ code: 'pet', quantity: 1 }] }] })
+})
+
+it('does not show the refusal of one promo code at the next', async () => {
+  vi.spyOn(api, 'addWatchJob').mockRejectedValue(new ApiError({ code: 'unknown_promo_code', status: 422, text: undefined, field: 'promo_code' }))
+  const form = filledForm()
+  const field = form.findComponent(PromoCodeField)
+  await field.setValue('SPRNG')
+  await form.trigger('submit')
+  await flushPromises()
+  expect(field.props('problem')).toBe('unknown_promo_code')
+  await field.setValue('SPRING')
+  expect(field.props('problem')).toBeUndefined()
 })

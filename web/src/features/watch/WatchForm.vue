@@ -6,9 +6,10 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
-import { passengerBody, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
+import { passengerErrors, passengerField } from '@/features/passenger/passengerRules'
+import PartyExtras from '@/features/product/PartyExtras.vue'
 import { useProductStore } from '@/features/product/productStore'
-import { nameOf, productText as pt } from '@/features/product/productText'
+import { productText as pt } from '@/features/product/productText'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import DateField from '@/features/search/DateField.vue'
 import { addDays } from '@/i18n/format'
@@ -20,6 +21,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import MoreWishes from './MoreWishes.vue'
+import { useWatchProducts } from './useWatchProducts'
 import { useWatchDraftStore } from './watchDraft'
 import WaysField from './WaysField.vue'
 import { crossesMidnight, daysFrom, numbersIn, wishesToo } from './watchWish'
@@ -33,20 +35,14 @@ const key = useIdempotencyKey()
 const form = useTemplateRef<HTMLElement>('form')
 const { ways, firstDay, lastDay, classes, leavesFrom, leavesUntil, services, onlyTell, relay, longer, changes, waitlist, group, more, passengers } =
   toRefs(useWatchDraftStore().form)
-const product = tabRef('watch.product', () => '')
 const promoCode = tabRef('watch.promoCode', () => '')
 const tried = ref(false)
 watch(firstDay, (day) => (lastDay.value = day > lastDay.value ? day : lastDay.value))
 watch(() => store.clampDate(undefined), (today) => (firstDay.value ||= today), { immediate: true })
 
 const catalog = useProductStore()
-watch(() => store.settings?.product_kinds?.includes('fare'), (hasFares) => hasFares && void catalog.load(), { immediate: true })
-const fares = computed(() => {
-  const all = catalog.products.filter(({ kind }) => kind === 'fare')
-  const usual = all.find((fare) => fare.default)
-  return [{ value: '', text: usual ? nameOf(usual) : pt('fare.standard') }, ...all.filter((fare) => fare !== usual).map((fare) => ({ value: fare.code, text: nameOf(fare) }))]
-})
-const hasContingent = computed(() => catalog.find(product.value)?.limited ?? false)
+const { fare, fares, extras, allowsWaitlist, body } = useWatchProducts(passengers)
+const joinsWaitlist = computed({ get: () => waitlist.value && allowsWaitlist.value, set: (joins) => (waitlist.value = joins) })
 
 // Days that are not on sale yet, too: the job begins when they are.
 const kDaysAhead = 60
@@ -69,12 +65,11 @@ function wish(): NewWatchJob {
     relay: relay.value,
     longer: longer.value,
     changes: changes.value,
-    waitlist: waitlist.value && !hasContingent.value,
+    waitlist: joinsWaitlist.value,
     ...wishesToo(more.value, store.settings?.currency_exponent ?? 2),
     ...(group.value.trim() ? { group: group.value.trim() } : {}),
-    ...(product.value ? { product: product.value } : {}),
     ...(promoCode.value ? { promo_code: promoCode.value } : {}),
-    passengers: passengers.value.map(passengerBody),
+    ...body.value,
   }
 }
 
@@ -86,7 +81,8 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
   key.done()
   emit('added', job)
 })
-const passengerProblem = computed(() => (passengerField(problem.value?.field) ? problem.value : undefined))
+const passengerProblem = computed(() => (passengerField(problem.value?.field) && !problem.value?.field?.endsWith('.extras') ? problem.value : undefined))
+watch(promoCode, () => problem.value?.field === 'promo_code' && (problem.value = undefined))
 
 async function submit(): Promise<void> {
   await add()
@@ -129,7 +125,7 @@ async function submit(): Promise<void> {
         </div>
         <p v-if="tried && !classes.length" role="alert" tabindex="-1" data-form-error class="text-sm text-danger">{{ $t('watch.classMissing') }}</p>
       </fieldset>
-      <UiSelect v-if="fares.length > 1" v-model="product" :label="pt('fare.heading')" :options="fares" class="max-w-sm" />
+      <UiSelect v-if="fares.length > 1" v-model="fare" :label="pt('fare.heading')" :options="fares" class="max-w-sm" />
       <UiTextField v-model="services" :label="$t('watch.services')" :hint="$t('watch.servicesHint')" autocomplete="off" :maxlength="400" />
       <div>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
@@ -145,9 +141,10 @@ async function submit(): Promise<void> {
           {{ $t('watch.changes') }}
         </label>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
-          <input v-model="waitlist" type="checkbox" :disabled="onlyTell || hasContingent" class="size-5 shrink-0 accent-rail" />
+          <input v-model="joinsWaitlist" type="checkbox" :disabled="onlyTell || !allowsWaitlist" class="size-5 shrink-0 accent-rail" />
           {{ $t('watch.waitlist') }}
         </label>
+        <p v-if="!allowsWaitlist" class="ps-8 text-sm text-muted">{{ pt('noWaitlist') }}</p>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
           <input v-model="onlyTell" type="checkbox" class="size-5 shrink-0 accent-rail" />
           {{ $t('watch.onlyTell') }}
@@ -158,6 +155,8 @@ async function submit(): Promise<void> {
       </MoreWishes>
     </section>
     <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" :problem="passengerProblem" />
+    <UiProblem :problem="catalog.problem" :retry="catalog.load" />
+    <PartyExtras v-model="passengers" :offers="[extras]" :hint="pt('extras.watchHint')" />
     <PromoCodeField v-model="promoCode" deferred :problem="problem?.field === 'promo_code' ? problem.code : undefined" />
     <UiProblem v-if="!passengerProblem && problem?.field !== 'promo_code'" :problem="problem" />
     <div class="flex gap-3">
