@@ -3,6 +3,7 @@
 import { computed, onMounted, useTemplateRef } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAccessStore } from '@/stores/access'
+import { centreTab } from './centreTab'
 
 const { paths } = defineProps<{ label: string; paths: readonly string[] }>()
 
@@ -12,10 +13,7 @@ const access = useAccessStore()
 const pages = computed(() => paths.map((path) => router.resolve(path)).filter(({ meta }) => !meta.needs || access.may(meta.needs)))
 const bar = useTemplateRef<HTMLElement>('bar')
 
-onMounted(() => {
-  const current = bar.value?.querySelector<HTMLElement>('[aria-current=page]')
-  if (bar.value && current) bar.value.scrollLeft = current.offsetLeft - (bar.value.clientWidth - current.offsetWidth) / 2
-})
+onMounted(() => centreTab(bar.value))
 </script>
 
 <template>

@@ -1,14 +1,19 @@
 <script setup lang="ts" generic="Value extends string">
 // Tabs whose panels are the slots named after their values. Only the open one is mounted.
+import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
+import { centreTab } from './centreTab'
 
 defineProps<{ label: string; tabs: readonly { value: Value; text: string }[] }>()
 const selected = defineModel<Value>({ required: true })
+
+const bar = useTemplateRef<ComponentPublicInstance>('bar')
+onMounted(() => centreTab(bar.value?.$el))
 </script>
 
 <template>
   <TabsRoot v-model="selected">
-    <TabsList :aria-label="label" class="flex gap-1 overflow-x-auto shadow-[inset_0_-1px_0_var(--color-line)] print:hidden">
+    <TabsList ref="bar" :aria-label="label" class="relative flex gap-1 overflow-x-auto shadow-[inset_0_-1px_0_var(--color-line)] print:hidden">
       <TabsTrigger
         v-for="tab in tabs"
         :key="tab.value"

@@ -20,7 +20,7 @@ import { useDurableRequest } from './useDurableRequest'
 import { isPlainEnter } from './useShortcuts'
 
 const props = defineProps<{ cards: readonly Product[] }>()
-const emit = defineEmits<{ held: [order: Order] }>()
+const emit = defineEmits<{ held: [order: Order]; refused: [] }>()
 
 const { t } = useI18n()
 const problemText = useProblemText()
@@ -54,6 +54,7 @@ async function submit() {
     const [username, email] = [typed.username.trim(), typed.email.trim()]
     const ofPass = isPass.value && { holder: { ...holders.value[0]!.person }, ...(typed.first_day && { first_day: typed.first_day }) }
     await order.send({ card: { product: product.value.code, price: product.value.amount.amount, ...ofPass }, ...(username ? { username } : { ...(email && { email }), language: locale.value }) })
+    if (order.problem.value) emit('refused')
   }
   await nextTick()
   root.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()

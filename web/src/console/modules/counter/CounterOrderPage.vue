@@ -19,13 +19,14 @@ import BookingCard from './BookingCard.vue'
 import BookingHistory from './BookingHistory.vue'
 import BookingJourneys from './BookingJourneys.vue'
 import BookingNotices from './BookingNotices.vue'
-import { bookingStatus, cardOrder, currentOrder, currentTickets, openSteps, unpaidOrder, type AfterSaleStep } from './bookingState'
+import { bookingStatus, cardOrder, currentOrder, currentTickets, unpaidOrder, type AfterSaleStep } from './bookingState'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
 import PrintButtons from './PrintButtons.vue'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
+import { useOpenSteps } from './useOpenSteps'
 import { useOwnShift } from './useOwnShift'
 import { useShortcuts } from './useShortcuts'
 
@@ -42,7 +43,8 @@ const tender = shallowRef<{ orderId: string; amount: number; change: Money }>()
 
 const unpaid = computed(() => booking.data && unpaidOrder(booking.data))
 const taken = computed(() => (booking.data?.orders.some(({ order_id, status }) => order_id === tender.value?.orderId && ['TICKETED', 'PAID'].includes(status)) ? tender.value : undefined))
-const can = computed(() => ({ ...(booking.data && openSteps(booking.data, access.may)), find: access.may('searchOrders') }))
+const steps = useOpenSteps(() => booking.data)
+const can = computed(() => ({ ...steps.value, find: access.may('searchOrders') }))
 const open = (kind: AfterSaleStep['kind']) => can.value[kind] && (step.value = { kind })
 
 function afterSale() {

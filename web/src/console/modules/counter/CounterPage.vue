@@ -61,7 +61,7 @@ useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(
     </template>
     <UiProblem :problem="catalog.problem" :retry="catalog.reload" />
     <AsyncContent v-slot="{ data }" :of="shift">
-      <SaleFlow v-if="data && !data.automatic" ref="flow" :catalog="catalog.data" />
+      <SaleFlow v-if="data && !data.automatic" ref="flow" :catalog="catalog.data" @reload-catalog="catalog.reload" />
       <OpenShiftForm v-else :takes-over="Boolean(data)" @opened="shift.reload" />
     </AsyncContent>
     <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />

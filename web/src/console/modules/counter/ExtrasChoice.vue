@@ -4,7 +4,7 @@ import { computed, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import { until } from '@vueuse/core'
 import type { Booking, Ticket } from '@/api/types'
 import { ticketsToRefund } from '@/features/itinerary/openTickets'
-import { countsOf, extrasBody, unitsOf, type ExtraCounts } from '@/features/product/extraChoice'
+import { countsOf, extrasBody, extrasForTicket, unitsOf, type ExtraCounts } from '@/features/product/extraChoice'
 import ExtrasPicker from '@/features/product/ExtrasPicker.vue'
 import { productText as pt } from '@/features/product/productText'
 import { usePlaceText } from '@/features/ticket/placeText'
@@ -33,12 +33,7 @@ const found = useResource(
   },
   { watch: ticketId },
 )
-// The places that the ticket has are free for it.
-const offers = computed(() =>
-  found.data?.of === ticket.value
-    ? found.data?.offers.map((offer) => (offer.available === undefined ? offer : { ...offer, available: offer.available + unitsOf(present.value, offer.code) }))
-    : undefined,
-)
+const offers = computed(() => (found.data && found.data.of === ticket.value ? extrasForTicket(found.data.of, found.data.offers) : undefined))
 
 watchEffect(() => {
   const differs = Object.keys(counts.value).some((code) => unitsOf(counts.value, code) !== unitsOf(present.value, code))

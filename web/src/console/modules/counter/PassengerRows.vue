@@ -5,7 +5,7 @@ import { computed, nextTick, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { X } from 'lucide-vue-next'
 import type { ExtraOffer, NewPassenger } from '@/api/types'
-import { kindOf, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
+import { kindOf, lapInfant, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
 import { documentTypes, needsDocument, normalNumber } from '@/features/passenger/passengerRules'
 import { typeHint, typeName, typesOnSale } from '@/features/passenger/passengerTypes'
 import { isResidentId } from '@/features/passenger/residentId'
@@ -24,7 +24,7 @@ const passengers = defineModel<SalePassenger[]>({ required: true })
 const { t } = useI18n()
 const root = useTemplateRef('root')
 const documents = computed(() => documentTypes.map((value) => ({ value, text: t(`passenger.documents.${value}`) })))
-const types = computed(() => [...typesOnSale(), ...(isHolder || !typesOnSale().includes('child') ? [] : ['infant'])].map((value) => ({ value, text: typeName(value) })))
+const types = computed(() => [...typesOnSale(), ...(isHolder ? [] : [lapInfant])].map((value) => ({ value, text: typeName(value) })))
 const optionsKind = computed(() => (extras.length ? (takesPass ? 'both' : 'extras') : takesPass ? 'pass' : undefined))
 const rowElements = () => [...(root.value?.children ?? [])]
 const textFields = () => [...(root.value?.querySelectorAll<HTMLElement>('input:not([type=checkbox])') ?? [])]

@@ -19,6 +19,8 @@ import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
 
 const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
+// The page stays open all day, during which products and their prices can change.
+const emit = defineEmits<{ reloadCatalog: [] }>()
 
 const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
@@ -49,6 +51,7 @@ function reset(next: typeof kind.value = 'tickets') {
   order.data = undefined
   void order.reload()
   ++round.value
+  emit('reloadCatalog')
 }
 
 // Seats that are held, or may be, have to be paid for or released first.
@@ -59,7 +62,7 @@ defineExpose({ reset, isUnfinished })
 
 <template>
   <template v-if="!sale.orderId">
-    <CardSaleForm v-if="kind === 'card'" ref="form" :key="round" :cards="cards" @held="held" />
+    <CardSaleForm v-if="kind === 'card'" ref="form" :key="round" :cards="cards" @held="held" @refused="emit('reloadCatalog')" />
     <SaleForm v-else ref="form" :key="round" :catalog="catalog" @held="held" />
   </template>
   <AsyncContent v-else v-slot="{ data }" :of="order">

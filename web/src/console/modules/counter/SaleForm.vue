@@ -7,6 +7,7 @@ import type { Order, Schemas, Station } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
 import { isBlank, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
+import { extrasOfJourney } from '@/features/product/rideExtras'
 import { locale } from '@/i18n'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
@@ -20,7 +21,7 @@ import KeyHint from './KeyHint.vue'
 import { legOf, type Offer } from './offer'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
-import { findPass, lacksPass, passengerOfSale, salePassenger } from './salePassenger'
+import { findPass, lacksPass, passengerOfSale, passOf, salePassenger } from './salePassenger'
 import TripChoice from './TripChoice.vue'
 import { useDurableRequest } from './useDurableRequest'
 import { useShortcuts } from './useShortcuts'
@@ -48,15 +49,18 @@ const returnOffer = shallowRef<Offer>()
 const returnFare = ref('')
 const passengers = ref(hold.resumed?.passengers.map((each) => salePassenger(each)) ?? [salePassenger()])
 const people = computed(() => passengers.value.map(({ person }) => person))
-const seatedTypes = computed(() => people.value.flatMap(({ type, on_lap }) => (on_lap ? [] : type)))
+const payingTypes = computed(() => passengers.value.flatMap((who) => (who.person.on_lap || passOf(who) ? [] : who.person.type)))
 const promoCode = ref(hold.resumed?.promo_code ?? '')
 const asksPromoCode = ref(promoCode.value !== '')
 const contact = reactive({ email: hold.resumed?.email ?? '', phone: hold.resumed?.phone ?? '' })
 const tried = ref(false)
 
 const products = computed(() => catalog?.products ?? [])
-const sells = (kind: Schemas['ProductKind']) => products.value.some((product) => product.kind === kind)
-const extras = useResource(async (signal) => (offer.value && sells('extra') ? counterApi.extras(legOf(offer.value), signal) : []), { watch: () => sells('extra') && offer.value?.id })
+// Extras are sold for both ways of a return trip.
+const ridesWithExtras = computed(() => (products.value.some(({ kind }) => kind === 'extra') ? [offer.value, returnOffer.value].flatMap((each) => (each ? legOf(each) : [])) : []))
+const extras = useResource(async (signal) => extrasOfJourney(await Promise.all(ridesWithExtras.value.map((ride) => counterApi.extras(ride, signal)))), {
+  watch: () => JSON.stringify(ridesWithExtras.value),
+})
 const passSearch = useAsyncAction(() => Promise.all(passengers.value.map(findPass)))
 const lacksTrain = computed(() => !offer.value || (returnStart.value !== undefined && !returnOffer.value))
 
@@ -121,6 +125,7 @@ async function submit() {
   })
   if (!hold.problem.value) return
   void picker.value?.reload()
+  void inward.value?.picker?.reload()
   void extras.reload()
   await focusError()
 }
@@ -144,19 +149,19 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
             {{ returnStart ? $t('c.counter.return.remove') : $t('c.counter.return.add', { percent: catalog.return_percent }) }} <KeyHint name="F8" />
           </UiButton>
         </template>
-        <TripChoice ref="outward" v-model:offer="offer" v-model:fare="fare" :start="last" :products="products" :passenger-types="seatedTypes" @next="returnStart ? inward?.picker?.focusDate() : rows?.focus()" />
+        <TripChoice ref="outward" v-model:offer="offer" v-model:fare="fare" :start="last" :products="products" :passenger-types="payingTypes" @next="returnStart ? inward?.picker?.focusDate() : rows?.focus()" />
       </PageSection>
       <PageSection v-if="returnStart" :heading="$t('c.counter.return.heading')">
-        <TripChoice ref="inward" v-model:offer="returnOffer" v-model:fare="returnFare" :start="returnStart" :products="products" :passenger-types="seatedTypes" @next="rows?.focus()" />
+        <TripChoice ref="inward" v-model:offer="returnOffer" v-model:fare="returnFare" :start="returnStart" :products="products" :passenger-types="payingTypes" @next="rows?.focus()" />
       </PageSection>
       <PageSection :heading="$t('passenger.heading')">
         <template #actions>
-          <UiButton v-if="products.length > 1" variant="quiet" class="md:-my-2" aria-keyshortcuts="F6" @click="askPromoCode">{{ $t('c.counter.promoCode') }} <KeyHint name="F6" /></UiButton>
+          <UiButton variant="quiet" class="md:-my-2" aria-keyshortcuts="F6" @click="askPromoCode">{{ $t('c.counter.promoCode') }} <KeyHint name="F6" /></UiButton>
           <UiButton variant="quiet" class="-my-2" aria-keyshortcuts="F4" :disabled="passengers.length >= store.passengersMax" @click="addPassenger">
             {{ $t('passenger.add') }} <KeyHint name="F4" />
           </UiButton>
         </template>
-        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="sells('pass')" />
+        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="store.settings?.passes" />
         <UiProblem :problem="extras.problem" :retry="extras.reload" class="mt-3" />
         <UiProblem :problem="passSearch.problem.value" class="mt-3" />
         <div class="mt-3 grid grid-cols-2 items-start gap-3" :class="asksPromoCode ? 'md:grid-cols-[1fr_1fr_1fr_auto]' : 'md:grid-cols-[1fr_1fr_auto]'">

@@ -15,7 +15,8 @@ import StationField from './StationField.vue'
 import { isPlainEnter } from './useShortcuts'
 import { useTypedDate } from './useTypedDate'
 
-const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string } }>()
+// `channel` is the one whose fares are listed. A change has those of the shop.
+const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string }; channel?: 'counter' }>()
 defineEmits<{ next: [] }>()
 const offer = defineModel<Offer | undefined>({ required: true })
 
@@ -28,12 +29,14 @@ const dateField = useTemplateRef('dateField')
 const grid = useTemplateRef('grid')
 
 const date = useTypedDate(typedDate)
-const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value } : undefined))
+const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: props.channel } : undefined))
 const queryText = computed(() => JSON.stringify(query.value))
 
 const found = useResource(async (signal) => ({ of: queryText.value, trains: query.value ? trainsOf(await api.journeys(query.value, signal)) : [] }), { watch: queryText })
 const trains = computed(() => (query.value && found.data?.of === queryText.value ? found.data?.trains : undefined))
 watch(queryText, () => (offer.value = undefined), { flush: 'sync' })
+// A reload after a refusal has the fares that are left now.
+watch(trains, (now) => (offer.value = now?.flatMap(({ offers }) => offers).find(({ id }) => id === offer.value?.id)))
 
 // The clerk may press Enter before the stations and trains have arrived.
 const awaitsTrains = ref(false)

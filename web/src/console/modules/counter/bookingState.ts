@@ -1,8 +1,7 @@
 import { serverNow } from '@/api/clock'
 import type { Booking, BookingJourney, Money, Order, OrderStatus, Ticket } from '@/api/types'
 import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import { idsInUnpaidChange, ticketsToChange, ticketsToRefund } from '@/features/itinerary/openTickets'
-import { useSettingsStore } from '@/stores/settings'
+import { idsInUnpaidChange, ticketsToChange } from '@/features/itinerary/openTickets'
 
 // A refund or change that staff have opened, with what is chosen at first.
 export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'extras' }
@@ -31,17 +30,6 @@ export function orderSum({ orders }: Booking, field: 'paid_by_voucher' | 'refund
 // Tickets that were replaced only to change their extras, which is no change of trains.
 export const isReissued = ({ orders }: Booking, { ticket_id, status }: Ticket): boolean =>
   status === 'CHANGED' && orders.some((order) => order.replaces?.extras_only && !hasEndedUnpaid(order) && order.replaces.ticket_ids.includes(ticket_id))
-
-// The after-sale steps that are worth offering to someone who `may` take them.
-export function openSteps(booking: Booking, may: (operation: string) => boolean): Record<AfterSaleStep['kind'], boolean> {
-  const tickets = ticketsToRefund(booking)
-  const sellsExtras = useSettingsStore().settings?.product_kinds?.includes('extra')
-  return {
-    refund: refundableCard(booking) ? may('refundAnyOrder') : tickets.length > 0 && may('refundAnyBooking'),
-    change: changeableJourneys(booking).length > 0 && may('changeAnyBooking'),
-    extras: tickets.some(({ extras }) => sellsExtras || extras) && may('changeAnyExtras'),
-  }
-}
 
 // The valid and held tickets, in order of travel.
 export const currentTickets = (booking: Booking): Ticket[] =>

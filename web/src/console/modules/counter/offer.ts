@@ -1,4 +1,5 @@
 import type { ClassOffer, FareOffer, Journey, Leg, Product, Schemas } from '@/api/types'
+import { hasFareChoice } from '@/features/product/fareChoice'
 
 // One class of one train.
 export interface Offer {
@@ -31,6 +32,6 @@ export const cheapestOf = ({ offers }: TrainOffers): Offer | undefined =>
 export const cardsOf = (catalog: Schemas['Products'] | undefined): Product[] => catalog?.products.filter(({ kind }) => kind === 'pass' || kind === 'gift_card') ?? []
 
 // None where the class has only one fare.
-export const fareChoiceOf = (offer: Offer | undefined): FareOffer[] => ((offer?.place.products?.length ?? 0) > 1 ? offer!.place.products! : [])
+export const fareChoiceOf = (offer: Offer | undefined): FareOffer[] => (hasFareChoice(offer?.place) ? offer!.place.products! : [])
 
 export const legOf = ({ leg, place }: Offer) => ({ departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: place.class })

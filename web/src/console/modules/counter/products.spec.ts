@@ -1,17 +1,22 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { h, shallowRef } from 'vue'
+import { api } from '@/api/endpoints'
 import { ApiError, networkProblem } from '@/api/problem'
-import type { ExtraOffer, OrderCard } from '@/api/types'
+import type { ExtraOffer, FareOffer, Journey, OrderCard } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
-import { beforeSampleTrip, sampleBooking, sampleOrder, sampleTicket, yuan } from '@/test-samples'
+import { beforeSampleTrip, sampleBooking, sampleCatalog, sampleFares, sampleLeg, sampleOrder, sampleProduct, sampleTicket, yuan } from '@/test-samples'
+import OrderActions from '../orders/OrderActions.vue'
 import { journeyOf, productNames } from '../orders/orderText'
 import { counterApi } from './api'
+import ExtrasChoice from './ExtrasChoice.vue'
 import RefundDialog from './RefundDialog.vue'
+import SaleFlow from './SaleFlow.vue'
 import SaleForm from './SaleForm.vue'
 import { findPass, lacksPass, passengerOfSale, salePassenger } from './salePassenger'
+import StationField from './StationField.vue'
 import TenderForm from './TenderForm.vue'
 
 vi.mock('./useOwnShift', () => ({ useOwnShift: () => ({ pending: false, data: { automatic: false } }) }))
@@ -24,8 +29,8 @@ const nothing = yuan(0)
 
 it('shows an operator with one fare nothing about products', async () => {
   await signInWith()
-  const { view } = await mountPage({ render: () => h(SaleForm, { catalog: { products: [], return_percent: 0, group_discounts: [] } }) })
-  expect(view.findAll('button').map((button) => button.text())).toEqual([expect.stringContaining('F4'), expect.stringContaining('Hold seats')])
+  const { view } = await mountPage({ render: () => h(SaleForm, { catalog: sampleCatalog() }) })
+  expect(view.findAll('button').map((button) => button.text())).toEqual([expect.stringContaining('Promo code'), expect.stringContaining('F4'), expect.stringContaining('Hold seats')])
   expect(productNames(sampleOrder())).toBe('')
 })
 
@@ -86,4 +91,84 @@ it('refunds a pass as credit, and shows the code to hand over', async () => {
   expect(refund.mock.calls[0]?.[1]).toEqual({ ticket_ids: [], as_credit: true, quote: 'q' })
   expect(view.text()).toContain('7K3M-Q9TD')
   expect(view.text()).not.toContain('Hand over in cash')
+})
+
+const refusal = (code: string) => new ApiError({ code, status: 409, text: undefined, field: undefined })
+const bicycles = sampleProduct('bicycle', 'Bicycle', { kind: 'extra', category: 'bicycle' })
+const trainWith = (products: FareOffer[]) => [{ legs: [sampleLeg()], classes: [{ class: 'second', name: '', name_en: '', available: 9, price: yuan(100), products }] } as Journey]
+
+async function openSale() {
+  await signInWith()
+  vi.spyOn(api, 'journeys').mockResolvedValue(trainWith(sampleFares))
+  vi.spyOn(counterApi, 'extras').mockResolvedValue([bicycle])
+  const page = await mountPage({ render: () => h(SaleForm, { catalog: { ...sampleCatalog(bicycles), return_percent: 10 } }) })
+  for (const field of page.view.findAllComponents(StationField)) await field.setValue(sampleLeg().from)
+  async function chooseTrain() {
+    await flushPromises()
+    await page.view.findAll('[type=radio]').at(-1)!.setValue(true)
+    await flushPromises()
+  }
+  await chooseTrain()
+  return { ...page, chooseTrain, pressKey: (key: string) => page.view.get('form').trigger('keydown', { key }) }
+}
+
+it('lists the counter’s fares, and after a refusal what is left of them', async () => {
+  vi.spyOn(counterApi, 'hold').mockRejectedValue(refusal('product_sold_out'))
+  const { view, submit } = await openSale()
+  expect(vi.mocked(api.journeys).mock.lastCall?.[0].channel).toBe('counter')
+  vi.mocked(api.journeys).mockResolvedValue(trainWith(sampleFares.map((fare) => (fare.available ? { ...fare, available: 0 } : fare))))
+  await view.findAll('[aria-label="Passenger 1"] input')[1]!.setValue('E12345678')
+  await view.get('[aria-label="Passenger 1"] input').setValue('Ann')
+  await submit()
+  expect(view.get('[aria-label=Fare]').text()).toContain('Sold out')
+})
+
+it('prices an extra for both ways of a return', async () => {
+  const { view, chooseTrain, pressKey } = await openSale()
+  await pressKey('F8')
+  await chooseTrain()
+  await pressKey('F7')
+  expect(view.get('[data-options]').text()).toBe('Bicycle · ¥18')
+})
+
+it('takes a pass that the counter does not sell, whose holder needs no fare', async () => {
+  const { view, pressKey } = await openSale()
+  vi.spyOn(counterApi, 'search').mockResolvedValue({ orders: [pass], truncated: false, up_to_date: true })
+  useSettingsStore().settings = { ...useSettingsStore().settings!, passes: true, passengers_max: 5 }
+  for (const key of ['F4', 'F4', 'F7']) await pressKey(key)
+  const saver = view.get<HTMLInputElement>('[value=saver]')
+  await view.get('[value=flex]').setValue(true)
+  expect(saver.element.disabled).toBe(true)
+  await view.get('[data-options] input:not([type=checkbox])').setValue('K7QM2XPD')
+  await flushPromises()
+  expect(saver.element.disabled).toBe(false)
+})
+
+it('offers extras that only the counter sells', async () => {
+  await signInWith('changeAnyExtras')
+  vi.setSystemTime(beforeSampleTrip)
+  vi.spyOn(counterApi, 'products').mockResolvedValue(sampleCatalog(bicycles))
+  const { button } = await mountPage({ render: () => h(OrderActions, { booking: sampleBooking() }) })
+  expect(button('Extras')).toBeDefined()
+})
+
+it('removes an extra that the counter does not sell', async () => {
+  await signInWith()
+  vi.setSystemTime(beforeSampleTrip)
+  vi.spyOn(counterApi, 'extras').mockResolvedValue([])
+  const onChosen = vi.fn()
+  const { view } = await mountPage({ render: () => h(ExtrasChoice, { booking: sampleBooking({}, [sampleTicket(1, { extras: [bicycle] })]), onChosen }) })
+  await view.get('input').setValue(false)
+  expect(onChosen).toHaveBeenLastCalledWith({ tickets: [{ ticket_id: 'abc-1', extras: [] }] })
+})
+
+it('asks for the current prices before a sale, and when that of a card is refused', async () => {
+  await signInWith()
+  vi.spyOn(counterApi, 'orderCard').mockRejectedValue(refusal('quote_outdated'))
+  const { view, submit } = await mountPage({ render: () => h(SaleFlow, { catalog: sampleCatalog(sampleProduct('gift', 'Gift', { kind: 'gift_card' })) }) })
+  const flow = view.findComponent(SaleFlow)
+  flow.vm.reset('card')
+  await flushPromises()
+  await submit()
+  expect(flow.emitted('reloadCatalog')).toHaveLength(2)
 })

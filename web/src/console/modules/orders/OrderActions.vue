@@ -10,8 +10,9 @@ import { confirmAction } from '../../composables/confirm'
 import { toast } from '../../composables/toast'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import { counterApi } from '../counter/api'
-import { cardOrder, currentOrder, openSteps, unpaidOrder, type AfterSaleStep } from '../counter/bookingState'
+import { cardOrder, currentOrder, unpaidOrder, type AfterSaleStep } from '../counter/bookingState'
 import PrintButtons from '../counter/PrintButtons.vue'
+import { useOpenSteps } from '../counter/useOpenSteps'
 import { ordersApi } from './api'
 import TakeCashDialog from './TakeCashDialog.vue'
 import WaiverDialog from './WaiverDialog.vue'
@@ -23,7 +24,7 @@ const { t } = useI18n()
 const { may } = useAccessStore()
 const dialog = shallowRef<{ kind: 'cash' | 'waiver'; order: Order }>()
 const unpaid = computed(() => unpaidOrder(booking))
-const can = computed(() => openSteps(booking, may))
+const can = useOpenSteps(() => booking)
 const ticketed = computed(() => booking.orders.filter(({ status }) => status === 'TICKETED'))
 
 function close(message: string) {
