@@ -50,7 +50,7 @@ export default async function ({ open, step, t }) {
       await field(t('passenger.name')).nth(row).fill(name)
       await field(t('passenger.number')).nth(row).fill(`E100000${row}`)
     }
-    await field(t('passenger.type')).nth(1).selectOption('infant')
+    await field(t('passenger.type')).nth(1).selectOption({ label: t('passenger.types.infant') })
     await clerk.picture('infant')
     await button(t('c.counter.hold')).click()
     const { tickets } = await api('GET', `/admin/orders/${(await takeCash(clerk)).orderId}`)

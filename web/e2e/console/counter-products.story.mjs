@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { chooseOffer, chooseTrip, closeShift, enter, focused, openShift, shownAmount, takeCash } from './counter.steps.mjs'
+import { activateEdits } from './pricing.steps.mjs'
 
 export const server = { feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)) }
 
@@ -117,6 +118,7 @@ export default async function ({ open, step, t, language }) {
 
   await step('adds a bicycle to the reservation, and refunds it all as credit', async () => {
     await find(ride)
+    await clerk.button(t('c.counter.options.extras')).waitFor()
     await keyboard.press('F7')
     await tabTo(bicycle())
     await keyboard.press('Space')
@@ -164,6 +166,21 @@ export default async function ({ open, step, t, language }) {
     await clerk.button(t('c.vouchers.issue')).click()
     await page.getByText(t('c.vouchers.once')).waitFor()
     await clerk.inspect('vouchers')
+  })
+
+  await step('sells a fare that was added for the counter alone while its page was open', async () => {
+    await clerk.goto('/counter')
+    await clerk.button(t('c.counter.card.sell')).waitFor()
+    await activateEdits(clerk.api, [{ collection: 'products', key: 'resident', value: { name_en: 'Local resident', percent: 50, channels: ['counter'] } }])
+    await keyboard.press('F2')
+    await chooseTrip(clerk, trip)
+    await page.getByRole('radio', { name: 'Local resident' }).check()
+    await choose('resident')
+    await enter(clerk, name(), 'Di Xu')
+    await enter(clerk, number())
+    const { tickets, total } = await orderOf(await takeCash(clerk))
+    assert.equal(tickets[0].product.code, 'resident')
+    drawer += total.amount
   })
 
   await step('closes the shift with the right cash', async () => {

@@ -3,6 +3,12 @@ import { run } from '../../../test/drill/server.mjs'
 import { activateWorkingDraft } from './catalog.steps.mjs'
 import { apiClient } from './harness.mjs'
 
+export async function activateEdits(api, edits, name = 'Edits') {
+  const draft = `/admin/catalog/drafts/${(await api('POST', '/admin/catalog/drafts', { name })).id}`
+  const { revision } = await api('POST', `${draft}/edits`, { edits })
+  await api('POST', `${draft}/activation`, { revision })
+}
+
 // Gives an empty server an administrator and a three-stop coach line through the API, and signs in.
 export async function openOnCoachLine(open, server) {
   const account = { username: 'owner', password: 'a long password 1' }
@@ -10,16 +16,12 @@ export async function openOnCoachLine(open, server) {
   run('staff', 'appoint', account.username, '--data', server.program.data)
   const person = await open(account)
   await person.api('PATCH', '/admin/catalog/settings', { values: { name: 'Coast Coaches', currency: 'EUR', zone: 'Europe/Lisbon' } })
-  const draft = `/admin/catalog/drafts/${(await person.api('POST', '/admin/catalog/drafts', { name: 'First line' })).id}`
   const stops = [{ station: 'LIS', depart: '08:00', km: 0 }, { station: 'CBR', arrive: '10:00', depart: '10:05', km: 200 }, { station: 'OPO', arrive: '11:30', km: 313 }]
-  const { revision } = await person.api('POST', `${draft}/edits`, {
-    edits: [
-      ...Object.entries({ LIS: 'Lisboa', CBR: 'Coimbra', OPO: 'Porto' }).map(([key, name]) => ({ collection: 'stations', key, value: { name } })),
-      { collection: 'services', key: 'C1', value: { numbers: ['C1'], formation: 'bus45', days: 'daily', stops } },
-      { collection: 'fares', key: 'LIS,OPO,seat', value: { amount: 1990 } },
-    ],
-  })
-  await person.api('POST', `${draft}/activation`, { revision })
+  await activateEdits(person.api, [
+    ...Object.entries({ LIS: 'Lisboa', CBR: 'Coimbra', OPO: 'Porto' }).map(([key, name]) => ({ collection: 'stations', key, value: { name } })),
+    { collection: 'services', key: 'C1', value: { numbers: ['C1'], formation: 'bus45', days: 'daily', stops } },
+    { collection: 'fares', key: 'LIS,OPO,seat', value: { amount: 1990 } },
+  ], 'First line')
   return person
 }
 

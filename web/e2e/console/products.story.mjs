@@ -1,9 +1,18 @@
-// An operator sets up Saver, Flex, a senior fare, bicycles and a ten-trip card without a file, and they go on sale.
+// An operator sets up Saver, Flex, a senior fare, bicycles and a ten-trip card without a file, and a passenger buys, uses and refunds each.
 import assert from 'node:assert/strict'
+import { visible } from '../browser.mjs'
+import { assertNoProducts, openBooking, placedOrder } from '../shop/booking.steps.mjs'
+import { euros, nextDeparture, productSteps } from '../shop/products.steps.mjs'
 import { activateReviewedDraft, activateWorkingDraft, reviewWorkingDraft } from './catalog.steps.mjs'
-import { openOnCoachLine } from './pricing.steps.mjs'
+import { activateEdits, openOnCoachLine } from './pricing.steps.mjs'
 
 export const server = { empty: true, flags: ['--unguarded'] }
+
+// With an evening coach too, the next one always leaves within the 24 hours in which its gate is open.
+async function addEveningCoach(api) {
+  const stops = [{ station: 'LIS', depart: '20:00', km: 0 }, { station: 'OPO', arrive: '23:30', km: 313 }]
+  await activateEdits(api, [{ collection: 'services', key: 'C2', value: { numbers: ['C2'], formation: 'bus45', days: 'daily', stops } }])
+}
 
 export default async function ({ open, step, t, server, language }) {
   const staff = await openOnCoachLine(open, server)
@@ -33,8 +42,40 @@ export default async function ({ open, step, t, server, language }) {
   }
   const refundFee = async ({ order_id }) => (await api('POST', `/orders/${order_id}/refund-quotes`, {})).fee.amount
 
+  await addEveningCoach(api)
+  await api('PATCH', '/admin/catalog/settings', { values: { 'passengers-per-order': 20 } })
+  const account = { username: 'rita', password: 'a long password 2' }
+  await api('POST', '/accounts', { ...account, email: 'rita@example.org' })
+  const buyer = await open({ ...account, application: 'shop', options: { serviceWorkers: 'block' } })
+  const soon = await nextDeparture(api, { from: 'LIS', to: 'OPO', classCode: 'seat' })
+
+  await step('with one fare, the shop shows no products from the search to the refund', async () => {
+    const shop = await productSteps(buyer, api)
+    await buyer.goto('/')
+    await assertNoProducts(buyer)
+    await openBooking(buyer, soon)
+    await shop.enterNames(['Rita Reis'])
+    await assertNoProducts(buyer)
+    await buyer.inspect('one-fare')
+    const { due } = await shop.hold()
+    await assertNoProducts(buyer)
+    await shop.pay(due)
+    await buyer.button(t('ticket.refund')).click()
+    await visible(shop.dialog.getByText(t('ticket.refundSum', { amount: euros(due) })))
+    await assertNoProducts(buyer)
+    await shop.confirmRefund()
+  })
+
+  await step('the reports of products do not depend on what the shop sells today', async () => {
+    await goto('/reports/sales')
+    for (const name of ['products', 'vouchers']) await visible(page.getByRole('link', { name: t(`c.reports.names.${name}`), exact: true }))
+    await inspect('reports')
+  })
+
   await step('adds a senior fare, and removes the child fare', async () => {
     await goto('/catalog/fares?tab=passengers')
+    const tab = await page.getByRole('tab', { selected: true }).boundingBox()
+    assert(tab.x + tab.width <= page.viewportSize().width, 'the open tab is cut off')
     await add('types.add', '老人', 'Senior', { [p('passengerRules.pays')]: '50', [p('types.ageMin')]: '65', [p('types.proofZh')]: '身份证件', [p('types.proofEn')]: 'Identity card' })
     await inspect('passenger-type')
     await saveDialog()
@@ -120,6 +161,7 @@ export default async function ({ open, step, t, server, language }) {
     await goto('/catalog/products')
     await button(p('editNamed', { name: named('特惠票', 'Saver') })).click()
     await field(p('terms.fee.refund'), dialog).fill('10')
+    for (const key of ['terms.hours.refund', 'multipliers.aheadFrom']) await field(p(key), dialog).clear()
     await saveDialog()
     await activateWorkingDraft(staff)
     assert.equal(await refundFee(await buy(3, 'saver')), 139)
@@ -128,5 +170,61 @@ export default async function ({ open, step, t, server, language }) {
     await dialog.getByRole('link', { name: p('terms.editor') }).click()
     assert(await page.getByRole('checkbox', { name: named('特惠票', 'Saver') }).isChecked())
     await inspect('rules')
+  })
+
+  const shop = await productSteps(buyer, api)
+
+  // Of the two passengers, the first travels and the second is refunded.
+  async function useAndRefund([first, second], expected) {
+    const order = await shop.buy()
+    const { product, passenger_type: type, extras = [] } = await shop.checkIn(first)
+    await buyer.button(t('ticket.refund'), shop.ticketOf(second)).click()
+    await shop.confirmRefund()
+    const { total, refunded } = await shop.reread(order)
+    assert.deepEqual({ boarded: [product.code, type, ...extras.map(({ code }) => code)], paid: total.amount, refunded: refunded.amount }, expected)
+  }
+
+  await step('a passenger buys, uses and refunds Saver', async () => {
+    const names = ['Rita Reis', 'Rui Reis']
+    await buyer.goto('/')
+    await shop.book(soon, names, 'saver')
+    await useAndRefund(names, { boarded: ['saver', 'adult'], paid: 2 * 1393, refunded: 1393 - 139 })
+  })
+
+  await step('and Flex, for seniors with bicycles', async () => {
+    const names = ['Sara Sousa', 'Tiago Sousa']
+    await shop.book(soon, names, 'flex')
+    await shop.makeSeniorsWithBicycles(names)
+    const price = 995 + 250 + 900
+    await visible(shop.summary.getByText(euros({ amount: 2 * price })))
+    await useAndRefund(names, { boarded: ['flex', 'senior', 'bicycle'], paid: 2 * price, refunded: price })
+  })
+
+  await step('and a ten-trip card, also after its sale has ended', async () => {
+    await shop.buyCard(buyer, 'ten-trip-card', { 'passenger.name': 'Vera Vaz' })
+    const pass = await placedOrder(buyer)
+    const barcode = await shop.scan(buyer.page)
+    await goto('/catalog/products')
+    await button(p('editNamed', { name: shop.named('ten-trip-card') })).click()
+    await dialog.getByText(p('moreOptions')).click()
+    await dialog.getByLabel(p('products.onSale')).uncheck()
+    await saveDialog()
+    await activateWorkingDraft(staff)
+
+    await buyer.goto('/')
+    await openBooking(buyer, soon)
+    await visible(shop.summary.getByText(t('booking.total'), { exact: true }))
+    const { total, tickets } = await shop.buy()
+    assert.deepEqual([total.amount, (await api('POST', '/checkins', { barcode })).ticket_id], [0, tickets[0].ticket_id])
+    await buyer.page.getByRole('link', { name: t('app.cards.passes'), exact: true }).click()
+    const card = buyer.page.getByRole('link', { name: shop.p('card.ridesLeft', { left: 9, count: 10 }) })
+    await visible(card)
+    await buyer.inspect('withdrawn-pass')
+    await card.click()
+    await buyer.button(shop.p('card.refund')).click()
+    await shop.confirmRefund()
+    // The ride counts at the default fare.
+    assert.equal((await shop.reread(pass)).refunded.amount, 12000 - (1990 + 250))
+    assert.equal(await buyer.page.getByText(shop.p('card.refundFree')).count(), 0)
   })
 }

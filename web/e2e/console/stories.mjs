@@ -48,7 +48,7 @@ async function play({ application, browser, checks, server }, story, name, varia
       server, language, device, t,
       step: (text, action) => checks.step(text, action),
       async open(who) {
-        const setting = { application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t }
+        const setting = { application: who?.application ?? application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t }
         people.push(await openPerson(setting, who))
         return people.at(-1)
       },

@@ -49,7 +49,7 @@ export async function placedOrder({ page, api }) {
 // The shop of an operator with one fare says nothing of fares, extras, passes or vouchers.
 export async function assertNoProducts({ page, loaded, t }) {
   await loaded()
-  const keys = ['fare.heading', 'fare.standard', 'extras.heading', 'pass.heading', 'voucher.add', 'group.paste'].map((key) => `product.${key}`)
+  const keys = ['fare.heading', 'fare.standard', 'extras.heading', 'pass.heading', 'voucher.add', 'refund.asCredit'].map((key) => `product.${key}`)
   for (const key of keys) assert.equal(await page.getByText(t(key), { exact: true }).count(), 0, key)
   assert.equal(await page.locator('a[href^="/passes"]').count(), 0)
 }

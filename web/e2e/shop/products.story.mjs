@@ -4,12 +4,12 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Inbox } from '../../../test/drill/guest-mail.mjs'
 import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
-import { readBarcode } from '../barcode.mjs'
 import { visible } from '../browser.mjs'
 import { signInToApi } from '../console/harness.mjs'
 import { startServer as startDemoServer } from '../console/server.mjs'
 import { openBooking, placedOrder } from './booking.steps.mjs'
-import { dateIn, readSaved, until } from './trips.steps.mjs'
+import { departuresIn, euros, nextDeparture, productSteps } from './products.steps.mjs'
+import { readSaved, until } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
@@ -23,91 +23,14 @@ export async function startServer() {
 }
 
 const route = { from: 'MUC', to: 'SZG', classCode: 'seat' }
-const hourMs = 3_600_000
 
-async function departuresIn(api, days) {
-  const date = await dateIn(api, days)
-  const { journeys } = await api('GET', `/journeys?from=${route.from}&to=${route.to}&date=${date}`)
-  return journeys.map(({ legs: [leg] }) => ({ ...route, date, service: leg.service, leg }))
-}
-
-export default async function ({ open, step, server, t, language }) {
+export default async function ({ open, step, server, t }) {
   const gate = (await signInToApi(server.url, 'staff')).api
   const buyer = await open({ username: 'demo', options: { serviceWorkers: 'block' } })
   const { page, api, button, field, inspect } = buyer
-  const p = (key, values) => t(`product.${key}`, values)
-  const { products } = await api('GET', '/products')
-  const named = (code) => products.find((product) => product.code === code)[language === 'zh' ? 'name' : 'name_en']
-  const euros = ({ amount }) => `€${amount % 100 ? (amount / 100).toFixed(2) : amount / 100}`
-  const dialog = page.getByRole('dialog')
-  const summary = page.getByRole('region', { name: t('booking.summary') })
-  const ticketOf = (name) => page.getByRole('article', { name: new RegExp(` ${name}$`) }).first()
-  const soon = [...(await departuresIn(api, 0)), ...(await departuresIn(api, 1))].find(({ leg }) => Date.parse(leg.departs_at) > Date.now() + 2 * hourMs)
-  const [later] = await departuresIn(api, 9)
-  const reread = ({ order_id }) => api('GET', `/orders/${order_id}`)
-
-  async function enterNames(names) {
-    for (const [index, name] of names.entries()) {
-      if (index) await button(t('passenger.add')).click()
-      await field(t('passenger.name')).nth(index).fill(name)
-    }
-  }
-
-  async function book(departure, names, fare) {
-    await openBooking(buyer, departure)
-    await enterNames(names)
-    await page.getByRole('radio', { name: named(fare) }).check()
-  }
-
-  // The total on the form is what the order costs.
-  async function hold() {
-    const total = summary.locator('p', { has: page.getByText(t('booking.total'), { exact: true }) })
-    const shown = await total.innerText()
-    await button(t('booking.hold')).click()
-    const order = await placedOrder(buyer)
-    assert(shown.endsWith(euros(order.total)), `${shown} is not ${euros(order.total)}`)
-    return order
-  }
-
-  async function pay(due, confirmation = t('order.confirmed.TICKETED')) {
-    await button(due.amount ? t('order.pay', { amount: euros(due) }) : t('order.getTickets')).click()
-    await visible(page.getByText(confirmation))
-  }
-
-  async function buy() {
-    const order = await hold()
-    await pay(order.due)
-    return reread(order)
-  }
-
-  async function scan(scope) {
-    await scope.getByRole('button', { name: t('ticket.enlarge') }).click()
-    const barcode = await readBarcode(dialog.getByRole('img').first())
-    await button(t('common.close'), dialog).click()
-    return barcode
-  }
-
-  async function checkIn(name) {
-    const boarded = await gate('POST', '/checkins', { barcode: await scan(ticketOf(name)) })
-    await page.reload()
-    await visible(ticketOf(name).getByText(t('ticket.checkedIn'), { exact: true }))
-    return boarded
-  }
-
-  async function confirmRefund() {
-    await button(t('ticket.refundConfirm'), dialog).click()
-    await visible(page.getByText(t('order.confirmed.REFUNDED')))
-  }
-
-  async function buyCard(person, code, fields) {
-    await person.goto('/passes')
-    await person.page.getByRole('link', { name: p('card.buyOne', { name: named(code) }) }).click()
-    for (const [label, text] of Object.entries(fields)) await person.field(t(label)).fill(text)
-    await person.inspect(`buy-${code}`)
-    await person.button(t('booking.hold')).click()
-    await person.button(t('order.pay', { amount: euros(products.find((product) => product.code === code).amount) })).click()
-    await visible(person.page.getByText(p('card.confirmed')))
-  }
+  const { p, named, dialog, summary, ticketOf, reread, enterNames, book, makeSeniorsWithBicycles, hold, pay, buy, scan, checkIn, confirmRefund, buyCard } = await productSteps(buyer, gate)
+  const soon = await nextDeparture(api, route)
+  const [later] = await departuresIn(api, route, 9)
 
   await step('the results show the lowest fare, which the form preselects; a Saver is used, and not refunded', async () => {
     const query = `/journeys?from=${route.from}&to=${route.to}&date=${soon.date}`
@@ -147,11 +70,7 @@ export default async function ({ open, step, server, t, language }) {
 
   await step('two seniors with bicycles pay with that voucher and another method; one travels, one is refunded', async () => {
     await book(soon, ['Eva Falk', 'Fritz Falk'], 'standard')
-    for (const [index, name] of ['Eva Falk', 'Fritz Falk'].entries()) {
-      await field(t('passenger.type')).nth(index).selectOption('senior')
-      await page.locator('summary', { hasText: name }).click()
-      await page.getByRole('group', { name: p('extras.for', { name }) }).getByRole('checkbox', { name: named('bicycle') }).check()
-    }
+    await makeSeniorsWithBicycles(['Eva Falk', 'Fritz Falk'])
     await visible(page.getByText(p('type.agesFrom', { min: 65 })))
     await visible(page.getByText(p('seatFee', { amount: '€2.50' })))
     await visible(summary.getByText(t('booking.total'), { exact: true }))
@@ -212,6 +131,22 @@ export default async function ({ open, step, server, t, language }) {
     await visible(ticketOf('Gus Holm').getByText(named('flex')))
   })
 
+  await step('refunds from two orders of a booking show as one voucher', async () => {
+    await book(later, ['Hal Iser', 'Hanna Iser'], 'flex')
+    const { total } = await buy()
+    await button(p('extras.change'), ticketOf('Hal Iser')).click()
+    await dialog.getByRole('checkbox', { name: named('wheelchair') }).check()
+    await button(p('extras.confirm'), dialog).click()
+    await visible(page.getByText(p('extras.confirmed')))
+    for (const [name, amount] of [['Hanna Iser', total.amount / 2], ['Hal Iser', total.amount]]) {
+      await button(t('ticket.refund'), ticketOf(name)).click()
+      await dialog.getByRole('checkbox', { name: p('refund.asCredit') }).check()
+      await confirmRefund()
+      await visible(page.getByText(p('card.balance', { amount: euros({ amount }) })))
+    }
+    assert.equal(await page.locator('[data-voucher-code]').count(), 1)
+  })
+
   await step('a group is entered as a list and gets its discount, which a refund takes back', async () => {
     await openBooking(buyer, later)
     await page.getByRole('radio', { name: named('flex') }).check()
@@ -259,6 +194,29 @@ export default async function ({ open, step, server, t, language }) {
     assert(status === 'REFUNDED' && refunded.amount > 0 && refunded.amount < total.amount)
     await buyer.goto('/statement')
     await inspect('statement')
+  })
+
+  await step('the waitlist takes no bicycle, but a watch job books one', async () => {
+    const [full] = await departuresIn(api, route, 10)
+    await openBooking(buyer, full)
+    await enterNames(['Pia Quandt'])
+    await page.getByRole('checkbox', { name: named('bicycle') }).check()
+    const { api: other } = await signInToApi(server.url, 'demo2')
+    const legs = [{ departure_id: full.leg.departure_id, from: route.from, to: route.to, class: route.classCode }]
+    const group = await other('POST', '/orders', { legs, passengers: Array.from({ length: full.seats }, (_, n) => ({ name: `Singer ${'a'.repeat(n + 1)}` })) })
+    await visible(page.getByText(p('extras.waitlist')))
+    await inspect('waitlist')
+    await button(t('watch.offer')).click()
+    await visible(page.getByRole('checkbox', { name: named('bicycle'), checked: true }))
+    await field(p('fare.heading')).selectOption('flex')
+    await inspect('watch-form')
+    await button(t('watch.begin')).click()
+    await visible(page.getByRole('article').getByText(`${named('flex')} · ${named('bicycle')}`))
+    await inspect('watch-job')
+    await other('POST', `/orders/${group.order_id}/cancel`, {})
+    await page.getByRole('link', { name: t('watch.payNow') }).click()
+    const [{ product, extras }] = (await placedOrder(buyer)).tickets
+    assert.deepEqual([product.code, extras[0].code], ['flex', 'bicycle'])
   })
 
   await step('a guest buys a gift card, checks its balance and refunds it', async () => {

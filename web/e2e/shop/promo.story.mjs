@@ -49,6 +49,7 @@ export default async function ({ step, open, server, t }) {
   await step('a passenger mistypes it, corrects it and pays the lower price', async () => {
     await book('G1')
     await assertNoProducts(buyer)
+    assert.equal(await buyer.button(t('product.group.paste')).count(), 0)
     await enterCode('SPRNG')
     await refused('unknown_promo_code')
     await buyer.inspect('unknown')
