@@ -8,6 +8,7 @@ import { useLoad } from '@/composables/useLoad'
 import ChangeCost from '@/features/itinerary/ChangeCost.vue'
 import ConnectionNote from '@/features/itinerary/ConnectionNote.vue'
 import { useOrderActions } from '@/features/order/useOrderActions'
+import DroppedExtras from '@/features/product/DroppedExtras.vue'
 import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
 import { extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
@@ -31,8 +32,10 @@ const className = useClassName()
 const choices = reactive(legs.map((leg) => ({ ...leg, seats: [] as SeatChoice[], product: '' })))
 const choosingSeats = ref(false)
 const lacksSeats = computed(() => choosingSeats.value && choices.some(({ seats }) => seats.length && seats.length !== seatCount))
+const droppedExtras = ref<string[]>([])
 const request = computed<BookingChange>(() => ({
   ticket_ids: ticketIds,
+  ...(droppedExtras.value.length > 0 && { without_extras: droppedExtras.value }),
   legs: choices.map(({ departure_id, from, to, class: code, seats, product }) => ({
     departure_id,
     from: from.code,
@@ -111,6 +114,7 @@ watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
       <UiLoading v-if="quoting && !quote" :label="$t('common.loading')" :rows="1" />
       <ChangeCost v-if="quote && !noQuote" :quote="quote" class="border-t border-line pt-3" :class="{ 'opacity-50': quoting }" :aria-busy="quoting" aria-live="polite" />
       <UiProblem :problem="problem" :retry="noQuote && (!noQuote.status || noQuote.status >= 429) ? quoteAgain : undefined" />
+      <DroppedExtras v-model="droppedExtras" :refusal="problem" />
       <slot :refusal="problem?.code" />
       <div class="flex flex-wrap justify-end gap-3">
         <UiButton @click="$emit('close')">{{ $t('common.back') }}</UiButton>

@@ -4,7 +4,8 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
 import type { Booking, Settings } from '@/api/types'
-import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleTicket, yuan } from '@/test-samples'
+import { useProductStore } from '@/features/product/productStore'
+import { sampleBooking, sampleCatalog, sampleJourney, sampleJourneyLeg, sampleOrder, sampleProduct, sampleTicket, yuan } from '@/test-samples'
 import ChangeForm from './ChangeForm.vue'
 import ChangeSearch from './ChangeSearch.vue'
 import JourneyRemedies from './JourneyRemedies.vue'
@@ -102,4 +103,14 @@ it('leads to a free change of the return when every new route arrives too late f
 it('warns that the return keeps its station, and that a free change counts too', async () => {
   const view = await review(brokenReturnTrip({ ...sampleJourney().to, code: 'OLD', name_en: 'Oldtown' }).booking)
   expect(view.text()).toMatch(/return still leaves from Oldtown.*only once/)
+})
+
+it('offers to leave behind an extra that the new train has no room for', async () => {
+  useProductStore().catalog = sampleCatalog(sampleProduct('bicycle', 'Bicycle'))
+  vi.mocked(api.changeQuote).mockRejectedValueOnce(new ApiError({ ...refusal('extra_sold_out').problem, field: 'extras.bicycle' }))
+  const view = await review(sampleBooking())
+  await view.get('[value=bicycle]').setValue(true)
+  await flushPromises()
+  expect(quoted()?.without_extras).toEqual(['bicycle'])
+  expect(view.text()).toContain('Remove “Bicycle” from the new tickets')
 })

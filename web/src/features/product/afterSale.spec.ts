@@ -42,12 +42,13 @@ it('shows on a ticket what it was sold as', () => {
 
 it('explains a refund’s fee, and refunds as credit at the quote for that', async () => {
   useSettingsStore().settings = { vouchers: true } as Settings
-  const cost = { fee: yuan(30), lost_discount: yuan(10), to_return: yuan(70) }
+  const cost = { fee: yuan(30), lost_discount: yuan(10), returned_discount: yuan(5), to_return: yuan(70) }
   vi.spyOn(api, 'refundQuote').mockImplementation(async (_id, _tickets, asCredit) => ({ ...cost, quote: asCredit ? 'credit' : 'money' }) as Quote)
   const refund = vi.spyOn(api, 'refund').mockResolvedValue(sampleOrder())
   const dialog = mount(RefundDialog, { props: { bookingId: 'abc', tickets: [sampleTicket(1, { non_refundable: yuan(20) })], preselected: ['abc-1'] } })
   await flushPromises()
   expect(dialog.text()).toContain('¥10 of the fee is the return, group or transfer discount')
+  expect(dialog.text()).toContain('includes ¥5 of discount')
   expect(dialog.text()).toContain('at least ¥20 is not paid back')
   await dialog.findAll('input').at(-1)!.setValue(true)
   await flushPromises()

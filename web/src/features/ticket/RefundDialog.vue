@@ -43,6 +43,7 @@ async function confirm(): Promise<void> {
       <p v-if="quote.lost_discount?.amount" class="mb-1 text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
       <p v-if="forfeited && quote.fee.amount >= forfeited" class="mb-1 text-sm text-muted">{{ pt('refund.forfeited', { amount: money({ ...quote.fee, amount: forfeited }) }) }}</p>
       <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
+      <p v-if="quote.returned_discount" class="text-sm text-muted">{{ pt('refund.returnedDiscount', { amount: money(quote.returned_discount) }) }}</p>
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
       <p v-if="paidByVoucher && !asCredit && quote.to_return.amount" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
     </div>

@@ -3,6 +3,7 @@
 import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import { until } from '@vueuse/core'
 import type { Booking, BookingJourney, Money, Order } from '@/api/types'
+import DroppedExtras from '@/features/product/DroppedExtras.vue'
 import { placeName } from '@/i18n/placeName'
 import { useAccessStore } from '@/stores/access'
 import { useAdmissionStore } from '@/stores/admission'
@@ -42,12 +43,13 @@ const optionOf = ({ journey_id, from, to, legs, passengers }: BookingJourney) =>
   text: `${placeName(from)} → ${placeName(to)} · ${departureTime(legs[0]?.departs_at ?? null)} · ${passengers.map(({ name }) => name).join(', ')}`,
 })
 const choice = shallowRef<BookingChange | ExtrasChange>()
+const droppedExtras = ref<string[]>([])
 const isExtras = props.kind === 'extras'
 
 const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, isUncertain, isResumed, alreadyDue } = useAfterSale<BookingChange | ExtrasChange>({
   bookingId: id,
   name: `${props.kind}.${id}`,
-  body: () => choice.value,
+  body: () => choice.value && { ...choice.value, ...(droppedExtras.value.length > 0 && { without_extras: droppedExtras.value }) },
   quote: (body, signal) => ('legs' in body ? counterApi.quoteChange(id, body, signal) : counterApi.quoteExtras(body, signal)),
   async send(body, key, payOut) {
     const made = await ('legs' in body ? counterApi.change(id, body, key, payOut) : counterApi.changeExtras(body, key, payOut))
@@ -122,6 +124,7 @@ function close() {
         <p v-else class="text-muted">{{ $t('c.counter.noUnused') }}</p>
       </div>
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />
+      <div v-if="!isExtras" class="empty:hidden" :inert="isUncertain"><DroppedExtras v-model="droppedExtras" :refusal="quoted.problem ?? problem" /></div>
       <UiNotice v-if="lacksShift" tone="warn">{{ $t('c.counter.needsShift') }}</UiNotice>
       <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap items-end justify-end gap-2">

@@ -4,6 +4,7 @@ import { h, shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import { ApiError, networkProblem } from '@/api/problem'
 import type { ExtraOffer, FareOffer, Journey, OrderCard } from '@/api/types'
+import { useProductStore } from '@/features/product/productStore'
 import { useSettingsStore } from '@/stores/settings'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
@@ -11,6 +12,8 @@ import { beforeSampleTrip, sampleBooking, sampleCatalog, sampleFares, sampleLeg,
 import OrderActions from '../orders/OrderActions.vue'
 import { journeyOf, productNames } from '../orders/orderText'
 import { counterApi } from './api'
+import ChangeChoice from './ChangeChoice.vue'
+import ChangeDialog from './ChangeDialog.vue'
 import ExtrasChoice from './ExtrasChoice.vue'
 import RefundDialog from './RefundDialog.vue'
 import SaleFlow from './SaleFlow.vue'
@@ -171,4 +174,17 @@ it('asks for the current prices before a sale, and when that of a card is refuse
   await flushPromises()
   await submit()
   expect(flow.emitted('reloadCatalog')).toHaveLength(2)
+})
+
+it('changes a ticket without the extra that has no room', async () => {
+  await signInWith()
+  vi.setSystemTime(beforeSampleTrip)
+  useProductStore().catalog = sampleCatalog(bicycles)
+  vi.spyOn(api, 'journeys').mockResolvedValue([])
+  const quote = vi.spyOn(counterApi, 'quoteChange').mockRejectedValue(new ApiError({ ...refusal('extra_sold_out').problem, field: 'extras.bicycle' }))
+  const { view } = await mountPage({ render: () => h(ChangeDialog, { booking: sampleBooking() }) })
+  view.findComponent(ChangeChoice).vm.$emit('chosen', { ticket_ids: ['abc-1'], legs: [] })
+  await flushPromises()
+  await view.get('[value=bicycle]').setValue(true)
+  expect(quote.mock.lastCall?.[1].without_extras).toEqual(['bicycle'])
 })
