@@ -7,7 +7,7 @@ export const zh = {
   choose: '选择新的车次和席别',
   classOn: '{train} 席别',
   confirm: '确认改签',
-  confirmPay: '提交改签，去支付',
+  confirmPay: '确认并去支付',
   cost: '改签费用',
   destination: '新的到站',
   difference: '差价手续费',
