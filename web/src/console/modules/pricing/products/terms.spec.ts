@@ -27,6 +27,16 @@ describe('the terms of a product', () => {
     expect(termsEdits(free, saver, [set({ locked: true })], today)).toEqual([{ collection: 'rule-sets', key: '11', value }])
   })
 
+  it('start with the stations and the number of changes of the general rules, and then keep their own', () => {
+    const stations = { boarding_station: 'free', destination: 'free', destination_at_least: '48h' } as const
+    const general = set({ id: 2, products: undefined, change: { ...stations, tiers: [{ percent: 15 }], times: 'once' } })
+    const local = set({ id: 1, products: undefined, stations: ['XJA'], change: {} })
+    const own = set({ change: { ...stations, tiers: [{ base: 'old', percent: 0 }], times: 'once' } })
+    expect(termsEdits({ ...free, change: { choice: 'free' } }, saver, [local, general], today)).toMatchObject([{ value: { change: own.change } }])
+    expect(read(own).source).toBe('own')
+    expect(termsEdits(read(own), saver, [own, { ...general, change: {} }], today)).toEqual([])
+  })
+
   it('end or delete its sets for the general rules, and keep those in force when it is deleted', () => {
     const all = [set({ locked: true, position: 1 }), set({ id: 11, key: '11', position: 0 })]
     expect(termsEdits({ ...free, source: 'general' }, saver, all, today)).toMatchObject([{ key: '11', value: null }, { key: '10', value: { valid_until: '2027-03-09' } }])

@@ -1,8 +1,8 @@
 import { addDays } from '@/i18n/format'
 import type { Edit, Entity } from '../../catalog/types'
 import { leadMinutes } from '../rules/leadTime'
-import { nextRuleId } from '../rules/ruleStatus'
-import type { RuleSet } from '../types'
+import { generalSet, nextRuleId } from '../rules/ruleStatus'
+import type { ChangeRules, RuleSet } from '../types'
 
 // The refund and change terms of one product as simple choices, and the rule sets that hold them.
 
@@ -29,10 +29,14 @@ export const setsNaming = (code: string | undefined, all: StoredSet[], today: st
 const feeOf = ({ choice, percent = 0 }: Term) => (choice === 'fee' ? percent : 0)
 const deadlineOf = ({ hours }: Term) => (hours ? `${hours}h` : undefined)
 
-function rulesOf({ refund, change }: Pick<Terms, 'refund' | 'change'>): Pick<RuleSet, 'refund' | 'change'> {
+const allowedChanges = (set: RuleSet | undefined) => (set?.change?.times === 'never' ? undefined : set?.change)
+
+// The choices state the fees and deadlines in full. The stations and the number of changes come from `base`.
+function rulesOf({ refund, change }: Pick<Terms, 'refund' | 'change'>, base: ChangeRules = { times: 'any' }): Pick<RuleSet, 'refund' | 'change'> {
+  const { boarding_station, destination, destination_at_least, times } = base
   return {
     refund: refund.choice === 'never' ? undefined : { last_moment: deadlineOf(refund), tiers: [{ at_least: '0h', percent: feeOf(refund) }] },
-    change: change.choice === 'never' ? undefined : { last_moment: deadlineOf(change), tiers: [{ base: 'old', percent: feeOf(change) }], times: 'any' },
+    change: change.choice === 'never' ? undefined : { boarding_station, destination, destination_at_least, last_moment: deadlineOf(change), tiers: [{ base: 'old', percent: feeOf(change) }], times },
   }
 }
 
@@ -53,7 +57,7 @@ export function termsOf(sets: StoredSet[], today: string): Terms {
   const [first] = sets
   if (!first) return { source: 'general', refund: { choice: 'free' }, change: { choice: 'free' } }
   const terms = { refund: termOf(first.refund), change: termOf(first.change) }
-  const isSimple = sets.every((set) => isForOneProduct(set, today)) && rulesText(rulesOf(terms)) === rulesText(first)
+  const isSimple = sets.every((set) => isForOneProduct(set, today)) && rulesText(rulesOf(terms, allowedChanges(first))) === rulesText(first)
   return { source: isSimple ? 'own' : 'detailed', ...terms }
 }
 
@@ -71,7 +75,7 @@ export function termsEdits(terms: Terms, product: { code: string; name: string }
     return sets.map((set) => (set.locked ? { collection: 'rule-sets', key: set.key, etag: set.etag, value: { ...set, valid_until: end(set) } } : deletion(set)))
   }
   const [first] = sets
-  const rules = rulesOf(terms)
+  const rules = rulesOf(terms, allowedChanges(first) ?? allowedChanges(generalSet(all, today)))
   if (first && rulesText(first) === rulesText(rules)) return []
   const replaced = first?.locked ? undefined : first
   const value = { name: product.name, valid_from: today, products: [product.code], ...rules }
