@@ -10,7 +10,7 @@ import AsyncContent from '../../ui/AsyncContent.vue'
 import DataTable from '../../ui/DataTable.vue'
 import DetailList from '../../ui/DetailList.vue'
 import { useWorkingDraft } from '../catalog/workingDraft'
-import { clearTimetable, draftCurrency, type DraftStep } from './setupDraft'
+import { clearTimetable, draftCurrency, saveSellerCountry, type DraftStep } from './setupDraft'
 import StepCard from './StepCard.vue'
 
 const props = defineProps<{ done: () => Promise<void> }>()
@@ -34,6 +34,7 @@ const summary = useResource(async (signal) => {
 })
 
 const activation = useAsyncAction(async () => {
+  await saveSellerCountry()
   await draft.activate({ comment: t('c.setup.title') })
   await props.done()
 })

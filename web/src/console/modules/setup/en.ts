@@ -81,8 +81,8 @@ export default {
     noPayments: 'No online payment provider is configured, so only the counter can take money.',
     next: 'What to do next',
     services: 'Add the return trip and more services',
-    rules: "Check the refund and change rules, which start as China Railway's",
-    settings: 'Set the days on sale and the time to pay',
+    rules: 'Check the refund and change rules, which come from the preset',
+    settings: 'Set the days on sale and the time to pay, and check the seller and country on invoices',
     console: 'Go to the console',
   },
 } satisfies typeof zh

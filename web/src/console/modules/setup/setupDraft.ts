@@ -6,6 +6,7 @@ import type { Values } from '../catalog/types'
 import { useWorkingDraft } from '../catalog/workingDraft'
 import en from './en'
 import zh from './zh'
+import { countryOf } from './zones'
 
 export type Operator = Pick<Values['network'], 'name' | 'currency' | 'zone' | 'preset'>
 export type DraftStep = 'operator' | 'timetable' | 'review'
@@ -30,6 +31,14 @@ export async function saveOperator(operator: Operator) {
   if (!draft.current) await createDraft()
   const { etag, url } = await draft.get('network')
   await draft.save('network', undefined, { ...operatorOf(operator), url }, etag)
+}
+
+// Without a seller, invoices say that the operator is in China.
+export async function saveSellerCountry() {
+  const draft = useWorkingDraft()
+  const [{ name, zone }, terms] = await Promise.all([draft.get('network'), draft.get('invoice-terms')])
+  const country = countryOf(zone)
+  if (country && country !== 'CN' && !terms['seller']) await draft.save('invoice-terms', undefined, { seller: { name, country }, tax: terms['tax'] }, terms.etag)
 }
 
 // The server's number of decimals, because browsers differ from ISO 4217 for some currencies.
