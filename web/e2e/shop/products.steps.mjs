@@ -57,7 +57,7 @@ export async function productSteps(buyer, gate) {
   async function hold() {
     const total = summary.locator('p', { has: page.getByText(t('booking.total'), { exact: true }) })
     const shown = await total.innerText()
-    await button(t('booking.hold')).click()
+    await button(shown.endsWith('€0') ? p('continueFree') : t('booking.hold')).click()
     const order = await placedOrder(buyer)
     assert(shown.endsWith(euros(order.total)), `${shown} is not ${euros(order.total)}`)
     return order

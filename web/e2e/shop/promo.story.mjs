@@ -91,7 +91,7 @@ export default async function ({ step, open, server, t }) {
   await step('the passenger applies it again and gets a free ticket', async () => {
     await buyer.button(t('promo.apply')).click()
     await visible(buyer.page.getByText(t('promo.discount', { code: 'SPRING-26' })))
-    await buyer.button(t('booking.hold')).click()
+    await buyer.button(t('product.continueFree')).click()
     assert.equal((await placedOrder(buyer)).due.amount, 0)
     await buyer.inspect('free')
     assert.equal((await pay(t('order.getTickets'))).status, 'TICKETED')

@@ -2,6 +2,7 @@
 export const zh = {
   card: {
     anywhere: '全部车站',
+    atCounter: '此通票未关联账号，请到售票窗口出示通票预订座位。',
     balance: '余额 {amount}',
     buy: '购买',
     buyKind: { gift_card: '购买礼品卡', pass: '购买通票' },
@@ -49,6 +50,9 @@ export const zh = {
     validDays: '{count} 天内有效',
     validFromTo: '{first} 至 {last}',
   },
+  continueFree: '下一步',
+  continueFreeHint: '无需付款，请在 {minutes}内确认出票。',
+  discountReturned: '退还此前扣回的优惠',
   discounts: { group: '团体优惠', return: '往返优惠', transfer: '换乘优惠' },
   extras: {
     cancel: '取消变更',
@@ -102,7 +106,9 @@ export const zh = {
     noHolder: '请先将持卡人添加为乘车人',
     tooFew: '剩余次数不足，本次行程需要 {count} 次',
     use: '使用{name}（{holder}）',
+    waitlist: '通票只能预订有余票的车次，候补需按正常票价付款。如需使用通票，请改选其他车次。',
   },
+  promoIncluded: '{promo}：以上价格已优惠 {amount}',
   refund: {
     asCredit: '退为代金券',
     asCreditHint: '立即获得兑换码，可用于以后购票，不退回原支付方式。',
@@ -144,6 +150,7 @@ export const zh = {
 export const en: typeof zh = {
   card: {
     anywhere: 'Any two stations',
+    atCounter: 'This pass isn’t linked to an account. Show it at the ticket office to reserve your seats.',
     balance: 'Balance: {amount}',
     buy: 'Buy',
     buyKind: { gift_card: 'Buy a gift card', pass: 'Buy a pass' },
@@ -191,6 +198,9 @@ export const en: typeof zh = {
     validDays: 'Valid for {count} day | Valid for {count} days',
     validFromTo: '{first} to {last}',
   },
+  continueFree: 'Continue',
+  continueFreeHint: 'There is nothing to pay. Confirm your tickets within {minutes}.',
+  discountReturned: 'Withheld discount refunded',
   discounts: { group: 'Group discount', return: 'Return discount', transfer: 'Transfer discount' },
   extras: {
     cancel: 'Cancel',
@@ -244,7 +254,9 @@ export const en: typeof zh = {
     noHolder: 'Add the holder as a passenger first',
     tooFew: 'Too few rides left: this trip takes {count}',
     use: 'Use {name} for {holder}',
+    waitlist: 'A pass only reserves seats that are available now, so the waitlist costs the normal fare. To use your pass, choose another departure.',
   },
+  promoIncluded: '{promo}: these prices include {amount} off',
   refund: {
     asCredit: 'Refund as a voucher',
     asCreditHint: 'You get a code at once, to spend on later bookings, instead of your money back.',

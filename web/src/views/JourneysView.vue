@@ -53,7 +53,7 @@ watch(
         {{ $t('journey.skip') }}
       </button>
     </SearchSummary>
-    <ChosenOutward v-if="outward" :chosen="outward" @change="changeOutward" />
+    <ChosenOutward v-if="outward" :chosen="outward" :party="party" @change="changeOutward" />
     <DateStrip
       :model-value="when.date"
       :first="firstDate"

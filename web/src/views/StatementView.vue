@@ -3,6 +3,7 @@ import { ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import type { Statement } from '@/api/types'
+import { moneyLineName } from '@/features/itinerary/moneyLineName'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
 import UiEmpty from '@/ui/UiEmpty.vue'
@@ -48,10 +49,10 @@ watch(month, (chosen) => chosen && void load(), { immediate: true })
         <li v-for="(line, i) in statement.lines" :key="i" class="flex items-baseline gap-4 py-3">
           <span class="w-28 shrink-0 text-sm text-muted tabular-nums">{{ dayText(dayOf(line.at)) }} {{ clockTime(line.at) }}</span>
           <RouterLink :to="{ name: 'order', params: { id: line.order_id } }" class="grow underline underline-offset-4 hover:text-rail">
-            {{ $t(`statement.what.${line.what}`) }}
+            {{ moneyLineName(line) }}
             <template v-if="line.method"> · {{ $t(`statement.methods.${line.method}`) }}</template>
           </RouterLink>
-          <span class="tabular-nums">{{ line.what === 'returned' ? '+' : '' }}{{ money(line.total) }}</span>
+          <span class="tabular-nums">{{ line.what === 'returned' ? '+' : '' }}{{ money({ ...line.total, amount: Math.abs(line.total.amount) }) }}</span>
         </li>
       </ul>
       <UiEmpty v-else :heading="$t('statement.empty')" />

@@ -12,6 +12,7 @@ import { sellsExtras } from '@/features/product/rideExtras'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import SeatSection from '@/features/seat/SeatSection.vue'
 import TermsSection from '@/features/terms/TermsSection.vue'
+import { byProduct, hasTerms } from '@/features/terms/useTicketTerms'
 import WaitlistSection from '@/features/waitlist/WaitlistSection.vue'
 import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
@@ -50,11 +51,11 @@ const fares = computed(() => legs.value.map(products.faresOn))
 const expected = (legIndex: number, who: NewPassenger): TicketProducts => products.expectedOn(legs.value[legIndex]!, who)
 const termsLegs = computed(() => {
   if (waitlist.active) return waitlist.options.map(({ leg }) => ({ ...leg, product: fares.value[0]?.chosen?.code }))
-  return legs.value.map((each, index) => ({
-    ...each.leg,
-    product: fares.value[index]?.chosen?.code ?? (fares.value[index]?.types.length ? undefined : draft.passengers.map((who) => expected(index, who).pass?.code).find(Boolean)),
-    prices: price.value?.tickets.filter((ticket) => ticket.leg === index).map((ticket) => ticket.price.amount),
-  }))
+  return legs.value.flatMap(({ leg }, index) => {
+    const quoted = price.value?.tickets.filter((ticket) => ticket.leg === index && hasTerms(ticket))
+    const tickets = quoted ?? draft.passengers.filter((who) => !who.on_lap).map((who) => expected(index, who))
+    return byProduct(tickets, fares.value[index]?.chosen?.code).map((group) => ({ ...leg, ...group }))
+  })
 })
 const pricedLegs = computed(() =>
   (waitlist.dearest ? [waitlist.dearest] : legs.value).map((each, index) => {
@@ -125,6 +126,7 @@ async function focusError(): Promise<void> {
         </template>
       </JourneySection>
       <PassSection v-if="products.passes.usable.value.length" :passes="products.passes"><FormProblem :problem="problemAt('pass')" /></PassSection>
+      <UiNotice v-if="waitlist.active && legs.some(products.passes.covers)">{{ pt('pass.waitlist') }}</UiNotice>
       <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')" :allows-infants="!waitlist.active">
         <p v-if="groupDiscount && !waitlist.active" class="mb-2 text-sm text-rail-deep">{{ pt('group.discount', { count: groupDiscount.passengers_min, percent: groupDiscount.percent }) }}</p>
         <FormProblem :problem="problemAt('party')" />
@@ -151,7 +153,7 @@ async function focusError(): Promise<void> {
       </template>
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
     </div>
-    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :waitlist="waitlist.active">
+    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
       <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :deposit="waitlist.active" />
       <PromoCodeField v-model="promoCode" :deferred="waitlist.active" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>

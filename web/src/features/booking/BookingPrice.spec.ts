@@ -4,6 +4,7 @@ import { beforeEach, expect, it } from 'vitest'
 import type { ClassOffer, NewPassenger, OrderQuote } from '@/api/types'
 import { sampleExtra, sampleLeg, yuan } from '@/test-samples'
 import BookingPrice from './BookingPrice.vue'
+import BookingSummary from './BookingSummary.vue'
 
 const offer: ClassOffer = { class: 'second', name: '二等座', name_en: 'Second class', available: 9, price: yuan(100), child_price: yuan(50) }
 const adult: NewPassenger = { name: '', document_type: 'passport', document_number: '', type: 'adult' }
@@ -45,4 +46,13 @@ it('counts the fares of a group, and its lines add up to the quote', () => {
   const price = mount(BookingPrice, { props: { ...props, passengers: tickets.map(() => adult), quote: { total: yuan(528), tickets } } })
   expect(price.findAll('li').map((line) => line.text())).toEqual(['6 × Adult · Flex¥600', '2 × Bicycle¥18'])
   expect(price.text()).toContain('Group discount−¥90Total¥528')
+})
+
+it('keeps the amounts of the lines with a promo code', () => {
+  const quote = { total: yuan(90), promo_code: 'TEN', discount: yuan(10), tickets: [{ ...part, passenger: 0, price: yuan(90) }] }
+  expect(mount(BookingPrice, { props: { ...props, passengers: [adult], quote } }).text()).toContain('Adult¥90Promo code TEN: these prices include ¥10 offTotal¥90')
+})
+
+it.each([[true, 'Continue'], [false, 'Continue to payment']])('announces a payment unless the order is free: %s', (isFree, action) => {
+  expect(mount(BookingSummary, { props: { isFree, pending: false, problem: undefined, waitlist: false } }).get('button').text()).toBe(action)
 })

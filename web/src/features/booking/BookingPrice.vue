@@ -8,8 +8,7 @@ import { fareOf } from '@/features/journey/legOffers'
 import { kindOf } from '@/features/passenger/passengerKind'
 import { typeOffer } from '@/features/passenger/passengerRules'
 import { hasOwnTypes, typeName } from '@/features/passenger/passengerTypes'
-import { nameOf } from '@/features/product/productText'
-import PromoDiscount from '@/features/promo/PromoDiscount.vue'
+import { nameOf, productText as pt } from '@/features/product/productText'
 import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
 import type { PriceDetails } from './ownHold'
@@ -72,7 +71,7 @@ const total = computed(() => {
       <ul class="text-sm text-muted">
         <li v-for="({ name, price }, n) in lines" :key="n" class="flex justify-between gap-4">
           <span>{{ name }}</span>
-          <span v-if="price && !quote?.discount" class="whitespace-nowrap">{{ money(price) }}</span>
+          <span v-if="price" class="whitespace-nowrap">{{ money(price) }}</span>
         </li>
       </ul>
     </div>
@@ -80,14 +79,10 @@ const total = computed(() => {
       <span>{{ name }}</span>
       <span class="whitespace-nowrap">−{{ money(price) }}</span>
     </p>
-    <!-- A quote's ticket prices are already discounted, so they would not add up to the amount before the discount. -->
-    <template v-if="quote?.promo_code && quote.discount">
-      <p class="flex justify-between gap-4 text-muted">
-        <span>{{ $t('booking.beforeDiscount') }}</span>
-        <span>{{ money({ ...quote.total, amount: quote.total.amount + quote.discount.amount }) }}</span>
-      </p>
-      <PromoDiscount :code="quote.promo_code" :discount="quote.discount" />
-    </template>
+    <!-- A quote does not say what the code took off each ticket, so the lines are after it. -->
+    <p v-if="quote?.promo_code && quote.discount" class="text-sm wrap-anywhere text-rail-deep">
+      {{ pt('promoIncluded', { promo: $t('promo.discount', { code: quote.promo_code }), amount: money(quote.discount) }) }}
+    </p>
     <p v-if="total" aria-live="polite" aria-atomic="true" class="flex flex-wrap items-baseline justify-between gap-x-4 border-t border-line pt-3">
       <span class="text-muted">{{ $t(quote ? 'booking.total' : deposit ? 'waitlist.deposit' : 'booking.subtotal') }}</span>
       <span class="text-3xl font-semibold">{{ money(total) }}</span>

@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Problem } from '@/api/problem'
+import { productText as pt } from '@/features/product/productText'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
 import { clockTime } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
@@ -10,7 +11,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
-defineProps<{ opensAt?: string; pending: boolean; problem: Problem | undefined; waitlist: boolean }>()
+const { waitlist, isFree } = defineProps<{ opensAt?: string; pending: boolean; problem: Problem | undefined; waitlist: boolean; isFree: boolean }>()
 
 const { t } = useI18n()
 const store = useSettingsStore()
@@ -19,6 +20,11 @@ const holdTime = computed(() => {
   const seconds = store.settings?.hold_seconds ?? 0
   const minutes = Math.round(seconds / 60)
   return seconds < 120 ? t('unit.seconds', { count: seconds }, seconds) : t('unit.minutes', { count: minutes }, minutes)
+})
+const nextStep = computed(() => {
+  const values = { minutes: holdTime.value }
+  if (waitlist) return { action: t('waitlist.submit'), hint: t('waitlist.depositHint') }
+  return isFree ? { action: pt('continueFree'), hint: pt('continueFreeHint', values) } : { action: t('booking.hold'), hint: t('booking.holdHint', values) }
 })
 </script>
 
@@ -30,9 +36,9 @@ const holdTime = computed(() => {
       <UiProblem v-else :problem="problem" />
     </div>
     <UiButton type="submit" variant="primary" class="min-h-13 w-full text-lg" :disabled="!!opensAt" :pending="pending">
-      {{ opensAt ? $t('journey.onSaleAt', { time: clockTime(opensAt) }) : $t(waitlist ? 'waitlist.submit' : 'booking.hold') }}
+      {{ opensAt ? $t('journey.onSaleAt', { time: clockTime(opensAt) }) : nextStep.action }}
     </UiButton>
-    <p class="text-sm text-muted">{{ waitlist ? $t('waitlist.depositHint') : $t('booking.holdHint', { minutes: holdTime }) }}</p>
+    <p class="text-sm text-muted">{{ nextStep.hint }}</p>
     <LegalLinks />
   </section>
 </template>

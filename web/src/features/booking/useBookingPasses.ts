@@ -24,6 +24,8 @@ export interface UsablePass {
 
 export interface BookingPasses {
   usable: ComputedRef<UsablePass[]>
+  // Whether the buyer has a pass for this leg, even if it has no seat to reserve.
+  covers: (leg: BookingLeg) => boolean
   passOf: (who: NewPassenger) => UsablePass | undefined
   isUsed: (pass: UsablePass) => boolean
   canUse: (pass: UsablePass) => boolean
@@ -85,6 +87,7 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
 
   return {
     usable, passOf, setUsed,
+    covers: ({ leg, classCode }) => (data.value?.orders ?? []).some(({ card }) => card && ridesLeft(card) > 0 && isValidOn(card, leg, classCode)),
     isUsed: (pass) => draft.passengers.some((who) => passOf(who) === pass),
     canUse: (pass) => pass.hasRides && (holderIn(pass) !== undefined || canAdd(pass)),
   }

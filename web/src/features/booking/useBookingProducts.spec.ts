@@ -92,6 +92,14 @@ it('fills in the holder of a valid pass, who can decline it', async () => {
   expect((await quoted()).passengers[0]).not.toHaveProperty('pass_id')
 })
 
+it('knows that a pass would cover a sold-out train, but does not use it', async () => {
+  passes = [samplePass()]
+  useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])
+  const { products, legs } = await open()
+  expect(legs.value.map(products.passes.covers)).toEqual([true])
+  expect(products.passes.usable.value).toEqual([])
+})
+
 it('joins the waitlist with a fare that has no contingent, and a promo code', async () => {
   const join = vi.spyOn(api, 'joinWaitlist').mockResolvedValue(sampleOrder())
   useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])

@@ -5,12 +5,14 @@ import { getBlob } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import type { Order, OrderCard } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useGuestStore } from '@/features/guest/guestStore'
 import InvoiceDialog from '@/features/order/InvoiceDialog.vue'
 import { saveFile } from '@/features/order/saveFile'
 import { productText as pt } from '@/features/product/productText'
 import OrderVoucher from '@/features/voucher/OrderVoucher.vue'
 import { locale } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import CardRefundDialog from './CardRefundDialog.vue'
 import { spentText } from './cardText'
@@ -19,9 +21,13 @@ import { ridesLeft } from './passRules'
 
 const { order, card } = defineProps<{ order: Order; card: OrderCard }>()
 
+const guest = useGuestStore()
 const dialog = ref<'refund' | 'invoice'>()
 const isPaid = computed(() => order.status === 'TICKETED')
 const isPass = computed(() => card.kind === 'pass')
+const canReserve = computed(() => isPass.value && isPaid.value && !spentText(card))
+// The booking form knows only the passes of an account.
+const isGuest = computed(() => guest.canOpen(order.order_id))
 const canRefund = computed(() => isPaid.value && card.refund_fee_percent !== 100 && ridesLeft(card) > 0 && Date.parse(card.refundable_until) > serverNow())
 const pdf = useAsyncAction(async () =>
   saveFile(await getBlob('/orders/{id}/pass.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),
@@ -31,8 +37,9 @@ const pdf = useAsyncAction(async () =>
 <template>
   <PassCard v-if="isPass" :order="order" :card="card" />
   <OrderVoucher v-else-if="isPaid" :order="order" />
+  <UiNotice v-if="canReserve && isGuest">{{ pt('card.atCounter') }}</UiNotice>
   <div class="flex flex-wrap gap-3 empty:hidden">
-    <RouterLink v-if="isPass && isPaid && !spentText(card)" to="/" class="inline-flex min-h-11 items-center rounded-[9px] bg-rail px-4 font-medium text-white hover:bg-rail-deep">{{ pt('card.reserve') }}</RouterLink>
+    <RouterLink v-if="canReserve && !isGuest" to="/" class="inline-flex min-h-11 items-center rounded-[9px] bg-rail px-4 font-medium text-white hover:bg-rail-deep">{{ pt('card.reserve') }}</RouterLink>
     <UiButton v-if="isPass && isPaid" :pending="pdf.pending.value" @click="pdf.run()">{{ pt('card.pdf') }}</UiButton>
     <UiButton v-if="isPass && (isPaid || order.status === 'REFUNDED')" @click="dialog = 'invoice'">{{ $t('invoice.heading') }}</UiButton>
     <UiButton v-if="canRefund" variant="danger" class="ms-auto" @click="dialog = 'refund'">{{ pt('card.refund') }}</UiButton>

@@ -14,18 +14,16 @@ import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
 import DateField from '@/features/search/DateField.vue'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
-import { addDays } from '@/i18n/format'
 import { blankPassenger } from '@/stores/draft'
 import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import CardOffer from './CardOffer.vue'
+import { startDays } from './passRules'
 
 const { product, today } = defineProps<{ product: Product; today: string }>()
 const emit = defineEmits<{ placed: [order: Order] }>()
-
-const daysAheadMax = 366
 
 const orders = useOrderStore()
 const products = useProductStore()
@@ -34,9 +32,9 @@ const buyer = useBuyer()
 const key = useIdempotencyKey()
 const form = useTemplateRef<HTMLElement>('form')
 const isPass = product.kind === 'pass'
-const earliest = addDays(today, product.days_ahead_min)
+const starts = startDays(product, today)
 const holder = ref<NewPassenger>({ ...blankPassenger(), type: product.passenger_types[0] ?? 'adult' })
-const firstDay = ref(earliest)
+const firstDay = ref(starts.first)
 const tried = ref(false)
 const needsSignIn = ref(false)
 const errors = computed(() => (isPass && passengerErrors([holder.value])[0]) || {})
@@ -66,7 +64,7 @@ async function submit(): Promise<void> {
     <section v-if="isPass" class="card space-y-3 p-4 sm:p-6">
       <KnownTravellers v-if="session.signedIn" :model-value="[holder]" :max="2" @update:model-value="holder = $event.at(-1)!" />
       <PassengerForm v-model="holder" :n="1" :heading="pt('card.holder')" :errors="tried ? errors : {}" :problem="holderProblem" />
-      <div class="sm:w-1/2 sm:pe-2"><DateField v-model="firstDay" :label="pt('card.firstDay')" :first="earliest" :last="addDays(today, daysAheadMax)" :today="today" /></div>
+      <div class="sm:w-1/2 sm:pe-2"><DateField v-model="firstDay" :label="pt('card.firstDay')" :first="starts.first" :last="starts.last" :today="today" /></div>
       <p v-if="!session.signedIn" class="text-sm text-muted">{{ pt('card.signIn') }}</p>
     </section>
     <GuestCheckout v-else :hint="pt('card.emailHint')" />

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Schemas } from '@/api/types'
 import { sampleLeg, samplePass } from '@/test-samples'
-import { isHolder, isValidOn } from './passRules'
+import { isHolder, isValidOn, startDays } from './passRules'
 
 const { from, to } = sampleLeg()
 
@@ -18,4 +18,12 @@ it.each<[Partial<Schemas['RideScope']>, boolean]>([
 it('knows its holder by the name and the masked document', () => {
   const pass = samplePass({ holder: { name: 'Li Hua', document_type: 'passport', document_number: 'E1****67', type: 'adult' } })
   expect(['e123 4567', 'E1234568', ''].map((document_number) => isHolder(pass, { name: 'Li Hua ', document_number, type: 'adult' }))).toEqual([true, false, false])
+})
+
+it.each([
+  [{}, '2027-01-03', '2028-01-02'],
+  [{ travel_from: '2026-06-01', travel_until: '2030-01-01' }, '2027-01-03', '2028-01-02'],
+  [{ travel_from: '2027-06-01', travel_until: '2027-08-31' }, '2027-06-01', '2027-08-31'],
+])('a pass with %j starts from %s to %s', (limits, first, last) => {
+  expect(startDays({ days_ahead_min: 2, ...limits }, '2027-01-01')).toEqual({ first, last })
 })

@@ -1,7 +1,7 @@
 // Where, when and for whom a pass is valid. The server has the last word.
-import type { Leg, NewPassenger, OrderCard } from '@/api/types'
+import type { Leg, NewPassenger, OrderCard, Product } from '@/api/types'
 import { normalNumber } from '@/features/passenger/passengerRules'
-import { dayOf } from '@/i18n/format'
+import { addDays, dayOf } from '@/i18n/format'
 
 const wildcards: Record<string, string> = { '*': '.*', '?': '.', '#': '\\d' }
 
@@ -16,6 +16,14 @@ export function isValidOn({ scope, first_day = '', last_day = '' }: OrderCard, l
   const hasStation = ({ code }: Leg['from']): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code)
   const hasClass = !scope.classes.length || scope.classes.includes(classCode)
   return hasClass && hasStation(leg.from) && hasStation(leg.to) && fitsAny(scope.kinds, leg.kind) && leg.numbers.some((number) => fitsAny(scope.numbers, number))
+}
+
+const daysAheadMax = 366
+
+// The days on which a pass that is bought today may start.
+export function startDays({ days_ahead_min, travel_from, travel_until }: Pick<Product, 'days_ahead_min' | 'travel_from' | 'travel_until'>, today: string): { first: string; last: string } {
+  const [first, last] = [addDays(today, days_ahead_min), addDays(today, daysAheadMax)]
+  return { first: travel_from && travel_from > first ? travel_from : first, last: travel_until && travel_until < last ? travel_until : last }
 }
 
 export const ridesLeft = ({ rides, rides_used = 0 }: OrderCard): number => (rides ? Math.max(rides - rides_used, 0) : Infinity)

@@ -1,16 +1,20 @@
 <script setup lang="ts">
 // The payments, refunds and fees of a booking, and what it has cost in the end.
+import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
 import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
+import { moneyLineName } from './moneyLineName'
 
 const { money } = defineProps<{ money: Booking['money'] }>()
 
+const { t } = useI18n()
+
 // A fee follows the refund that it was deducted from, or the payment that included it.
 function labelOf(index: number): string {
-  const { what, at, order_id } = money.history[index]!
+  const { what, at, order_id, total } = money.history[index]!
   const before = money.history[index - 1]
-  const isPart = what === 'fee' && before?.at === at && before.order_id === order_id && before.what !== 'fee'
-  return isPart ? `order.feeOf.${before.what}` : `statement.what.${what}`
+  const isPart = what === 'fee' && total.amount >= 0 && before?.at === at && before.order_id === order_id && before.what !== 'fee'
+  return isPart ? t(`order.feeOf.${before.what}`) : moneyLineName({ what, total })
 }
 </script>
 
@@ -18,12 +22,12 @@ function labelOf(index: number): string {
   <dl class="space-y-2 [&_dd]:whitespace-nowrap [&_dd]:tabular-nums [&>div]:flex [&>div]:justify-between [&>div]:gap-4">
     <div v-for="({ what, at, method, total }, index) in money.history" :key="index" :class="{ 'text-muted': what === 'fee' }">
       <dt>
-        {{ $t(labelOf(index)) }}
+        {{ labelOf(index) }}
         <span class="block text-sm text-muted">
           {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ $t(`statement.methods.${method}`) }}</template>
         </span>
       </dt>
-      <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText(total) }}</dd>
+      <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText({ ...total, amount: Math.abs(total.amount) }) }}</dd>
     </div>
     <div class="border-t border-line pt-2 font-semibold">
       <dt>{{ $t(money.refunded.amount ? 'order.netTotal' : 'order.total') }}</dt>

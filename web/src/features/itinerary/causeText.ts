@@ -3,7 +3,7 @@ import type { Booking, BookingJourney, JourneyLeg, Order, OrderLeg } from '@/api
 import { delayMinutes } from '@/features/order/orderLegs'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { i18n } from '@/i18n'
-import { clockTime, duration } from '@/i18n/format'
+import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 
 const sentence = (cause: string, leg: OrderLeg, before?: OrderLeg): string =>
@@ -13,6 +13,7 @@ const sentence = (cause: string, leg: OrderLeg, before?: OrderLeg): string =>
     to: placeName(leg.to),
     delay: duration(delayMinutes(leg)),
     arrives: clockTime(before?.expected_arrives_at ?? ''),
+    day: leg.expected_departs_at && dayText(dayOf(leg.expected_departs_at)),
     departs: clockTime(leg.expected_departs_at ?? ''),
   })
 

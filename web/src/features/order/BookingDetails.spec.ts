@@ -36,7 +36,7 @@ it('warns of a broken journey before payment, and wishes no good trip after it',
 
 it('shows a broken journey before one that was moved, and names the cancelled and the new train', () => {
   const journeys = [sampleJourney({ status: 'disrupted' }), missed].map((each) => ({ ...each, remedies: { first_open_leg: 1 } }))
-  expect(page({ orders: [oldOrder('CHANGED', cancelledTrain), sampleOrder({ replaces })], journeys }).text()).toMatch(/can’t reach.*is affected.*G9 is cancelled.*now for train G101/)
+  expect(page({ orders: [oldOrder('CHANGED', cancelledTrain), sampleOrder({ replaces })], journeys }).text()).toMatch(/can’t reach.*is affected.*G9 is cancelled.*now for train G101, which leaves .* on 31 Dec at 06:15/)
 })
 
 it('says that the rights remain when the trains run again', () => {

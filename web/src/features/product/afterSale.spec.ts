@@ -4,16 +4,19 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError, networkProblem } from '@/api/problem'
 import type { KnownTraveller, Order, Quote, Settings } from '@/api/types'
+import CardDetails from '@/features/card/CardDetails.vue'
+import { useGuestStore } from '@/features/guest/guestStore'
 import { endedOrderText } from '@/features/order/endedOrderText'
 import KnownTravellers from '@/features/passenger/KnownTravellers.vue'
 import PassengerForm from '@/features/passenger/PassengerForm.vue'
+import LegTerms from '@/features/terms/LegTerms.vue'
 import OrderTerms from '@/features/terms/OrderTerms.vue'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import TripCard from '@/features/trip/TripCard.vue'
 import { blankPassenger } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
-import { sampleBooking, sampleExtra, sampleOrder, samplePass, sampleTicket, yuan } from '@/test-samples'
+import { sampleBooking, sampleExtra, sampleLeg, sampleOrder, samplePass, sampleTicket, yuan } from '@/test-samples'
 
 const global = { stubs: { RouterLink: RouterLinkStub, TicketCode: true } }
 const senior = { code: 'senior', name: '长者', name_en: 'Senior' }
@@ -100,8 +103,26 @@ it('can go back to a refund of money when there is no quote for a voucher', asyn
   expect(dialog.text()).toContain('Refund as a voucher')
 })
 
-it.each([[[], true], [['fare'], false]])('shows a waitlist order the default terms only if there is no other fare: %j', (product_kinds, isShown) => {
-  useSettingsStore().settings = { product_kinds } as Settings
-  const order = sampleOrder({ tickets: [], waits_for: { wishes: [{}] } as Order['waits_for'] })
-  expect(mount(OrderTerms, { props: { order }, shallow: true }).find('terms-section-stub').exists()).toBe(isShown)
+const saver = { code: 'saver', name: '', name_en: 'Saver' }
+const termsOf = (order: Order) => mount(OrderTerms, { props: { order }, global: { stubs: { LegTerms: true } } }).findAllComponents(LegTerms).map((each) => each.props())
+
+it('shows a waitlist order the terms of its fare', () => {
+  const { departure_id, from, to } = sampleLeg()
+  const order = sampleOrder({ tickets: [], waits_for: { wishes: [{ departure_id, from, to }], product: saver } as Order['waits_for'] })
+  expect(termsOf(order)).toMatchObject([{ leg: { product: 'saver' } }])
+})
+
+it('shows the terms of a pass apart from those of the others’ fare', () => {
+  const pass = { code: 'ten', name: '', name_en: 'Ten trips', pass_id: 'p' }
+  const tickets = [sampleTicket(1, { pass, price: yuan(9) }), sampleTicket(2, { product: saver, price: yuan(21) }), sampleTicket(3, { place: 'lap', price: yuan(0) })]
+  const terms = termsOf(sampleOrder({ tickets }))
+  expect(terms).toMatchObject([{ leg: { product: 'ten', prices: [900] } }, { leg: { product: 'saver', prices: [2100] } }])
+  expect(terms[0]?.title).toContain('Ten trips')
+})
+
+it.each([true, false])('sends the holder of a pass to the ticket office only without an account: %s', (isGuest) => {
+  vi.spyOn(useGuestStore(), 'canOpen').mockReturnValue(isGuest)
+  const props = { order: sampleOrder({ status: 'TICKETED' }), card: samplePass({ last_day: '2099-01-01' }) }
+  const text = mount(CardDetails, { props, global: { stubs: { ...global.stubs, PassCard: true } } }).text()
+  expect([text.includes('ticket office'), text.includes('Reserve a seat')]).toEqual([isGuest, !isGuest])
 })

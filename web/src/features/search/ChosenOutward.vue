@@ -1,15 +1,18 @@
 <script setup lang="ts">
 // The outward journey, above the trains for the return.
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useClassName } from '@/composables/useClassName'
 import { arrivesAt, departsAt } from '@/features/journey/journeyFilter'
-import { legOffers } from '@/features/journey/legOffers'
+import { legOffers, type Party } from '@/features/journey/legOffers'
+import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import type { Chosen } from '@/stores/draft'
 
-const { chosen } = defineProps<{ chosen: Chosen }>()
+const { chosen, party } = defineProps<{ chosen: Chosen; party: Party }>()
 defineEmits<{ change: [] }>()
 
+const { t } = useI18n()
 const className = useClassName()
 const journey = computed(() => chosen.journey)
 const days = computed(() => dayShift(departsAt(journey.value), arrivesAt(journey.value)))
@@ -17,7 +20,8 @@ const offers = computed(() => chosen.classes.flatMap((code, index) => legOffers(
 const classNames = computed(() => [...new Set(offers.value.map(className))].join(' / '))
 const price = computed(() => {
   const first = offers.value[0]?.price
-  return first && money({ ...first, amount: offers.value.reduce((sum, offer) => sum + (offer.price?.amount ?? 0), 0) })
+  const lowest = first && money({ ...first, amount: offers.value.reduce((sum, offer) => sum + (atLowestFare(offer, party).price?.amount ?? 0), 0) })
+  return offers.value.some((offer) => faresLeft(offer, party).length > 1) ? t('journey.fromPrice', { price: lowest }) : lowest
 })
 </script>
 

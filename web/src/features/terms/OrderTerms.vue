@@ -2,23 +2,16 @@
 // The terms of an unpaid order. Not for a change: its tickets carry restrictions from those they replace.
 import { computed } from 'vue'
 import type { Order } from '@/api/types'
-import { useSettingsStore } from '@/stores/settings'
 import TermsSection from './TermsSection.vue'
-import { productOf } from './useTicketTerms'
+import { byProduct, hasTerms } from './useTicketTerms'
 
 const { order } = defineProps<{ order: Order }>()
 
-const store = useSettingsStore()
 const options = computed(() => (order.tickets.length ? undefined : order.waits_for?.wishes))
 const legs = computed(() => {
   const soldAt = order.created_at
-  // A waitlist order does not say which fare it waits for, and the default's terms could be wrong.
-  if (options.value && store.settings?.product_kinds?.includes('fare')) return []
-  if (options.value) return options.value.map((option) => ({ ...option, soldAt }))
-  return order.legs.map((leg) => {
-    const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg)
-    return { ...leg, soldAt, prices: tickets.map(({ price }) => price.amount), product: productOf(tickets.find(({ pass }) => !pass) ?? tickets[0]) }
-  })
+  if (options.value) return options.value.map((option) => ({ ...option, soldAt, product: order.waits_for?.product?.code }))
+  return order.legs.flatMap((leg) => byProduct(order.tickets.filter((ticket) => ticket.leg === leg.leg && hasTerms(ticket))).map((group) => ({ ...leg, ...group, soldAt })))
 })
 </script>
 

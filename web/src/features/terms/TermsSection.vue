@@ -1,6 +1,7 @@
 <script setup lang="ts">
-// The operator's refund and change terms, for each train of a booking.
+// The operator's refund and change terms, for each train and fare of a booking.
 import { computed, useId } from 'vue'
+import { nameOf, productText as pt } from '@/features/product/productText'
 import { dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import LegTerms from './LegTerms.vue'
@@ -11,10 +12,16 @@ type DatedLeg = TermsLeg & { departs_at: string | null }
 const { legs } = defineProps<{ legs: readonly DatedLeg[]; waitlist?: boolean }>()
 
 const headingId = useId()
+const rideOf = ({ departure_id, from, to }: DatedLeg): string => `${departure_id} ${from.code} ${to.code}`
 // The classes of one train share their terms.
-const trains = computed(() => new Map(legs.map((leg) => [`${leg.departure_id} ${leg.from.code} ${leg.to.code}`, leg])))
-const title = ({ service, from, to, departs_at }: DatedLeg): string =>
-  [service, departs_at && dayText(dayOf(departs_at)), `${placeName(from)} → ${placeName(to)}`].filter(Boolean).join(' · ')
+const trains = computed(() => new Map(legs.map((leg) => [`${rideOf(leg)} ${leg.product}`, leg])))
+
+function title(leg: DatedLeg): string {
+  const { service, from, to, departs_at, product, productName } = leg
+  const isMixed = legs.some((other) => rideOf(other) === rideOf(leg) && other.product !== product)
+  const fare = isMixed && (productName ? nameOf(productName) : pt('fare.standard'))
+  return [service, departs_at && dayText(dayOf(departs_at)), `${placeName(from)} → ${placeName(to)}`, fare].filter(Boolean).join(' · ')
+}
 </script>
 
 <template>

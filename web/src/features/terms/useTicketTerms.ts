@@ -14,9 +14,24 @@ export interface TermsLeg {
   soldAt?: string
   // The code of the fare or the pass.
   product?: string
+  productName?: Ticket['product']
 }
 
-export const productOf = (ticket: Ticket | undefined): string | undefined => (ticket?.product ?? ticket?.pass)?.code
+export const productOf = ({ product, pass }: Pick<Ticket, 'product' | 'pass'>): string | undefined => (product ?? pass)?.code
+
+// A lap infant's free ticket must not bring the terms of a fare that nobody pays.
+export const hasTerms = ({ place, price }: Pick<Ticket, 'place' | 'price'>): boolean => place !== 'lap' || price.amount > 0
+
+type TermsTicket = Pick<Ticket, 'product' | 'pass'> & Partial<Pick<Ticket, 'price'>>
+
+// The tickets of one leg, grouped by the fare or pass whose terms they have. `fare` stands in where a ticket names neither.
+export function byProduct(tickets: readonly TermsTicket[], fare?: string): Pick<TermsLeg, 'product' | 'productName' | 'prices'>[] {
+  const codeOf = (ticket: TermsTicket): string | undefined => productOf(ticket) ?? fare
+  return [...new Map(tickets.map((ticket) => [codeOf(ticket), ticket.product ?? ticket.pass]))].map(([product, productName]) => {
+    const prices = tickets.flatMap((ticket) => (codeOf(ticket) === product && ticket.price ? ticket.price.amount : []))
+    return { product, productName, prices: prices.length ? prices : undefined }
+  })
+}
 
 export function useTicketTerms(leg: () => TermsLeg): ReturnType<typeof useLoad<TicketTerms>> {
   const query = (): Query<'/departures/{id}/terms'> => {

@@ -30,7 +30,7 @@ export function useWatchProducts(passengers: Ref<NewPassenger[]>): WatchProducts
     return [{ value: '', text: usual ? nameOf(usual) : pt('fare.standard') }, ...all.filter((each) => each !== usual).map((each) => ({ value: each.code, text: nameOf(each) }))]
   })
   const extras = computed(() =>
-    catalog.products.flatMap(({ category, amount, ...extra }) => (category ? { per_ticket_max: 1, ...extra, category, price: amount } : [])).filter(isSelectable),
+    catalog.products.flatMap(({ category, amount, per_ticket_max = 1, ...extra }) => (category ? { ...extra, per_ticket_max, category, price: amount } : [])).filter(isSelectable),
   )
 
   function withExtras(who: NewPassenger): NewPassenger {

@@ -1,7 +1,6 @@
 export const zh = {
   assumedFares: '票价为按里程推算的参考价',
   assumedFormation: '编组与座位图为推算，可能与实际不同',
-  beforeDiscount: '小计',
   checkNow: '立即重试',
   class: '席别',
   classOf: '{service} 次席别',
@@ -38,7 +37,6 @@ export const zh = {
 export const en: typeof zh = {
   assumedFares: 'Fares are estimated from the distance',
   assumedFormation: 'The coach layout may differ on the day',
-  beforeDiscount: 'Subtotal',
   checkNow: 'Try again now',
   class: 'Class',
   classOf: 'Class on {service}',

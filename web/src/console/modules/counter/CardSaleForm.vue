@@ -4,10 +4,12 @@ import { computed, nextTick, onMounted, reactive, ref, useId, useTemplateRef, wa
 import { useI18n } from 'vue-i18n'
 import type { Order, Product } from '@/api/types'
 import { useProblemText } from '@/composables/useProblemText'
+import { startDays } from '@/features/card/passRules'
 import { passengerErrors } from '@/features/passenger/passengerRules'
 import { descriptionOf, nameOf, productText as pt } from '@/features/product/productText'
 import { locale } from '@/i18n'
-import { money } from '@/i18n/format'
+import { dayText, money } from '@/i18n/format'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
@@ -24,6 +26,7 @@ const emit = defineEmits<{ held: [order: Order]; refused: [] }>()
 
 const { t } = useI18n()
 const problemText = useProblemText()
+const store = useSettingsStore()
 const group = useId()
 const root = useTemplateRef('root')
 const rows = useTemplateRef('rows')
@@ -35,6 +38,12 @@ const isPass = computed(() => product.value?.kind === 'pass')
 const holders = ref([salePassenger(order.resumed?.card.holder)])
 const typed = reactive({ first_day: order.resumed?.card.first_day ?? '', username: order.resumed?.username ?? '', email: order.resumed?.email ?? '' })
 const tried = ref(false)
+
+const today = computed(() => store.settings?.today)
+const starts = computed(() => (product.value && today.value ? startDays(product.value, today.value) : undefined))
+const startsHint = computed(() => starts.value && t('c.counter.card.firstDayHint', { first: dayText(starts.value.first, 'long'), last: dayText(starts.value.last, 'long') }))
+// Today is left to the server, because the page may have been open since yesterday.
+const firstDay = computed(() => typed.first_day || (starts.value?.first === today.value ? undefined : starts.value?.first))
 
 const refusalAt = (field: string) => (order.problem.value?.field === field ? problemText(order.problem.value) : undefined)
 const ownErrors = computed(() => (isPass.value ? Object.entries(passengerErrors([holders.value[0]!.person])[0] ?? {}) : []))
@@ -52,7 +61,7 @@ async function submit() {
   tried.value = true
   if (product.value && !ownErrors.value.length) {
     const [username, email] = [typed.username.trim(), typed.email.trim()]
-    const ofPass = isPass.value && { holder: { ...holders.value[0]!.person }, ...(typed.first_day && { first_day: typed.first_day }) }
+    const ofPass = isPass.value && { holder: { ...holders.value[0]!.person }, ...(firstDay.value && { first_day: firstDay.value }) }
     await order.send({ card: { product: product.value.code, price: product.value.amount.amount, ...ofPass }, ...(username ? { username } : { ...(email && { email }), language: locale.value }) })
     if (order.problem.value) emit('refused')
   }
@@ -91,7 +100,7 @@ defineExpose({ isBusy: computed(() => order.pending.value || order.isUncertain.v
       <PageSection :heading="isPass ? pt('card.holder') : $t('c.orders.customer')">
         <PassengerRows v-if="isPass" ref="rows" v-model="holders" :errors="[holderErrors]" class="mb-3" is-holder />
         <div class="grid items-start gap-3 md:auto-cols-fr md:grid-flow-col">
-          <FormField v-if="isPass" v-model="typed.first_day" type="date" :label="pt('card.firstDay')" :hint="$t('c.counter.card.firstDayHint')" :error="refusalAt('first_day')" />
+          <FormField v-if="isPass" v-model="typed.first_day" type="date" :label="pt('card.firstDay')" :min="starts?.first" :max="starts?.last" :hint="startsHint" :error="refusalAt('first_day')" />
           <FormField v-model="typed.username" :label="$t('c.counter.card.account')" :hint="$t('c.counter.card.accountHint')" :error="refusalAt('username')" autocomplete="off" />
           <FormField v-model="typed.email" type="email" :label="$t('c.counter.email')" :error="refusalAt('email')" :disabled="typed.username.trim() !== ''" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="md:mt-6" :aria-busy="order.pending.value">{{ $t('c.counter.card.order') }} <KeyHint name="Enter" /></UiButton>

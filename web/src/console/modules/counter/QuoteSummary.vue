@@ -17,6 +17,10 @@ defineProps<{ quote: Quote; alreadyDue?: Money }>()
       <dt class="text-muted">{{ $t('c.counter.lostDiscount') }}</dt>
       <dd>{{ money(quote.lost_discount) }}</dd>
     </template>
+    <template v-if="quote.returned_discount">
+      <dt class="text-muted">{{ $t('c.counter.returnedDiscount') }}</dt>
+      <dd>{{ money(quote.returned_discount) }}</dd>
+    </template>
     <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
     <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
     <template v-if="alreadyDue">

@@ -33,7 +33,7 @@ export default {
   card: {
     sell: 'Pass or gift card',
     kinds: { pass: 'Pass', gift_card: 'Gift card' },
-    firstDayHint: 'Leave empty for today',
+    firstDayHint: '{first} to {last}. Leave empty for the earliest',
     account: 'Customer’s username (optional)',
     accountHint: 'Adds it to their shop account',
     order: 'Continue',
@@ -131,6 +131,7 @@ export default {
   changed: 'Changed. The reference is still {reference}.',
   noUnused: 'This booking has no unused ticket.',
   fee: 'Fee',
+  returnedDiscount: 'Withheld discount refunded',
   lostDiscount: 'Of which discount lost on other tickets',
   toPay: 'To pay',
   toReturn: 'To refund',

@@ -31,7 +31,7 @@ export default {
   card: {
     sell: '通票或礼品卡',
     kinds: { pass: '通票', gift_card: '礼品卡' },
-    firstDayHint: '留空表示今天',
+    firstDayHint: '可选 {first} 至 {last}，留空则取最早一天',
     account: '旅客的用户名（选填）',
     accountHint: '填写后存入其购票账号',
     order: '下一步',
@@ -129,6 +129,7 @@ export default {
   changed: '已改签，预订号仍为 {reference}。',
   noUnused: '该订单没有未使用的车票。',
   fee: '手续费',
+  returnedDiscount: '退还此前扣回的优惠',
   lostDiscount: '其中收回其余车票的优惠',
   toPay: '应补',
   toReturn: '应退',

@@ -30,6 +30,8 @@ const reasons = computed(() => waiverReasons.map((value) => ({ value, text: t(`c
 
 const isChosen = ({ ticket_id }: Ticket) => chosen.value.includes(ticket_id)
 const sum = computed(() => ({ ...order.total, amount: tickets.filter(isChosen).reduce((all, { price }) => all + price.amount, 0) }))
+// A waiver has no quote, and the order does not say what was withheld.
+const mayReturnDiscount = order.tickets.some(({ status, discounts }) => status !== 'TICKETED' && discounts?.length)
 
 // The server lets staff refund any ticket, so the page points out what a buyer would be refused.
 const leavesChild = computed(() => {
@@ -60,5 +62,6 @@ const { run, pending, problem } = useAsyncAction(async () => {
     <UiNotice v-if="leavesChild" tone="warn">{{ $t('c.orders.waiver.leavesChild') }}</UiNotice>
     <UiSelect v-model="reason" :label="$t('c.orders.waiver.reason')" :options="reasons" />
     <p v-if="!order.card" class="text-lg font-semibold" aria-live="polite">{{ $t('c.orders.waiver.sum', { amount: money(sum) }) }}</p>
+    <p v-if="mayReturnDiscount" class="text-sm text-muted">{{ $t('c.orders.waiver.returnedDiscount') }}</p>
   </FormDialog>
 </template>

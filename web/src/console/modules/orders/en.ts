@@ -107,6 +107,7 @@ export default {
     cardText: 'The unused value is refunded, and the card can no longer be used. Your name and the reason are recorded.',
     leavesChild: 'A child’s ticket would stay valid without an adult in this order.',
     reason: 'Reason',
+    returnedDiscount: 'Any discount on these tickets that an earlier refund or change withheld is refunded as well.',
     sum: 'The customer gets back {amount}',
     done: 'Tickets refunded',
     reasons: {

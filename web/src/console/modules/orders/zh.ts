@@ -105,6 +105,7 @@ export default {
     cardText: '未使用的部分将退还，之后不能再使用。系统会记录操作人和原因。',
     leavesChild: '退票后，本订单中的儿童车票仍然有效，但没有成人同行。',
     reason: '原因',
+    returnedDiscount: '如此前退改时扣回过这些车票的优惠，将一并退还。',
     sum: '退还购票人 {amount}',
     done: '退票成功',
     reasons: {
