@@ -110,7 +110,22 @@ json::object description_of(selling_setting const& row, selling_settings const& 
   return out;
 }
 
-draft_result<json::array> read_tax_rates(field_reader const& in) {
+// A rate outlives its product, whose tickets may still be invoiced.
+std::set<std::string> taxable_codes(catalog_bundle const& content) {
+  auto out = std::set<std::string>{};
+  auto const book = product_book::parse(content.products, "products.toml");
+  for (auto const& each : book.products) {
+    out.insert(each.name.code);
+  }
+  auto const terms = invoice_terms_of(content);
+  for (auto const& rate : terms.taxes) {
+    out.insert(rate.products.begin(), rate.products.end());
+  }
+  return out;
+}
+
+draft_result<json::array> read_tax_rates(field_reader const& in,
+                                         std::set<std::string> const& codes) {
   constexpr auto kProductsPerRateMax = std::size_t{200};
   auto by_day = std::map<std::pair<service_day, std::vector<std::string>>, std::int64_t>{};
   auto rated = std::set<std::pair<service_day, std::string>>{};
@@ -121,6 +136,12 @@ draft_result<json::array> read_tax_rates(field_reader const& in) {
     auto key = std::pair{*from, TRY(rate.texts("products", 0, kProductsPerRateMax))};
     auto const permille = TRY(rate.number("permille", 0, kTaxPermilleMax));
     for (auto const& code : key.second) {
+      if (!codes.contains(code)) {
+        return rate.fail("products",
+                         fmt::format("has {}, which is not the code of a product{}", code,
+                                     did_you_mean(code, codes)),
+                         fmt::format("包含不存在的产品代码 {}", code));
+      }
       if (!rated.emplace(*from, code).second) {
         return rate.fail("products", "has a product that already has a rate from this date",
                          "包含在该日期已设置税率的产品");
@@ -138,7 +159,7 @@ draft_result<json::array> read_tax_rates(field_reader const& in) {
 }
 
 // The document `invoice-terms`; empty if everything has its default.
-draft_result<json::object> invoice_document(field_reader const& in) {
+draft_result<json::object> invoice_document(field_reader const& in, catalog_bundle const& content) {
   auto const operator_name = TRY(in.text("name"));
   auto const usual_country = invoice_party{}.country;
   auto const country = in.has("seller-country")
@@ -151,7 +172,7 @@ draft_result<json::object> invoice_document(field_reader const& in) {
   auto const name = TRY(in.text("seller-name"));
   auto const tax_number = plain_code(TRY(in.text("seller-tax-number")));
   auto const address = TRY(in.text("seller-address", 1000));
-  auto rates = TRY(read_tax_rates(in));
+  auto rates = TRY(read_tax_rates(in, taxable_codes(content)));
   if (name.empty() && tax_number.empty() && address.empty() && rates.empty() &&
       *country == usual_country) {
     return {};
@@ -262,7 +283,7 @@ draft_result<catalog_bundle> with_settings(catalog_bundle const& content,
     TRY(put("network", std::move(network)));
   }
   if (changes_group(kInvoiceGroup)) {
-    auto terms = TRY(invoice_document(in));
+    auto terms = TRY(invoice_document(in, content));
     TRY(put("invoice-terms", std::move(terms)));
   }
   auto selling = view.find("selling-settings", {}).value_or(json::object{});

@@ -29,6 +29,12 @@ small_world world_with_cards() {
   return world;
 }
 
+sale_limits with_optional_documents() {
+  auto out = shop::generous();
+  out.identity_documents = sale_limits::identity_rule::optional;
+  return out;
+}
+
 class product_documents : public testing::Test {
  protected:
   static constexpr auto kHolder =
@@ -81,7 +87,7 @@ class product_documents : public testing::Test {
     EXPECT_EQ(done.status, 200) << done.body;
   }
 
-  shop world_{shop::generous(), world_with_cards()};
+  shop world_{with_optional_documents(), world_with_cards()};
   std::string staff_ = world_.hire("staff");
   std::string ana_ = world_.sign_up("ana");
   http_client client_ = world_.connect();
@@ -211,10 +217,46 @@ TEST_F(product_documents, the_settings_refuse_two_tax_rates_for_a_product_from_o
   headers.emplace_back("Content-Type", "application/json");
   auto const saved =
       client_.request("PATCH", "/api/v1/admin/catalog/settings", R"({"values":{"tax-rates":[
-      {"from":"2026-01-01","permille":190,"products":["tandem","ten"]},
-      {"from":"2026-01-01","permille":70,"products":["ten"]}]}})",
+      {"from":"2026-01-01","permille":190,"products":["tandem","luxury"]},
+      {"from":"2026-01-01","permille":70,"products":["luxury"]}]}})",
                       headers);
   EXPECT_TRUE(text_at(saved, "/field").ends_with("tax-rates[1].products")) << saved.body;
+}
+
+TEST_F(product_documents, the_settings_refuse_a_tax_rate_for_an_unknown_product) {
+  auto const save = [&](std::string const& code) {
+    auto headers = as(staff_, code);
+    headers.emplace_back("Content-Type", "application/json");
+    return client_.request("PATCH", "/api/v1/admin/catalog/settings",
+                           R"({"dry_run":true,"values":{"tax-rates":[)"
+                           R"({"from":"2026-01-01","permille":190,"products":[")" +
+                               code + R"("]}]}})",
+                           headers);
+  };
+  auto const misspelt = save("tandum");
+  EXPECT_TRUE(text_at(misspelt, "/field").ends_with("tax-rates[0].products")) << misspelt.body;
+  EXPECT_TRUE(misspelt.body.contains("tandem")) << misspelt.body;
+  EXPECT_EQ(save("standard").status, 200) << "a product without a rate";
+  EXPECT_EQ(save("tandem").status, 200) << "in the rates in force";
+}
+
+TEST_F(product_documents, the_counter_takes_a_pass_without_a_document_only_in_its_holders_name) {
+  auto const pass =
+      paid(post("/card-orders", R"({"product":"ten","holder":{"name":"René Card"}})", ana_));
+  auto const sell = [&](std::string const& path, char const* name) {
+    return post(
+        "/admin/counter/" + path,
+        fmt::format(R"({{"legs":[{{"departure_id":"{}","from":"Aton","to":"Bton",)"
+                    R"("class":"second"}}],"passengers":[{{"name":"{}","pass_id":"{}"}}]}})",
+                    departure(1), name, pass),
+        staff_);
+  };
+  for (auto const* path : {"order-quotes", "orders"}) {
+    auto const other = sell(path, "Somebody Else");
+    EXPECT_EQ(text_at(other, "/code"), "unknown_pass");
+    EXPECT_EQ(text_at(other, "/field"), "passengers[0].pass_id");
+    EXPECT_EQ(text_at(sell(path, "CARD  rene"), "/total/amount"), "0");
+  }
 }
 
 }  // namespace

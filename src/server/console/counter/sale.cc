@@ -1,3 +1,4 @@
+#include <cstddef>
 #include <shared_mutex>
 #include <string>
 #include <utility>
@@ -13,10 +14,13 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/personal_text.h"
+#include "identity/accounts/search_keys.h"
 #include "platform/base/await_result.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
+#include "server/common/order_text.h"
 #include "server/common/payment_id.h"
 #include "server/common/quote_token.h"
 #include "server/common/refusals.h"
@@ -54,6 +58,25 @@ order_response counter_order_response(request_context const& c, reply const& dec
   return {masked_order_json(c, decided.order), decision_headers(c, decided)};
 }
 
+// Only the name ties a pass without a document to its holder, and the engine knows no names. All
+// other checks of a pass are the engine's.
+result<void> check_pass_holders(request_context const& c, v1::new_order const& order) {
+  for (auto i = std::size_t{0}; i < order.choices.size(); ++i) {
+    auto const id = order.choices[i].pass;
+    if (!id) continue;
+    auto found =
+        await_result<order_view>([&](auto done) { c.sales.find_order(*id, std::move(done)); });
+    if (!found && found.error().code == refusal_code::unknown_order) continue;
+    auto const pass = TRY(std::move(found));
+    if (!pass.card || pass.card->terms.document != document_hash{}) continue;
+    auto const holder = readable(c.accounts, pass.card->terms.holder);
+    if (!holder || !is_same_name(holder->name, order.travellers[i].name)) {
+      return refuse(refusal_code::unknown_pass, fmt::format("passengers[{}].pass_id", i));
+    }
+  }
+  return {};
+}
+
 // Legs and passengers have the buyers' handwritten reader, whose refusals come first.
 result<v1::new_order> read_counter_order(request_context const& c) {
   auto memory = json_memory{};
@@ -64,6 +87,7 @@ result<v1::new_order> read_counter_order(request_context const& c) {
   if (auto const code = TRY(v1::read_promo_code(body))) {
     order.promo = promo_claim{.code = *code, .by_guest = true};
   }
+  TRY(check_pass_holders(c, order));
   return order;
 }
 
