@@ -206,7 +206,7 @@ chepiao_library(server/common
     catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
   PRIVATE identity/abuse platform/render back_office/reports back_office/counter back_office/order_notes
-    planning/catalog_drafts retail/watch agency/directory
+    planning/catalog_drafts retail/order_notices retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/endpoint
@@ -215,7 +215,7 @@ chepiao_library(server/endpoint
   EXTERNAL Boost::json)
 chepiao_library(server/v1
   PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/endpoint
-  PRIVATE platform/render retail/order_notices
+  PRIVATE planning/catalog_versions platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1

@@ -129,6 +129,7 @@ struct catalog_service::impl : catalog_service::parts {
     return out;
   }
 
+  sold_departures sold() const;
   result<activation_outcome> with_impact(version_request const&, activation_outcome) const;
   result<activation_result> put_in_force(stored_version const&,
                                          shared_catalog const&,
@@ -342,12 +343,16 @@ std::vector<std::string> catalog_service::overridden() const {
 }
 
 sold_departures catalog_service::sold() const {
+  return impl_->sold();
+}
+
+sold_departures catalog_service::impl::sold() const {
   // The longest trains run for five days.
-  auto const catalog = impl_->live.current();
-  auto const today = catalog->schedule().today(impl_->time.now());
+  auto const catalog = live.current();
+  auto const today = catalog->schedule().today(time.now());
   auto out = sold_departures{.departures = {}, .at_assumed_fares = catalog->prices().assumed};
   for (auto ahead = -5; ahead <= kPresaleDaysMax; ++ahead) {
-    std::ranges::copy(impl_->sales.seats().published_on(today + ahead),
+    std::ranges::copy(sales.seats().published_on(today + ahead),
                       std::back_inserter(out.departures));
   }
   std::ranges::sort(out.departures);
@@ -390,6 +395,7 @@ result<activation_outcome> catalog_service::impl::with_impact(version_request co
     return as_problem(std::move(out), impact.error());
   }
   out.impact = *std::move(impact);
+  out.warnings = product_warnings(*live.current(), *snapshot, sales.seats(), sold().departures);
   if (request.guard) {
     request.guard->add_moved_tickets(out.impact, out.risks);
   }

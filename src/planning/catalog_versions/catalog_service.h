@@ -10,6 +10,7 @@
 #include "catalog/import/sold_departures.h"
 #include "planning/catalog_versions/catalog_problem.h"
 #include "planning/catalog_versions/import_risks.h"
+#include "planning/catalog_versions/product_warnings.h"
 #include "planning/catalog_versions/unsellable.h"
 #include "planning/catalog_versions/version_info.h"
 #include "platform/base/result.h"
@@ -42,6 +43,7 @@ struct activation_outcome {
   std::vector<import_risk> risks{};
   unsellable_list unsellable{};
   conflict_policy on_conflict{};
+  std::vector<product_warning> warnings{};  // only if it was not activated
 
   // Whether nothing speaks against the activation.
   bool is_acceptable() const;

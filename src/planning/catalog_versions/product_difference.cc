@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -37,27 +38,27 @@ changed_item named_item(changed_item::kind change,
 }
 
 template <typename Item>
-Item const* with_code(std::vector<Item> const& items, std::string const& code) {
+Item const* with_code(std::span<Item const> items, std::string const& code) {
   auto const found =
       std::ranges::find_if(items, [&](Item const& each) { return each.name.code == code; });
   return found == items.end() ? nullptr : &*found;
 }
 
 // Compares items that have a coded_name, and lists them in their own order.
-template <typename Item, typename Figures, typename Compare>
-changed_items compare_named(std::vector<Item> const& before,
-                            std::vector<Item> const& after,
+template <typename Items, typename Figures, typename Compare>
+changed_items compare_named(Items const& before,
+                            Items const& after,
                             Figures figures,
                             Compare compare) {
   using enum changed_item::kind;
   auto out = changed_items{};
   for (auto const& item : before) {
-    if (with_code(after, item.name.code) == nullptr) {
+    if (with_code(std::span{after}, item.name.code) == nullptr) {
       out.add(named_item(removed, item.name, figures(item), {}));
     }
   }
   for (auto const& item : after) {
-    if (auto const* const old = with_code(before, item.name.code); old == nullptr) {
+    if (auto const* const old = with_code(std::span{before}, item.name.code); old == nullptr) {
       out.add(named_item(added, item.name, {}, figures(item)));
     } else if (auto fields = compare(*old, item); !fields.empty()) {
       auto made = named_item(changed, item.name, figures(*old), figures(item));
@@ -77,6 +78,11 @@ product_book compared_products(catalog_bundle const& bundle) {
   }
 }
 
+// Without the implicit standard fare, which the operator neither adds nor removes.
+std::span<product const> own_products(product_book const& book) {
+  return std::span{book.products}.subspan(book.has_own_default ? 0 : 1);
+}
+
 item_figures product_figures(product const& each) {
   auto const has_share = each.kind == product_kind::fare || each.percent != 0;
   return {.percent = has_share ? std::optional{each.percent} : std::nullopt,
@@ -88,8 +94,8 @@ item_figures product_figures(product const& each) {
 std::ptrdiff_t shared_rank(product const& which,
                            product_book const& own,
                            product_book const& other) {
-  return std::count_if(own.products.data(), &which, [&](product const& each) {
-    return with_code(other.products, each.name.code) != nullptr;
+  return std::count_if(own_products(own).data(), &which, [&](product const& each) {
+    return with_code(own_products(other), each.name.code) != nullptr;
   });
 }
 
@@ -143,10 +149,11 @@ std::vector<named_discount> named_discounts(product_book const& book) {
 changed_items product_difference(catalog_bundle const& from, catalog_bundle const& to) {
   auto const before = compared_products(from);
   auto const after = compared_products(to);
-  return compare_named(
-      before.products, after.products, product_figures, [&](product const& a, product const& b) {
-        return product_fields(a, before, b, after, from.schedule->money == to.schedule->money);
-      });
+  return compare_named(own_products(before), own_products(after), product_figures,
+                       [&](product const& a, product const& b) {
+                         return product_fields(a, before, b, after,
+                                               from.schedule->money == to.schedule->money);
+                       });
 }
 
 std::vector<product> unconverted_products(catalog_bundle const& from, catalog_bundle const& to) {

@@ -9,6 +9,7 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
 #include "contract/search.h"
+#include "planning/catalog_versions/product_warnings.h"
 #include "platform/base/currency_digits.h"
 #include "retail/payment/payment_counter.h"
 #include "server/common/fare_offers.h"
@@ -88,13 +89,8 @@ void add_product_kinds(contract::Settings& out,
        {product_kind::fare, product_kind::extra, product_kind::pass, product_kind::gift_card}) {
     if (sells(kind)) kinds.emplace_back(kind_name(kind));
   }
-  // Cards stay valid when their sale ends.
-  auto const defines = [&](product_kind kind) {
-    return std::ranges::find(all.products, kind, &product::kind) != all.products.end();
-  };
-  out.passes = defines(product_kind::pass);
-  out.vouchers =
-      catalog.limits.vouchers == sale_limits::voucher_rule::on || defines(product_kind::gift_card);
+  out.passes = takes_passes(catalog);
+  out.vouchers = takes_vouchers(catalog);
 }
 
 result<contract::Settings> get_settings(public_context const& c) {

@@ -146,8 +146,14 @@ draft_result<contract::GetDraftDifferenceResult> get_draft_difference(request_co
 
 draft_result<boost::json::object> get_draft_impact(request_context const& c) {
   auto const built = TRY(c.drafts.build(c.path()));
-  auto out = outcome_json(TRY(c.catalogs.preview(built.content, built.source->guard({}))));
+  auto const outcome = TRY(c.catalogs.preview(built.content, built.source->guard({})));
+  auto out = outcome_json(outcome);
   out.erase("version");
+  auto& warnings = out["warnings"].emplace_array();
+  for (auto const& each : outcome.warnings) {
+    warnings.emplace_back(
+        boost::json::object{{"code", each.code}, {"detail", each.en}, {"detail_zh", each.zh}});
+  }
   out["revision"] = built.source->revision;
   out["parent"] = std::to_underlying(built.parent.info.number);
   return out;
