@@ -39,6 +39,12 @@ bool draft::has_others_than(std::vector<passenger_id> const& people) const {
   });
 }
 
+std::size_t draft::pass_rides_in(std::vector<ticket_id> const& tickets) const {
+  return static_cast<std::size_t>(std::ranges::count_if(tickets, [&](ticket_id id) {
+    return update.order(id.order).tickets.at(id.index).offer->pass.has_value();
+  }));
+}
+
 namespace {
 
 // Whether tickets that were printed before are missing or out of date.
@@ -49,7 +55,7 @@ bool brings_tickets(order_news const& news) {
 
 outbound::email_content compose(draft email, booking_link const& link) {
   add_news(email);
-  add_card(email);
+  add_card(email, !link.has_token);
   auto const must_choose = add_options(email);
   email.content.blocks.push_back(
       {.style = block_style::button,

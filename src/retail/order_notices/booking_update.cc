@@ -51,10 +51,17 @@ booking_update update_of(stored_booking const& stored,
                          std::vector<order_news> news,
                          catalog_snapshot const& catalog) {
   std::ranges::stable_sort(news, {}, news_rank);
-  auto out = booking_update{.booking = {}, .money = stored.money, .news = std::move(news)};
+  auto out = booking_update{.booking = {},
+                            .money = stored.money,
+                            .news = std::move(news),
+                            .prices = catalog.content.prices,
+                            .rules = catalog.content.rules};
   out.booking.orders.reserve(stored.orders.size());
   for (auto const& each : stored.orders) {
     out.booking.orders.push_back(view_of(each));
+    if (each.replaces) {
+      out.reclaimed[each.order] = each.replaces->reclaimed;
+    }
   }
   out.booking.journeys = booking_journeys(out.booking.orders, catalog.schedule(), catalog.limits);
   return out;

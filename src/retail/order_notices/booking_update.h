@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+#include <memory>
 #include <vector>
 
 #include "retail/order_notices/order_news.h"
@@ -14,6 +16,9 @@ struct booking_update {
   booking_view booking;
   std::vector<money_line> money;
   std::vector<order_news> news;  // the most important first; never empty
+  std::shared_ptr<tariff const> prices;
+  std::shared_ptr<rulebook const> rules;
+  std::map<order_id, minor_units> reclaimed{};  // of each change, as in exchange
 
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }

@@ -55,7 +55,7 @@ headline card_headline(draft const& d, order_news const& news, card_terms const&
                       d.schedule.name, kind, d.reference())};
 }
 
-void add_card(draft& d) {
+void add_card(draft& d, bool has_account) {
   auto const& order = d.update.first_order();
   auto const is_valid = order.status == order_status::ticketed;
   if (!order.card || (!is_valid && order.status != order_status::refunded)) {
@@ -70,7 +70,14 @@ void add_card(draft& d) {
        .rows = is_pass ? pass_rows(d, terms)
                        : std::vector<outbound::email_row>{
                              {d.say("面值", "Value"), d.money(terms.price)}}});
-  if (is_valid && is_pass) {
+  if (is_valid && is_pass && !has_account) {
+    d.add(
+        d.say("每次乘车前请凭通票到售票窗口预订座位，无需另付票款。"
+              "此通票未关联账户，不能在线预订。上车时出示通票或车票的条码。",
+              "Before each ride, show your pass at our ticket office to reserve a seat, at no "
+              "fare. It cannot reserve online, because it was bought without an account. When you "
+              "board, show the barcode of the pass or of the ticket."));
+  } else if (is_valid && is_pass) {
     d.add(d.say("每次乘车前请凭通票预订座位，无需另付票款。上车时出示通票或车票的条码。",
                 "Reserve a seat with your pass before each ride, at no fare. When you board, show "
                 "the barcode of the pass or of the ticket."));

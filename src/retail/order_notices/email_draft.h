@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,6 +54,8 @@ struct draft {
   std::string names(std::vector<passenger_id> const&) const;
   // Whether the booking has, or had, other passengers than these.
   bool has_others_than(std::vector<passenger_id> const&) const;
+  // How many of these tickets were reserved with a pass.
+  std::size_t pass_rides_in(std::vector<ticket_id> const&) const;
 };
 
 struct headline {
@@ -63,7 +66,7 @@ struct headline {
 // For the sale, copy or refund of a pass or a gift card.
 headline card_headline(draft const&, order_news const&, card_terms const&);
 // The booking's pass or gift card, if it is one.
-void add_card(draft&);
+void add_card(draft&, bool has_account);
 // The credit that the news has put on vouchers, with their codes.
 void add_credit(draft&);
 

@@ -7,6 +7,7 @@
 
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
+#include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
 
 namespace chepiao::booking_mail {
@@ -50,6 +51,19 @@ outbound::email_row ticket_row(draft const& d, ticket_id id, leg_facts const& le
   return {d.passenger(ticket.passenger), fmt::format("{}", fmt::join(parts, " · "))};
 }
 
+// To follow a ticket's row. A disruption can lift the restrictions of later journeys too.
+std::string conditions_text(draft const& d, ticket_id id) {
+  auto const& ticket = d.update.order(id.order).tickets.at(id.index);
+  auto notes = std::vector<std::string>{};
+  if (!d.update.may_have_remedies()) {
+    notes =
+        restriction_notes(*d.update.rules, ticket, d.money(ticket.offer->forfeit), d.is_chinese());
+  }
+  notes.push_back(proof_note(*d.update.prices, ticket, d.is_chinese()));
+  std::erase(notes, "");
+  return notes.empty() ? "" : fmt::format(" · {}", fmt::join(notes, " · "));
+}
+
 std::string stop_text(draft const& d,
                       leg_end const& end,
                       instant expected,
@@ -62,14 +76,16 @@ std::string stop_text(draft const& d,
   return platform.empty() ? out : out + d.say(" · {} 站台", " · Platform {}", platform);
 }
 
-std::string leg_warning(draft const& d, leg_state state) {
-  switch (state) {
+std::string leg_warning(draft const& d, journey_leg const& leg) {
+  switch (leg.state) {
     case leg_state::valid:
       return {};
     case leg_state::not_running:
       return d.say("停运或不停靠", "Cancelled or not stopping");
     case leg_state::lost:
-      return d.say("已停运，已退票", "Cancelled and refunded");
+      return d.pass_rides_in(leg.tickets) == leg.tickets.size()
+                 ? d.say("已停运，预订已取消", "Cancelled")
+                 : d.say("已停运，已退票", "Cancelled and refunded");
     case leg_state::missed:
       return d.say("换乘时间不足", "Not enough time to change");
     case leg_state::unreachable:
@@ -85,7 +101,7 @@ instant leaves_at(ticket_route const& route) {
 email_block leg_card(draft const& d, journey_leg const& leg) {
   auto const& route = leg.route;
   auto const& now = route.current();
-  auto out = email_block{block_style::card, d.train(now), leg_warning(d, leg.state)};
+  auto out = email_block{block_style::card, d.train(now), leg_warning(d, leg)};
   if (!now.numbers.empty()) {
     auto const arrives = expected_arrival(route);
     out.rows = {
@@ -100,7 +116,10 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
                               d.time(route.sold.to, route.sold.to.at))});
   }
   for (auto const id : leg.tickets) {
-    out.rows.push_back(ticket_row(d, id, now));
+    auto& row = out.rows.emplace_back(ticket_row(d, id, now));
+    if (leg.state != leg_state::lost) {
+      row.value += conditions_text(d, id);
+    }
   }
   return out;
 }
@@ -167,11 +186,14 @@ void add_itinerary(draft& d) {
 }
 
 void add_void_tickets(draft& d) {
-  auto const warning = d.update.kind() == letter_kind::order_refunded
-                           ? d.say("已退票，车票失效", "Refunded: no longer valid")
-                           : d.say("已改签，原车票失效", "Replaced: no longer valid");
+  auto const ended = ticket_ids_in(void_tickets(d.update));
+  auto const warning = d.update.kind() != letter_kind::order_refunded
+                           ? d.say("已改签，原车票失效", "Replaced: no longer valid")
+                       : d.pass_rides_in(ended) == ended.size()
+                           ? d.say("预订已取消，车票失效", "Cancelled: no longer valid")
+                           : d.say("已退票，车票失效", "Refunded: no longer valid");
   auto cards = std::vector<email_block>{};
-  for (auto const id : ticket_ids_in(void_tickets(d.update))) {
+  for (auto const id : ended) {
     auto const& leg = d.update.order(id.order).routes.at(id.index).current();
     auto const title = local_journey(leg, d.in);
     auto card = std::ranges::find(cards, title, &email_block::text);

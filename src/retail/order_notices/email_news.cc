@@ -54,15 +54,32 @@ headline waitlist_headline(draft const& d, order_news const& news) {
                 d.reference())};
 }
 
+std::string cancellation_settlement(draft const& d) {
+  auto lost = ticket_set{};
+  for (auto const& news : d.update.news) {
+    if (news.kind == letter_kind::train_cancelled) {
+      add_to(lost, order_tickets{news.order, news.tickets});
+    }
+  }
+  if (d.pass_rides_in(ticket_ids_in(lost)) == 0) {
+    return d.say("车票已全额退票", "We have refunded its tickets in full");
+  }
+  return returned_by(d.update) == minor_units{}
+             ? d.say("本次乘车已退回通票，不计次数", "The ride is back on your pass")
+             : d.say(
+                   "凭通票预订的乘车已退回通票，另付的款项已全额退还",
+                   "The ride is back on your pass, and we have refunded all that you paid besides");
+}
+
 headline train_headline(draft const& d, order_news const& news) {
   auto const reference = d.reference();
   switch (news.kind) {
     case letter_kind::train_cancelled:
       return {d.say("车次停运", "Your train has been cancelled"),
-              d.say("很抱歉，订单 {} 中的这趟车已停运或无法承运，车票已全额退票：",
+              d.say("很抱歉，订单 {} 中的这趟车已停运或无法承运，{}：",
                     "We are sorry, but this train in booking {} is cancelled or can no longer "
-                    "carry you. We have refunded its tickets in full:",
-                    reference)};
+                    "carry you. {}:",
+                    reference, cancellation_settlement(d))};
     case letter_kind::order_moved:
       return {d.say("您的车次有变动", "Your train has changed"),
               d.say("很抱歉，订单 {} 的车次不能按原计划开行。您无需补付票款，我们已为您改签到：",

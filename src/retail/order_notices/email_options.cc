@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -120,13 +121,20 @@ email_block options_card(draft const& d,
   auto const is_extra =
       returned_by(d.update) > minor_units{} ||
       std::ranges::find(journey.legs, leg_state::lost, &journey_leg::state) != journey.legs.end();
-  auto const on_top = [&](refund_offer const& offer) {
-    return d.say("除已退款项外可另退 {}", "{} back on top of what we have already refunded",
-                 d.money(offer.amount));
+  auto const proceeds = [&](refund_offer const& offer, std::string const& plain) {
+    auto money =
+        is_extra ? d.say("除已退款项外可另退 {}", "{} back on top of what we have already refunded",
+                         d.money(offer.amount))
+                 : plain;
+    auto const rides = d.pass_rides_in(offer.tickets);
+    if (rides == 0) {
+      return money;
+    }
+    return d.say("乘车次数退回通票", "the {} back on your pass", rides == 1 ? "ride" : "rides") +
+           (offer.amount == minor_units{} ? "" : d.say("，{}", " and {}", money));
   };
   if (auto const& offer = offers.refund) {
-    auto const amount =
-        is_extra ? on_top(*offer) : d.say("可退 {}", "{} back", d.money(offer->amount));
+    auto const amount = proceeds(*offer, d.say("可退 {}", "{} back", d.money(offer->amount)));
     out.rows.push_back(
         {d.say("退票", "Refund"),
          d.say("退掉本段行程未使用的车票，{}，不收手续费。请在 {} 前办理。",
@@ -134,8 +142,7 @@ email_block options_card(draft const& d,
                amount, d.time(start, offer->until))});
   }
   if (auto const& offer = offers.refund_with_return) {
-    auto const amount =
-        is_extra ? on_top(*offer) : d.say("共退 {}", "{} in all", d.money(offer->amount));
+    auto const amount = proceeds(*offer, d.say("共退 {}", "{} in all", d.money(offer->amount)));
     out.rows.push_back({d.say("不再出行", "Cancel the trip"),
                         d.say("连同返程及后续行程一并退票，{}，不收手续费。请在 {} 前办理。",
                               "Give up your return and later journeys as well and get {}, "
@@ -143,6 +150,10 @@ email_block options_card(draft const& d,
                               amount, d.time(start, offer->until))});
   }
   return out;
+}
+
+bool pays_money(std::optional<refund_offer> const& offer) {
+  return offer && offer->amount > minor_units{};
 }
 
 }  // namespace
@@ -170,7 +181,7 @@ bool add_options(draft& d) {
     }
     d.content.blocks.push_back(options_card(d, journey, *offers));
     must_choose = must_choose || is_broken;
-    has_refund = has_refund || offers->refund || offers->refund_with_return;
+    has_refund = has_refund || pays_money(offers->refund) || pays_money(offers->refund_with_return);
   }
   if (has_refund && returned_by(d.update) == minor_units{}) {
     d.add(refund_route(d), block_style::note);

@@ -2,18 +2,19 @@
 
 #include <algorithm>
 #include <bit>
+#include <iterator>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include "catalog/fare/passenger_types.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/card_pdf.h"
 #include "retail/documents/ticket_pdf.h"
+#include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
 #include "sales/event/discounts_by_kind.h"
 #include "sales/journeys/offer_text.h"
@@ -21,7 +22,6 @@
 #include "server/common/calendar_legs.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
-#include "server/common/product_json.h"
 #include "server/common/rail_papers.h"
 #include "server/common/voucher_code.h"
 
@@ -81,16 +81,6 @@ std::string offer_summary(held_ticket const& t, offer_text words) {
     parts.insert(parts.begin(), words.name(t.offer->passenger));
   }
   return fmt::format("{}", fmt::join(parts, " · "));
-}
-
-std::string proof_note(tariff const& prices, held_ticket const& t, bool zh) {
-  auto const* const type = find_category(prices, passenger_type_code(t.type, t.offer->passenger));
-  if (type == nullptr) {
-    return {};
-  }
-  auto const in_chinese = type->proof_en.empty() || (zh && !type->proof_zh.empty());
-  auto const& proof = in_chinese ? type->proof_zh : type->proof_en;
-  return proof.empty() ? "" : (zh ? "请携带：" : "Please carry: ") + proof;
 }
 
 // Orders keep no count of their delays, which come and go, so the booking's age stands in for one.
@@ -229,6 +219,12 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   auto const words = offer_text{language == paper_language::zh};
   auto const origin = printed_names(route.sold.from.station, language);
   auto const destination = printed_names(route.sold.to.station, language);
+  auto details = offer_details(*t.offer, order.money, words);
+  if (!route.fee_free) {
+    auto const forfeit = price_on_paper(t.offer->forfeit, order.money);
+    std::ranges::move(restriction_notes(rules, t, forfeit, words.is_chinese),
+                      std::back_inserter(details));
+  }
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
           .service = leg.numbers.front(),
           .from = origin.name,
@@ -249,7 +245,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .arrives_at = expected_arrival(route),
           .changes = change_notes(route, language),
           .is_test = order.is_test,
-          .details = offer_details(*t.offer, order.money, words),
+          .details = std::move(details),
           .proof = proof_note(prices, t, words.is_chinese),
           .summary = offer_summary(t, words)};
 }

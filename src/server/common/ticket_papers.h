@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "catalog/fare/rulebook.h"
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
@@ -29,6 +30,7 @@ constexpr barcode_form barcode_form_named(std::string_view name) {
 struct ticket_papers {
   timetable const& schedule;
   tariff const& prices;
+  rulebook const& rules;
   identity const& people;
   ticket_seal const& seal;
   rail_seal const& rail;

@@ -32,7 +32,7 @@ inline payment_archive archived_payments(request_context const& c) {
 }
 
 inline ticket_papers ticket_documents(request_context const& c) {
-  return {c.schedule,      c.catalog.prices(), c.accounts,
+  return {c.schedule,      c.catalog.prices(), *c.catalog.content.rules,     c.accounts,
           c.ticket_signer, c.rail_signer,      c.version.facts.operator_name};
 }
 

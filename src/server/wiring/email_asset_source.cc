@@ -53,7 +53,7 @@ std::vector<outbound::mail_attachment> email_asset_source::files(
                          [](stored_order const& each) { return view_of(each); });
   auto const catalog = env_.catalog.current();
   auto const papers =
-      api::ticket_papers{catalog->schedule(), catalog->prices(), accounts_,
+      api::ticket_papers{catalog->schedule(), catalog->prices(), *catalog->content.rules, accounts_,
                          ticket_signer_,      rail_signer_,      catalog->schedule().name};
   auto const in = email.in == outbound::language::zh ? paper_language::zh : paper_language::en;
   auto const name = to_text(reference_of(orders.front().order));

@@ -620,6 +620,12 @@ class letters_about_products : public letters_about_orders {
     return only({payment_captured{order_, payment_method::stripe, minor_units{600}},
                  order_ticketed{order_}});
   }
+  booking_update update_about(order_news const& news) {
+    return update_of(store_.find_booking(order_).value(), {news}, *catalog_.current());
+  }
+  letter email_of(booking_update const& update, outbound::language in = outbound::language::en) {
+    return booking_email(update, world_.schedule, buyers_, {"alice@example.org", in});
+  }
 
   order_id const order_ = order_number(1);
 };
@@ -659,6 +665,49 @@ TEST_F(letters_about_products, call_other_extras_no_change_of_trains) {
   EXPECT_FALSE(email_says(email, "Change fee"));
 }
 
+TEST_F(letters_about_products, state_the_proof_and_what_the_fare_does_not_allow) {
+  auto held = saver_with_bicycle(1);
+  held.tickets[0].offer.edit().forfeit = minor_units{250};
+  only({held, order_ticketed{order_}});
+  auto update = update_about({.kind = letter_kind::order_ticketed, .order = order_});
+  auto const prices = std::make_shared<tariff>();
+  prices->categories = {
+      {.name = {"senior", "老年", "Senior"}, .proof_zh = "老年证", .proof_en = "Senior card"}};
+  auto const rules = std::make_shared<rulebook>();
+  auto& terms = rules->sets.emplace_back();
+  update.prices = prices;
+  update.rules = rules;
+  EXPECT_TRUE(
+      email_says(email_of(update), "Not refundable · Not changeable · Please carry: Senior card"));
+  EXPECT_TRUE(
+      email_says(email_of(update, outbound::language::zh), "不可退票 · 不可改签 · 请携带：老年证"));
+  terms.refund.tiers.emplace_back();
+  terms.change.tiers.emplace_back();
+  EXPECT_TRUE(email_says(email_of(update), "¥2.50 of the price is not refundable · Please"));
+  update.booking.journeys.at(0).legs.at(0).route.fee_free = true;
+  EXPECT_FALSE(email_says(email_of(update), "refundable"));
+}
+
+TEST_F(letters_about_products, give_a_disrupted_ride_back_to_its_pass_and_promise_no_money) {
+  auto held = saver_with_bicycle(1);
+  held.tickets[0].price = {};
+  held.tickets[0].offer =
+      shared_offer{{.pass = pass_use{order_number(9), {"ten", "十次卡", "Ten trips"}}}};
+  only({held, order_ticketed{order_}});
+  auto delay = update_about({.kind = letter_kind::train_delayed, .order = order_});
+  auto& offer = delay.booking.journeys.at(0).remedies.emplace().refund.emplace();
+  offer.tickets = {{order_, 0}};
+  EXPECT_TRUE(email_says(email_of(delay), "get the ride back on your pass, without a fee"));
+  EXPECT_TRUE(email_says(email_of(delay, outbound::language::zh), "乘车次数退回通票，不收"));
+  EXPECT_FALSE(email_says(email_of(delay), "Refunds go"));
+  offer.amount = minor_units{300};
+  EXPECT_TRUE(email_says(email_of(delay), "on your pass and ¥3.00 back"));
+
+  auto const cancelled =
+      only({tickets_refunded{.order = order_, .tickets = {0}, .cause = refund_cause::disruption}});
+  EXPECT_TRUE(email_says(cancelled, "The ride is back on your pass:"));
+}
+
 TEST_F(letters_about_products, describe_a_pass_and_its_refund) {
   auto const sale = buy_card({.name = {"ten", "十次卡", "Ten trips"},
                               .price = minor_units{9'000},
@@ -669,6 +718,11 @@ TEST_F(letters_about_products, describe_a_pass_and_its_refund) {
   EXPECT_TRUE(email_says(sale, "Valid: Sun 22 Nov 2026 to Mon 23 Nov 2026\n  Rides: 10"));
   EXPECT_TRUE(email_says(sale, "Valid between: Aton, Bton"));
   EXPECT_FALSE(email_says(sale, "journey"));
+  EXPECT_TRUE(email_says(sale, "at our ticket office to reserve"));
+  buyers_.link = [](auto const&...) { return booking_link{"https://rail.example/orders/1"}; };
+  EXPECT_FALSE(
+      email_says(email_of(update_about({.kind = letter_kind::order_ticketed, .order = order_})),
+                 "ticket office"));
   auto const refund = only({card_refunded{order_, minor_units{7'000}, minor_units{500}}});
   EXPECT_TRUE(email_says(refund, "can no longer be used"));
   EXPECT_TRUE(email_says(refund, "15.00\n  Refund fee: "));
