@@ -7,6 +7,9 @@ preset=$1
 shift
 folder=build/$preset
 mkdir -p "$folder"
+# Two runs of Ninja in one folder corrupt its logs.
+exec 8>"$folder/lock"
+flock 8
 
 # A folder left by a release with other presets would keep its old settings.
 if [[ ! -e $folder/build.ninja ]] || ! cmp -s CMakePresets.json "$folder/presets.json"; then
