@@ -13,6 +13,9 @@ demand::demand(std::string_view json_text) {
   auto arena = boost::json::monotonic_resource{};
   auto const parsed = boost::json::parse({json_text.data(), json_text.size()}, &arena);
   auto const text = [](boost::json::value const& value) { return std::string{value.as_string()}; };
+  if (auto const* const path = parsed.as_object().if_contains("path")) {
+    path_ = text(*path);
+  }
   first_day_ = parse_date(text(parsed.at("first_date")));
   for (auto const& weight : parsed.at("day_weights").as_array()) {
     day_weights_.add(weight.to_number<double>());
@@ -44,7 +47,7 @@ std::chrono::sys_days demand::draw_day(random& rng) const {
 
 std::string demand::draw_search_path(random& rng) const {
   auto const& pair = pairs_[pair_weights_.draw(rng)];
-  return fmt::format("/api/v1/journeys?{}&date={}", pair.query, format_date(draw_day(rng), "-"));
+  return fmt::format("{}?{}&date={}", path_, pair.query, format_date(draw_day(rng), "-"));
 }
 
 leg_choice demand::draw_leg(random& rng) const {

@@ -22,6 +22,7 @@ struct leg_choice {
 //
 //   {"first_date": "2026-11-22",
 //    "day_weights": [1, 0.5],      from that date on
+//    "path": "/api/v1/journeys",   of a search; this is the default
 //    "pairs": [{"query": "from=A&to=C", "weight": 1,
 //               "trains": [["7", 0, "second", "A", "C"]]}]}
 //
@@ -51,6 +52,7 @@ class demand {
 
   std::chrono::sys_days draw_day(random&) const;
 
+  std::string path_ = "/api/v1/journeys";
   std::chrono::sys_days first_day_;
   weighted_choice day_weights_;
   weighted_choice pair_weights_;
