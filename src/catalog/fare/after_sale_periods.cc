@@ -113,8 +113,13 @@ after_sale_summary summary_of(after_sale_rules const& rules,
     next_day.travel_day = ticket.travel_day + 1;
     out.change = std::min(out.change, cost_of_rate(change_rate_at(rules, ticket, next_day, now)));
   }
-  visit_deadlines(rules, ticket,
-                  [&](instant at) { out.until = at < now ? out.until : std::min(out.until, at); });
+  visit_deadlines(rules, ticket, [&](instant at) {
+    if (at < now) {
+      out.later_max = std::min(out.later_max, now - at - milliseconds{1});
+    } else {
+      out.until = std::min(out.until, at);
+    }
+  });
   return out;
 }
 

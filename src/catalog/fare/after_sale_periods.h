@@ -46,6 +46,8 @@ struct after_sale_summary {
   after_sale_cost refund{};
   after_sale_cost change{};
   instant until = instant::max();  // inclusive: it is the same at least until then
+  // It also holds for a ticket that departs up to this much later on the same day.
+  milliseconds later_max = milliseconds::max();
 };
 
 after_sale_summary summary_of(after_sale_rules const&, ticket_terms const&, instant now);

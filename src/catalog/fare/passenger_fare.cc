@@ -79,10 +79,13 @@ minor_units price_for(tariff const& prices,
 }
 
 minor_units share_of_fare(tariff const& prices, minor_units fare, std::int32_t percent) {
+  if (percent == 100) {
+    return fare;
+  }
   auto const exact = minor_units{count(fare) * percent / 100};
   auto const price = rounded(exact, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
   auto const overshoots = percent < 100 ? price > fare : price < fare;
-  return percent == 100 || overshoots || price == minor_units{} ? exact : price;
+  return overshoots || price == minor_units{} ? exact : price;
 }
 
 }  // namespace chepiao

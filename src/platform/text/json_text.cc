@@ -5,6 +5,7 @@
 #include <chrono>
 
 #include "platform/base/currency_digits.h"
+#include "platform/text/append_all.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::api {
@@ -52,17 +53,12 @@ void append_quoted(std::string& out, std::string_view text) {
 }
 
 void append_money(std::string& out, minor_units amount, currency const& money) {
-  out += "{\"amount\":";
-  append_number(out, count(amount));
-  out += ",\"currency\":\"";
-  out += money.text();
   // Leaving out the usual exponent keeps search responses, which hold many prices, small.
   if (auto const digits = minor_digits(money); digits != 2) {
-    out += "\",\"exponent\":";
-    append_number(out, digits);
-    out += '}';
+    append_all(out, R"({"amount":)", count(amount), R"(,"currency":")", money.text(),
+               R"(","exponent":)", digits, "}");
   } else {
-    out += "\"}";
+    append_all(out, R"({"amount":)", count(amount), R"(,"currency":")", money.text(), R"("})");
   }
 }
 

@@ -6,10 +6,13 @@
 
 #include "catalog/timetable/boarding_day.h"
 #include "catalog/timetable/end_of_day.h"
+#include "platform/text/append_all.h"
 #include "platform/text/json_text.h"
 
 namespace chepiao::api {
 namespace {
+
+constexpr auto kKnownRidesMax = std::size_t{32};
 
 bool is_for_type(product const& fare, std::string_view passenger_type) {
   auto const& types = fare.conditions.passenger_types;
@@ -40,13 +43,6 @@ constexpr auto kFareTermsTexts = std::to_array<std::string_view>({
     R"(,"terms":{"refund":"none","change":"none"})",
 });
 
-// A journey promises only what all its legs allow.
-after_sale_summary stricter_terms(after_sale_summary const& a, after_sale_summary const& b) {
-  return {.refund = std::max(a.refund, b.refund),
-          .change = std::max(a.change, b.change),
-          .until = std::min(a.until, b.until)};
-}
-
 }  // namespace
 
 bool fare_offer::is_left_for(int adults) const {
@@ -54,7 +50,9 @@ bool fare_offer::is_left_for(int adults) const {
 }
 
 void fare_offer::add_leg(fare_offer const& other) {
-  terms = stricter_terms(terms, other.terms);
+  // A journey promises only what all its legs allow.
+  refund = std::max(refund, other.refund);
+  change = std::max(change, other.change);
   left = std::min(left, other.left);
   price += other.price;
   child_price = child_price && other.child_price ? std::optional{*child_price + *other.child_price}
@@ -68,28 +66,63 @@ fare_lister::fare_lister(catalog_snapshot const& catalog, instant now, std::stri
       fares_.push_back(&each);
     }
   }
+  if (auto const& rules = catalog.content.rules) {
+    for (auto const& set : rules->sets) {
+      has_rules_by_kind_ |= !set.selector.kinds.empty();
+      has_rules_by_number_ |= !set.selector.numbers.empty();
+    }
+  }
+}
+
+fare_lister::known_ride const& fare_lister::similar_ride(service const& run,
+                                                         direct_journey const& way) const {
+  auto const from = run.calls[std::to_underlying(way.from)].at;
+  auto const to = run.calls[std::to_underlying(way.to)].at;
+  auto const day = boarding_day(run, way.departure, way.from);
+  auto const found = std::ranges::find_if(known_rides_, [&](known_ride const& known) {
+    auto const later = way.departs - known.ticket.departs;
+    return known.ticket.travel_day == day && known.ticket.from == from && known.ticket.to == to &&
+           later >= milliseconds{0} && later <= known.later_max &&
+           (!has_rules_by_kind_ || known.run->kind == run.kind) &&
+           (!has_rules_by_number_ || known.run->numbers == run.numbers);
+  });
+  return found != known_rides_.end() ? *found : add_ride(run, way);
+}
+
+fare_lister::known_ride const& fare_lister::add_ride(service const& run,
+                                                     direct_journey const& way) const {
+  auto ride = known_ride{.run = &run, .ticket = new_ticket_terms(catalog_.schedule(), run, way)};
+  auto const sale =
+      product_sale{.sold_on = today_, .travel_day = ride.ticket.travel_day, .channel = channel_};
+  ride.fares.reserve(fares_.size());
+  for (auto const* const fare : fares_) {
+    if (!is_on_sale(*fare, sale)) {
+      continue;
+    }
+    auto const& rules =
+        rules_of_sale(catalog_, run, ride.ticket, today_, code_in_rules(catalog_.products, *fare));
+    auto const terms = summary_of(rules, ride.ticket, now_);
+    ride.fares.push_back({.fare = fare, .refund = terms.refund, .change = terms.change});
+    ride.later_max = std::min(ride.later_max, terms.later_max);
+    terms_until_ = std::min(terms_until_, terms.until);
+  }
+  if (known_rides_.size() == kKnownRidesMax) {
+    known_rides_.clear();
+  }
+  return known_rides_.emplace_back(std::move(ride));
 }
 
 void fare_lister::of_ride(service const& run,
                           direct_journey const& way,
                           free_counts const* counts,
                           std::vector<fare_offer>& out) const {
-  out.clear();
-  auto const ticket = new_ticket(run, way);
-  auto const sale =
-      product_sale{.sold_on = today_, .travel_day = ticket.travel_day, .channel = channel_};
-  for (auto const* const fare : fares_) {
-    if (!is_on_sale(*fare, sale)) {
-      continue;
-    }
-    auto const& rules =
-        rules_of_sale(catalog_, run, ticket, today_, code_in_rules(catalog_.products, *fare));
-    auto const left = fare->capacity.transform([&](int capacity) {
+  out = similar_ride(run, way).fares;
+  for (auto& each : out) {
+    if (auto const capacity = each.fare->capacity) {
       auto const sold =
-          counts != nullptr ? counts->uses(fare->name.code, free_counts::kContingent) : 0;
-      return std::max(capacity - sold, 0);
-    });
-    out.push_back({.fare = fare, .terms = summary_of(rules, ticket, now_), .left = left});
+          counts != nullptr ? counts->uses(each.fare->name.code, free_counts::kContingent) : 0;
+      each.left = std::max(*capacity - sold, 0);
+    }
   }
 }
 
@@ -99,6 +132,7 @@ void fare_lister::of_class(std::span<fare_offer const> of_ride,
                            std::optional<minor_units> standard_child_fare,
                            std::vector<fare_offer>& out) const {
   out.clear();
+  out.reserve(of_ride.size());
   for (auto const& each : of_ride) {
     if (!is_in_scope(each.fare->conditions.rides, ride)) {
       continue;
@@ -131,19 +165,13 @@ std::string_view code_in_rules(product_book const& products, product const& fare
   return is_standard ? std::string_view{} : std::string_view{fare.name.code};
 }
 
-instant fare_lister::day_end(station_id at, service_day day) const {
-  auto const [known, is_new] = day_ends_.try_emplace({at, day});
-  if (is_new) {
-    known->second = end_of_day(catalog_.schedule(), at, day);
-  }
-  return known->second;
-}
-
-ticket_terms fare_lister::new_ticket(service const& run, direct_journey const& way) const {
+ticket_terms new_ticket_terms(timetable const& schedule,
+                              service const& run,
+                              direct_journey const& way) {
   auto const from = run.calls[std::to_underlying(way.from)].at;
   auto const travel_day = boarding_day(run, way.departure, way.from);
   return {.departs = way.departs,
-          .travel_day_ends = day_end(from, travel_day),
+          .travel_day_ends = end_of_day(schedule, from, travel_day),
           .travel_day = travel_day,
           .from = from,
           .to = run.calls[std::to_underlying(way.to)].at,
@@ -157,23 +185,25 @@ bool is_on_sale_today(product const& what, service_day today, std::string_view c
 }
 
 void append_fares(std::string& out, std::span<fare_offer const> fares, currency const& money) {
+  if (fares.empty()) {
+    return;
+  }
+  append_all(out, R"(,"products":[)");
   for (auto const& each : fares) {
-    out += &each == fares.data() ? R"(,"products":[{"code":")" : R"(,{"code":")";
-    out += each.fare->name.code;  // needs no escaping
-    out += R"(","price":)";
+    append_all(out, R"({"code":")", each.fare->name.code, R"(","price":)");  // needs no escaping
     append_money(out, each.price, money);
-    out += kFareTermsTexts.at(std::size_t{3} * std::to_underlying(each.terms.refund) +
-                              std::to_underlying(each.terms.change));
+    append_all(out, kFareTermsTexts.at(std::size_t{3} * std::to_underlying(each.refund) +
+                                       std::to_underlying(each.change)));
     if (each.left) {
-      out += R"(,"available":)";
-      append_number(out, *each.left);
+      append_all(out, R"(,"available":)", *each.left);
     }
     if (each.child_price) {
       out += R"(,"child_price":)";
       append_money(out, *each.child_price, money);
     }
-    out += &each == &fares.back() ? "}]" : "}";
+    append_all(out, "},");
   }
+  out.back() = ']';
 }
 
 }  // namespace chepiao::api

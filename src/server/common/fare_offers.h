@@ -1,12 +1,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "catalog/fare/after_sale_periods.h"
@@ -21,7 +19,8 @@ namespace chepiao::api {
 
 struct fare_offer {
   product const* fare = nullptr;
-  after_sale_summary terms{};
+  after_sale_cost refund{};
+  after_sale_cost change{};
   std::optional<int> left{};  // of its contingent
   minor_units price{};
   std::optional<minor_units> child_price{};  // only on request
@@ -51,8 +50,8 @@ class fare_lister {
                 std::optional<minor_units> standard_child_fare,
                 std::vector<fare_offer>& out) const;
 
-  // A new ticket for the ride, as after-sale rules see it.
-  ticket_terms new_ticket(service const&, direct_journey const&) const;
+  // The last moment at which all terms listed so far are sure to hold.
+  instant terms_until() const { return terms_until_; }
   // What an order that names no fare pays.
   minor_units default_price(minor_units standard_fare) const;
   std::size_t size() const { return fares_.size(); }
@@ -60,17 +59,30 @@ class fare_lister {
   catalog_snapshot const& catalog() const { return catalog_; }
 
  private:
-  instant day_end(station_id, service_day) const;
+  // The fares and terms of one ride, which most rides of a search share.
+  struct known_ride {
+    service const* run = nullptr;
+    ticket_terms ticket{};
+    milliseconds later_max = milliseconds::max();  // as in after_sale_summary
+    std::vector<fare_offer> fares{};
+  };
+
+  known_ride const& similar_ride(service const&, direct_journey const&) const;
+  known_ride const& add_ride(service const&, direct_journey const&) const;
 
   catalog_snapshot const& catalog_;
   instant now_;
   service_day today_;
   std::string_view channel_;
   std::vector<product const*> fares_;
-  // Asking the time zone for every journey would cost more than the rest of its fares.
-  mutable std::map<std::pair<station_id, service_day>, instant> day_ends_;
+  bool has_rules_by_kind_ = false;
+  bool has_rules_by_number_ = false;
+  mutable std::vector<known_ride> known_rides_;
+  mutable instant terms_until_ = instant::max();
 };
 
+// A new ticket for the ride, as after-sale rules see it.
+ticket_terms new_ticket_terms(timetable const&, service const&, direct_journey const&);
 // The rules of a ticket that is sold on this day. `product` is a fare's or a pass's code.
 after_sale_rules const& rules_of_sale(catalog_snapshot const&,
                                       service const&,

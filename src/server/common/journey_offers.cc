@@ -39,33 +39,33 @@ struct journey_pricer {
   availability const& seats;
   std::uint16_t passengers = 1;
   bool with_child_prices = false;
+  std::vector<fare_offer> on_sale{};  // kept only for its memory
 
-  journey_offer operator()(planned_journey way) const {
+  journey_offer operator()(planned_journey way) {
     auto made = journey_offer{
         .way = std::move(way), .legs = {}, .price = minor_units{0}, .child_price = minor_units{0}};
-    auto cheapest_classes = std::vector<place_class_id>{};
+    made.legs.reserve(made.way.legs.size());
     for (auto const& ride : made.way.legs) {
-      auto& leg = made.legs.emplace_back(priced_leg(ride));
-      auto const* const fare = choose_cheapest(leg);
+      auto const* const fare = choose_cheapest(made.legs.emplace_back(priced_leg(ride)));
       made.price = fare != nullptr ? sum(made.price, fare->price) : std::nullopt;
       made.child_price = fare != nullptr ? sum(made.child_price, fare->child_price) : std::nullopt;
-      if (leg.cheapest) {
-        cheapest_classes.push_back(leg.classes[*leg.cheapest].place_class);
-      }
     }
-    made.classes = made.legs.front().classes;
+    if (made.legs.size() == 1) {
+      return made;
+    }
+    made.through_classes = made.legs.front().classes;
     for (auto const& leg : std::span{made.legs}.subspan(1)) {
-      keep_common(made.classes, leg.classes, &class_offer::place_class, add_leg_to_class);
+      keep_common(made.through_classes, leg.classes, &class_offer::place_class, add_leg_to_class);
     }
-    if (made.legs.size() > 1 && prices().areas.has_transfer_fares()) {
-      apply_transfer_fares(made, cheapest_classes);
+    if (prices().areas.has_transfer_fares()) {
+      apply_transfer_fares(made);
     }
     return made;
   }
 
   tariff const& prices() const { return fares.catalog().prices(); }
 
-  leg_offer priced_leg(direct_journey const& ride) const {
+  leg_offer priced_leg(direct_journey const& ride) {
     auto out = leg_offer{};
     out.run = places.schedule.find(ride.departure.service);
     auto const& run = *out.run;
@@ -73,7 +73,7 @@ struct journey_pricer {
     out.coaches = &coaches_run(places.schedule, run, counts);
     out.status = status_of(counts, run, ride.from, ride.to);
     auto const left = places.of(run, ride.departure, counts);
-    auto on_sale = std::vector<fare_offer>{};
+    out.classes.reserve(out.coaches->classes.size());
     fares.of_ride(run, ride, counts, on_sale);
     auto const default_price = [this](minor_units fare) { return fares.default_price(fare); };
     for (auto const& each : out.coaches->classes) {
@@ -124,14 +124,20 @@ struct journey_pricer {
     return total - transfer_discount(prices(), places.schedule, questions, total);
   }
 
-  void apply_transfer_fares(journey_offer& j, std::span<place_class_id const> cheapest) const {
+  void apply_transfer_fares(journey_offer& j) const {
+    auto cheapest = std::vector<place_class_id>{};
+    for (auto const& leg : j.legs) {
+      if (leg.cheapest) {
+        cheapest.push_back(leg.classes[*leg.cheapest].place_class);
+      }
+    }
     auto const reduce = [&](std::optional<minor_units>& price,
                             std::span<place_class_id const> classes, passenger_type who) {
       price = price.transform([&](auto total) { return after_transfers(j, classes, who, total); });
     };
     reduce(j.price, cheapest, passenger_type::adult);
     reduce(j.child_price, cheapest, passenger_type::child);
-    for (auto& each : j.classes) {
+    for (auto& each : j.through_classes) {
       auto const classes = std::vector(j.legs.size(), each.place_class);
       reduce(each.price, classes, passenger_type::adult);
       reduce(each.child_price, classes, passenger_type::child);
@@ -151,7 +157,7 @@ std::vector<journey_offer> offers_of(live_places const& places,
                                      std::vector<planned_journey> ways,
                                      std::uint16_t passengers,
                                      bool with_child_prices) {
-  auto const price = journey_pricer{places, fares, seats, passengers, with_child_prices};
+  auto price = journey_pricer{places, fares, seats, passengers, with_child_prices};
   auto out = std::vector<journey_offer>{};
   out.reserve(ways.size());
   for (auto& way : ways) {

@@ -32,8 +32,8 @@ struct journey_offer {
   // left.
   std::optional<minor_units> price;
   std::optional<minor_units> child_price{};  // in the same classes; only on request
-  // What can be taken on all legs: the fewest seats, and the prices together.
-  std::vector<class_offer> classes{};
+  // With several legs, what can be taken on all of them: the fewest seats, and the prices together.
+  std::vector<class_offer> through_classes{};
 };
 
 std::vector<journey_offer> offers_of(live_places const&,

@@ -38,7 +38,6 @@ struct repeated {
   fare_lister fares;
   service_day day{};
   std::string day_text = to_compact_text(day);
-  instant terms_until = instant::max();  // inclusive
   // Kept only for their memory.
   std::vector<fare_offer> fares_of_ride{};
   std::vector<fare_offer> fares_of_class{};
@@ -57,9 +56,6 @@ void append_classes(std::string& out, journeys_text const& with, offer const& o,
   auto first = true;
   auto const places = shared.places.of(o.run, o.way.departure, o.counts);
   shared.fares.of_ride(o.run, o.way, o.counts, shared.fares_of_ride);
-  for (auto const& each : shared.fares_of_ride) {
-    shared.terms_until = std::min(shared.terms_until, each.terms.until);
-  }
   for (auto const& each : o.coaches.classes) {
     out += first ? "{" : ",{";
     first = false;
@@ -130,8 +126,8 @@ search_answer append_journeys(std::string& out,
                          .size = static_cast<std::uint32_t>(out.size() - begin)});
       });
   answer.journeys = std::move(spans);
-  if (shared.terms_until < answer.until) {
-    answer.until = shared.terms_until + milliseconds{1};
+  if (shared.fares.terms_until() < answer.until) {
+    answer.until = shared.fares.terms_until() + milliseconds{1};
   }
   return answer;
 }

@@ -16,6 +16,9 @@ struct writer {
   planned_text const& with;
   std::string& out;
   local_offsets& offsets;
+  // Of the last list of classes in `out`.
+  std::size_t classes_begin = 0;
+  std::size_t classes_size = 0;
 
   void comma() {
     if (out.back() != '[') {
@@ -24,12 +27,14 @@ struct writer {
   }
 
   void classes(std::vector<class_offer> const& all) {
+    classes_begin = out.size();
     out += '[';
     for (auto const& each : all) {
       comma();
       append_offer(out, with.names, with.schedule.money, each);
     }
     out += ']';
+    classes_size = out.size() - classes_begin;
   }
 
   void legs(journey_offer const& j) {
@@ -103,7 +108,11 @@ struct writer {
     changes(j);
     cheapest(j);
     out += ",\"classes\":";
-    classes(j.classes);
+    if (j.legs.size() == 1) {
+      out.append(out, classes_begin, classes_size);
+    } else {
+      classes(j.through_classes);
+    }
     out += ",\"fares_assumed\":";
     out += json_bool(with.fares_assumed);
     out += ",\"formation_assumed\":";

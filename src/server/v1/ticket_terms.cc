@@ -131,12 +131,13 @@ result<contract::TicketTerms> get_terms(public_context const& c,
   auto forfeits = TRY(read_terms_prices(query.non_refundable.value_or(""), "non_refundable"));
   if (forfeits.size() > prices.size()) return refuse(refusal_code::invalid_field, "non_refundable");
   forfeits.resize(prices.size());
-  auto const ticket = fare_lister{c.catalog, now}.new_ticket(
-      run, {.departure = departure.id,
-            .from = stops.from,
-            .to = stops.to,
-            .departs = schedule.departs_at(run, departure.id.day, stops.from),
-            .arrives = {}});
+  auto const ticket =
+      new_ticket_terms(schedule, run,
+                       {.departure = departure.id,
+                        .from = stops.from,
+                        .to = stops.to,
+                        .departs = schedule.departs_at(run, departure.id.day, stops.from),
+                        .arrives = {}});
   auto const product = TRY(product_of_terms(c.catalog.products, query));
   auto const& rules = rules_of_sale(c.catalog, run, ticket, schedule.today(*sold_at), product);
   return terms_renderer{schedule, rules, ticket, std::move(prices), std::move(forfeits)}.json(now);

@@ -60,6 +60,23 @@ TEST(after_sale_timeline, agrees_with_the_fees_at_every_moment) {
   }
 }
 
+TEST(after_sale_timeline, a_summary_holds_for_as_much_later_a_departure_as_it_says) {
+  for (auto rules : rulebook::built_in().sets) {
+    for (auto const days_are : {day_count::hours, day_count::calendar}) {
+      rules.refund.days_are = days_are;
+      for (auto now = kSoldAt + 15min; now < kMidnight + 48h; now += 15min) {
+        auto const known = summary_of(rules, kTicket, now);
+        auto later = kTicket;
+        later.departs += std::min<milliseconds>(known.later_max, 15h);
+        auto const fresh = summary_of(rules, later, now);
+        ASSERT_EQ(fresh.refund, known.refund);
+        ASSERT_EQ(fresh.change, known.change);
+        ASSERT_GE(fresh.until, known.until);
+      }
+    }
+  }
+}
+
 TEST(after_sale_timeline, leaves_out_what_has_passed) {
   auto const book = rulebook::built_in();
   auto const& rules = *book.find(rule_set_id{2});

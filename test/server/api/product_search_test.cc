@@ -122,6 +122,37 @@ TEST_F(product_search, cached_answers_follow_the_last_day_of_sale_and_the_terms)
   EXPECT_EQ(fares().at(0).at_pointer("/terms/refund"), "fee");
 }
 
+TEST(terms_in_a_search, follow_the_time_kind_and_number_of_each_train) {
+  auto network = small_world{};
+  auto hour = 8;
+  for (auto const* const number : {"G1", "G2", "K3", "G4", "G5"}) {
+    network.add({.number = number,
+                 .stops = {"Aton", "Cton"},
+                 .classes = {{.code = "second", .seats = 9}},
+                 .departs_s = 3600 * hour++});
+  }
+  // G1 leaves in 25 hours and 34 minutes.
+  for (auto const* const selector : {R"(kinds = ["K"])", R"(numbers = ["K3"])"}) {
+    auto with_rules = network;
+    with_rules.after_sale = rulebook::parse(std::string{R"(set = [
+  { id = 1, name = "none", valid_from = 2020-01-01, )"} +
+                                                selector + R"( },
+  { id = 2, name = "rest", valid_from = 2020-01-01, refund = { tiers = [
+    { at_least = "26h", percent = 0 }, { at_least = "0h", percent = 20 }] } },
+])",
+                                            "rules.toml");
+    with_rules.finish();
+    auto world = shop{shop::generous(), std::move(with_rules)};
+    auto const found = world.connect().get(kSearch);
+    auto refunds = std::string{};
+    for (auto i = 0; i < 5; ++i) {
+      refunds +=
+          text_at(found, fmt::format("/journeys/{}/classes/0/products/0/terms/refund", i)) + ' ';
+    }
+    EXPECT_EQ(refunds, "fee free none free free ") << selector;
+  }
+}
+
 TEST_F(product_search, terms_are_those_of_the_product) {
   auto const terms = [&](std::string const& query) {
     return client.get("/api/v1/departures/" + departure() + "/terms?" + query);
