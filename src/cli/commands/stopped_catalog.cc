@@ -59,7 +59,7 @@ class recovered_sales {
   result<catalog_impact> preview(shared_catalog selling, catalog_snapshot const& next) {
     auto& state = *recovered_.state;
     state.use_catalog(std::move(selling));
-    for (auto due = state.next_due(); due && due->at <= now_; due = state.next_due()) {
+    for (auto due = state.next_due(now_); due && due->at <= now_; due = state.next_due(now_)) {
       fold(std::move(due->body));
     }
     auto const& left = journal_.undescribed;

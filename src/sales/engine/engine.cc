@@ -198,7 +198,7 @@ result<seat_map_view> engine::seat_map(departure_id departure,
                        .waiting = static_cast<std::uint32_t>(waiting)};
 }
 
-std::optional<engine::due_timer> engine::next_due() const {
+std::optional<engine::due_timer> engine::next_due(instant now) const {
   auto next = std::optional<due_timer>{};
   auto const consider = [&](std::optional<instant> at, auto body) {
     if (at && (!next || *at < next->at)) {
@@ -213,6 +213,9 @@ std::optional<engine::due_timer> engine::next_due() const {
     return due_timer{.at = instant{}, .body = serve_waitlist{}};
   }
   consider(state_->day_ends, close_day{});  // before anything else of the next one
+  if (next && next->at <= now) {
+    return next;
+  }
   consider(state_->releases.next(), serve_waitlist{});
   if (state_->book.waitlist().to_widen(rules.schedule.services.size())) {
     consider(instant{}, widen_waitlist{});

@@ -110,12 +110,13 @@ class engine {
                                  instant now,
                                  std::optional<station_pair> = {}) const;
 
-  // When the next timer command (see kIsTimer) is due, and that command.
+  // When the next timer command (see kIsTimer) is due, and that command. A day that has ended by
+  // `now` is closed before older timers run, so that their money counts on the day that it moves.
   struct due_timer {
     instant at{};
     command_body body;
   };
-  std::optional<due_timer> next_due() const;
+  std::optional<due_timer> next_due(instant now = {}) const;
   // Seats came back that somebody may wait for, or quotas let them have more by now: serve_waitlist
   // is due, and decide() CHECKs that nothing but timers is asked before it was decided for all of
   // them.

@@ -49,7 +49,7 @@ std::optional<instant> writer::next_due() const {
 
 void writer::run_due_timers() {
   while (!full()) {
-    auto due = engine_.next_due();
+    auto due = engine_.next_due(now_);
     if (!due || due->at > now_) {
       return;
     }

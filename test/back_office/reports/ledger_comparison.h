@@ -23,13 +23,10 @@ class ledger_comparison {
                     std::span<record const> history,
                     reports::day_range days)
       : sums_{sums}, days_{days} {
-    auto last_expiry = days.from;
     for (auto const& entry : history) {
       for (auto const& each : entry.events) {
-        if (std::holds_alternative<order_expired>(each)) {
-          last_expiry = sums.catalog.current()->schedule().today(entry.at);
-        } else if (auto const* const books = std::get_if<day_closed>(&each)) {
-          compare_day(*books, last_expiry > books->day);
+        if (auto const* const books = std::get_if<day_closed>(&each)) {
+          compare_day(*books);
           last_ = *books;
         }
       }
@@ -59,9 +56,7 @@ class ledger_comparison {
     compare(field, column_sum(table, field), expected);
   }
 
-  // After a stop over midnight, the ledger has what expired holds return to vouchers a day earlier
-  // than the reports do: see docs/console/reports.md.
-  void compare_day(day_closed const& books, bool has_late_expiry) {
+  void compare_day(day_closed const& books) {
     subject_ = to_text(books.day);
     auto const moved = [&](ledger_account account) {
       return balance_of(books, account) - balance_of(last_, account);
@@ -71,9 +66,7 @@ class ledger_comparison {
     compare(totals, "fees", moved(ledger_account::fees));
     compare(totals, "reversals", -moved(ledger_account::reversals));
     auto const vouchers = sums_.build(kind::vouchers, {books.day, books.day}).totals;
-    if (!has_late_expiry) {
-      compare(vouchers, "outstanding", balance_of(books, ledger_account::vouchers));
-    }
+    compare(vouchers, "outstanding", balance_of(books, ledger_account::vouchers));
     compare("voided less goodwill",
             column_sum(vouchers, "voided") - column_sum(vouchers, "goodwill"),
             moved(ledger_account::goodwill));
