@@ -66,6 +66,7 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           card_closed,
                                           voucher_redeemed,
                                           voucher_adjusted,
+                                          discount_returned,
                                           promo_code_defined>;
 
 }  // namespace chepiao::sim

@@ -351,6 +351,11 @@ schemas:
         description: For each passenger, consecutive legs of one journey. They may be `lost` ones.
       legs: {type: array, items: {$ref: BookingChangeLeg}, minItems: 1, maxItems: 8, description: In order of travel.}
       quote: *token
+      without_extras:
+        type: array
+        items: {type: string, x-max-bytes: 64}
+        maxItems: 20
+        description: "Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less."
     additionalProperties: false
 
   BookingChangeLeg:

@@ -243,6 +243,7 @@ schemas:
         type: boolean
         description: Also accept trains that are added to the timetable later; they rank after the listed choices.
       wishes: {type: array, items: {$ref: WaitingWish}, minItems: 1}
+      product: {$ref: ProductName, description: The fare. Absent for the standard fare.}
 
   Problem:
     type: object

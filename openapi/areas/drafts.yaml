@@ -475,6 +475,16 @@ operations:
             parent: {type: integer}
             risks: {type: array, description: "Of an import, or a draft with a feed.", items: {$ref: ImportRisk}}
             unsellable: {$ref: Unsellable}
+            warnings:
+              type: array
+              description: About extras, passes and vouchers that are already sold. They do not prevent the activation.
+              items:
+                type: object
+                required: [code, detail, detail_zh]
+                properties:
+                  code: {type: string, examples: [extra_over_capacity]}
+                  detail: {type: string}
+                  detail_zh: {type: string}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, Unprocessable, Unavailable]
 
   activateDraft:

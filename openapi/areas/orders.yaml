@@ -364,6 +364,11 @@ schemas:
         description: "What the quote for the same body answered: it is done at that cost, or refused."
         maxLength: 256
       product: {type: string, x-max-bytes: 64, description: "The new fare. Left out: each ticket's own if it is to be had, or else the default one."}
+      without_extras:
+        type: array
+        items: {type: string, x-max-bytes: 64}
+        maxItems: 20
+        description: "Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less."
     additionalProperties: false
 
   QuoteLine:
@@ -392,6 +397,7 @@ schemas:
       promo_code: {type: string, description: The promo code whose discount a change keeps.}
       discount: {$ref: Money, description: That discount. The new prices are after it.}
       lost_discount: {$ref: Money, description: "The part of `fee`, if any, that pays back a return, group or transfer discount on the tickets that stay."}
+      returned_discount: {$ref: Money, description: "The part of `to_return`, if any, that an earlier refund or change had charged as `lost_discount` for these tickets."}
       used: {$ref: Money, description: "Of a pass: the part of its price that was used, and is not given back."}
     examples:
       - order_id: 0194f7a1c5d2700083b65a1f0c9e4d27

@@ -236,6 +236,9 @@ schemas:
       default: {type: boolean, description: "Of a fare: an order that names none gets this one."}
       limited: {type: boolean, description: "Of a fare or an extra: it has a capacity."}
       category: {$ref: ExtraCategory}
+      per_ticket_max: {type: integer, description: Of an extra.}
+      travel_from: {type: string, format: date, description: "The first day of travel, if it is limited. Of a pass: the earliest first day."}
+      travel_until: {type: string, format: date, description: Likewise the last.}
       rides: {type: [integer, "null"], description: "Of a pass, like the next two. Null: any number."}
       valid_days: {type: integer}
       refund_fee_percent: {type: integer, description: Of what is left of its price.}

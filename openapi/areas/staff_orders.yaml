@@ -344,6 +344,7 @@ schemas:
             card_ordered,
             card_refunded,
             voucher_redeemed,
+            discount_returned,
             extras_requested,
             extras_changed,
             extras_completed

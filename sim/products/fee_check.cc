@@ -24,21 +24,20 @@ std::vector<sold_extra> without_seat_fee(held_ticket const& t) {
 int earned_percent(price_list const& list,
                    sold_ticket const& t,
                    std::span<sold_ticket const> live) {
-  if (!t.is_bundled) {
-    return 0;
-  }
-  if (has_discount(t.held, discount_kind::return_trip)) {
-    auto const has_other_way = std::ranges::any_of(live, [&](sold_ticket const& other) {
-      return other.is_bundled && other.held.document == t.held.document &&
-             other.sold_leg != t.sold_leg;
-    });
-    return has_other_way ? list.return_percent : 0;
-  }
-  return list.group_percent(
-      static_cast<int>(std::ranges::count_if(live, [&](sold_ticket const& other) {
-        return other.is_bundled && other.sold_leg == t.sold_leg &&
-               has_discount(other.held, discount_kind::group);
-      })));
+  auto const is_of_return = [](sold_ticket const& one) {
+    return one.is_on_its_way && has_discount(one.held, discount_kind::return_trip);
+  };
+  auto const is_of_group = [&](sold_ticket const& one) {
+    return one.is_on_its_way && one.is_with_group && one.sold_leg == t.sold_leg &&
+           has_discount(one.held, discount_kind::group);
+  };
+  auto const has_other_way = std::ranges::any_of(live, [&](sold_ticket const& other) {
+    return is_of_return(other) && other.held.document == t.held.document &&
+           other.sold_leg != t.sold_leg;
+  });
+  auto const group = is_of_group(t) ? std::ranges::count_if(live, is_of_group) : 0;
+  return std::max(is_of_return(t) && has_other_way ? list.return_percent : 0,
+                  list.group_percent(static_cast<int>(group)));
 }
 
 }  // namespace
@@ -100,12 +99,11 @@ void check_extras_follow(held_ticket const& old, held_ticket const& fresh, bool 
   demand(rest_of(old) == rest_of(fresh), "a change of extras changes more than the extras");
 }
 
-bool stays_in_bundle(held_ticket const& old, held_ticket const& fresh, bool is_group) {
+bool is_same_way(held_ticket const& old, held_ticket const& fresh) {
   auto const way_of = [](held_ticket const& t) {
     return std::tuple{std::to_underlying(t.departure.service) < kServices / 2, t.from, t.to};
   };
-  return way_of(old) == way_of(fresh) &&
-         (!has_discount(old, discount_kind::group) || is_group || old.departure == fresh.departure);
+  return way_of(old) == way_of(fresh);
 }
 
 // A discount that has grown with a change to a dearer ticket counts at its earlier size.

@@ -22,9 +22,7 @@ change_fees fees_of_extras(sold_ticket const& old, held_ticket const& fresh);
 // A change of trains keeps the extras, and a change of extras keeps all else. Throws `wrong`.
 void check_extras_follow(held_ticket const& old, held_ticket const& fresh, bool keeps_places);
 
-// Whether the new ticket still belongs to the old one's return trip or group. `is_group`: enough
-// passengers for a group change together.
-bool stays_in_bundle(held_ticket const& old, held_ticket const& fresh, bool is_group);
+bool is_same_way(held_ticket const& old, held_ticket const& fresh);
 
 // The least by which a booking's live tickets have more discount than they would get by themselves.
 cents unearned_discounts(price_list const& sold_from, std::span<sold_ticket const> live);

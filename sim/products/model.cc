@@ -80,7 +80,9 @@ void model::fold(record const& r) {
     std::visit([this](auto const& e) { this->on(e); }, one);
   }
   for (auto const id : std::exchange(touched_, {})) {
-    check_booking(booking_of(id));
+    check_booking(booking_of(id), std::ranges::any_of(r.events, [](event const& one) {
+                    return std::holds_alternative<tickets_refunded>(one);
+                  }));
   }
 }
 
@@ -264,7 +266,8 @@ void model::inherit(sold_order& fresh, exchange const& change) {
     expected.difference_fee += fees.difference_fee;
     t.forfeit = booking.is_disrupted ? 0 : fees.forfeit;
     t.sold_leg = old.sold_leg;
-    t.is_bundled = old.is_bundled && stays_in_bundle(old.held, t.held, is_group);
+    t.is_on_its_way = old.is_on_its_way && is_same_way(old.held, t.held);
+    t.is_with_group = old.is_with_group && (is_group || old.held.departure == t.held.departure);
     t.lowest_fare = std::min(t.lowest_fare, old.lowest_fare);
     check_extras_follow(old.held, t.held, change.keeps_places);
   }
@@ -299,14 +302,25 @@ void model::on(order_waitlisted const& e) {
   edit_booking(e.order).has_promo = e.promo.has_value();
 }
 
-// The scenario's requests have one wish, so the deposit is its price.
+// The scenario's requests have one wish, so the deposit is its price before the group discount.
 void model::on(order_granted const& e) {
   auto& o = orders_.at(e.order);
-  demand(sum_of(e.tickets) == o.price && e.returned == minor_units{},
-         "{} gets seats at another price than it waited for", e.order);
+  o.price -= count(e.returned);
+  demand(sum_of(e.tickets) == o.price, "{} gets seats at another price than it waited for",
+         e.order);
+  auto const* const fare = in_force().find(e.tickets.at(0).offer->product.code);
+  auto const percent = fare == nullptr || fare->takes_discounts
+                           ? in_force().group_percent(static_cast<int>(e.tickets.size()))
+                           : 0;
+  auto discounts = cents{0};
   for (auto const& t : e.tickets) {
+    discounts += undiscounted_fare(t) - undiscounted_fare(t) * (100 - percent) / 100;
     o.tickets.push_back({.held = t, .lowest_fare = undiscounted_fare(t)});
   }
+  demand(count(e.returned) == discounts, "{} gets a group discount of {} instead of {}", e.order,
+         count(e.returned), discounts);
+  pay_back(e.order, discounts);
+  edit_booking(e.order).serial = serial_;
   issue(e.order);
 }
 
@@ -381,6 +395,13 @@ void model::on(tickets_refunded const& e) {
   booking.reclaimed += count(e.reclaimed);
   booking.is_excused |= e.cause != refund_cause::asked || e.amount == minor_units{};
   touched_.push_back(e.order);
+}
+
+void model::on(discount_returned const& e) {
+  demand((edit_booking(e.order).reclaimed -= count(e.amount)) >= 0,
+         "{} returns a discount that nobody paid back", e.order);
+  pay_back(e.order, count(e.amount), e.voucher);
+  add_refund(count(e.amount), -count(e.amount));
 }
 
 // --- cards
@@ -536,7 +557,7 @@ void model::on(day_closed const& e) const {
          "a day closes without one of its ledger accounts");
 }
 
-void model::check_booking(sold_booking const& booking) const {
+void model::check_booking(sold_booking const& booking, bool is_after_refund) const {
   auto earned = cents{0};
   auto live = std::vector<sold_ticket>{};
   for (auto const id : booking.orders) {
@@ -547,6 +568,13 @@ void model::check_booking(sold_booking const& booking) const {
   }
   demand(booking.paid - booking.returned >= earned, "the booking {} has made a profit of {}",
          booking.orders.front(), earned + booking.returned - booking.paid);
+  auto discounts = cents{0};
+  for (auto const& t : live) {
+    discounts += discounts_of(t.held);
+  }
+  demand(!is_after_refund || booking.reclaimed <= discounts,
+         "what is left of the booking {} is {} dearer than its full fares", booking.orders.front(),
+         booking.reclaimed - discounts);
   if (!booking.is_disrupted && !booking.is_excused && !booking.has_promo) {
     auto const unearned = unearned_discounts(lists_->at(booking.serial), live);
     demand(booking.reclaimed >= unearned,

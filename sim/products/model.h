@@ -20,11 +20,12 @@ namespace chepiao::sim::products {
 // A ticket, and what it has inherited from those that it replaces.
 struct sold_ticket {
   held_ticket held;
-  bool is_live = true;     // held, sold or travelled
-  cents forfeit = 0;       // what an earlier fare would have kept
-  int sold_leg = 0;        // in the booking's first order
-  bool is_bundled = true;  // false once it has left its return trip or group
-  cents lowest_fare = 0;   // of itself and its predecessors, before discounts
+  bool is_live = true;        // held, sold or travelled
+  cents forfeit = 0;          // what an earlier fare would have kept
+  int sold_leg = 0;           // in the booking's first order
+  bool is_on_its_way = true;  // false once it is changed to other stations
+  bool is_with_group = true;
+  cents lowest_fare = 0;  // of itself and its predecessors, before discounts
 };
 
 // Money that paid for an order and can still go back.
@@ -122,6 +123,7 @@ class model {
   void on(payment_captured const&);
   void on(tickets_changed const&);
   void on(tickets_refunded const&);
+  void on(discount_returned const&);
   void on(card_ordered const&);
   void on(card_issued const&);
   void on(card_refunded const&);
@@ -140,7 +142,7 @@ class model {
   void add_refund(cents amount, cents fee);
   std::optional<int> capacity_of(std::string const& key) const;
   cents earned_by(sold_order const&) const;
-  void check_booking(sold_booking const&) const;
+  void check_booking(sold_booking const&, bool is_after_refund) const;
 
   std::vector<price_list> const* lists_;
   std::size_t serial_ = 0;

@@ -38,6 +38,7 @@ struct sight_of {
   std::string_view operator()(tickets_refunded const& e) const {
     return e.reclaimed > minor_units{} ? "refunds that reclaim a discount" : "other refunds";
   }
+  std::string_view operator()(discount_returned const&) const { return "discounts returned"; }
   std::string_view operator()(card_issued const&) const { return "cards issued"; }
   std::string_view operator()(card_refunded const&) const { return "cards refunded"; }
   std::string_view operator()(voucher_redeemed const&) const { return "vouchers redeemed"; }

@@ -129,6 +129,10 @@ class order_indexer final : public reporting_fold {
     }
   }
 
+  void on(discount_returned const& e) {
+    log(e.order, {.kind = timeline_kind::discount_returned, .amount = e.amount});
+  }
+
   void on(voucher_redeemed const& e) {
     if (auto* const row =
             log(e.order, {.kind = timeline_kind::voucher_redeemed, .amount = e.amount})) {

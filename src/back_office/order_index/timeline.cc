@@ -42,8 +42,9 @@ std::string_view name_of(timeline_kind kind) {
                                                            "voucher_redeemed",
                                                            "extras_requested",
                                                            "extras_changed",
-                                                           "extras_completed"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::extras_completed) + 1U);
+                                                           "extras_completed",
+                                                           "discount_returned"});
+  static_assert(kNames.size() == std::to_underlying(timeline_kind::discount_returned) + 1U);
   return kNames.at(std::to_underlying(kind));
 }
 

@@ -46,6 +46,7 @@ enum class timeline_kind : std::uint8_t {
   extras_requested,  // these three are held, changed and change_completed for a change of extras
   extras_changed,
   extras_completed,
+  discount_returned,
 };
 
 // One thing that happened to an order. Members that do not apply have their default.

@@ -215,6 +215,15 @@ class sales_sums final : public reporting_fold {
     pay_back(*order, e.amount, e.voucher);
   }
 
+  void on(discount_returned const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      auto const key = key_of(*order, std::to_underlying(order->tickets.at(0).place_class),
+                              std::to_underlying(e.cause));
+      days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)}, {});
+      pay_back(*order, e.amount, e.voucher);
+    }
+  }
+
   void on(card_ordered const& e) {
     auto& order = orders_.add(e.order);
     order.money = e.money;

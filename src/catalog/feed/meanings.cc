@@ -59,7 +59,7 @@ constexpr auto kImportMeanings = std::to_array<coded_words>({
     {"sale_times bad_sale_times", {"The sale times cannot be read.", "无法读取起售时间。"}},
     {"change_table bad_transfer_times",
      {"The transfer times cannot be read.", "无法读取换乘时间。"}},
-    {"bad_passenger_type", {"A passenger type contradicts itself.", "乘客类型的设置自相矛盾。"}},
+    {"bad_passenger_type", {"A passenger type contradicts itself.", "票种的设置自相矛盾。"}},
     {"bad_products", {"The products cannot be read.", "无法读取产品设置。"}},
     {"bad_invoice_terms", {"The invoice terms cannot be read.", "无法读取开票设置。"}},
     {"bad_settings", {"The selling settings cannot be read.", "无法读取售票设置。"}},

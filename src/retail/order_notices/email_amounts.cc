@@ -52,11 +52,19 @@ amount_rows price_rows(draft const& d, order_view const& order) {
   return out;
 }
 
-void add_change_rows(draft const& d, exchange_view const& change, amount_rows& out) {
+std::string lost_discount_label(draft const& d) {
+  return d.say("其余车票不再享有的优惠", "Discount that your other tickets lose");
+}
+
+void add_change_rows(draft const& d, order_id id, exchange_view const& change, amount_rows& out) {
+  auto const reclaimed = d.update.reclaimed.at(id);
   if (!change.keeps_places) {
-    out.emplace_back(d.say("改签费", "Change fee"), change.fee);
+    out.emplace_back(d.say("改签费", "Change fee"), change.fee - reclaimed);
   } else if (change.fee > minor_units{}) {
     out.emplace_back(d.say("取消附加服务的手续费", "Fee for removed extras"), change.fee);
+  }
+  if (reclaimed > minor_units{}) {
+    out.emplace_back(lost_discount_label(d), reclaimed);
   }
   out.emplace_back(d.say("原车票抵扣", "Credit for old tickets"), minus(change.credit));
 }
@@ -68,7 +76,7 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
   auto paid = order.total;
   auto label = order.card ? d.say("实付", "Total paid") : d.say("实付票款", "Total paid");
   if (order.replaces) {
-    add_change_rows(d, *order.replaces, out);
+    add_change_rows(d, order.order, *order.replaces, out);
     paid += order.replaces->fee - order.replaces->credit;
     label = d.say("补付", "Extra paid");
   } else if (order.waits_for) {
@@ -96,15 +104,17 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
 amount_rows refund_rows(draft const& d) {
   auto amount = minor_units{};
   auto fee = minor_units{};
+  auto restored = minor_units{};
   auto reclaimed = minor_units{};
   for (auto const& news : d.update.news) {
     if (news.is_refund()) {
       amount += news.amount;
       fee += news.fee;
+      restored += news.restored;
       reclaimed += news.reclaimed;
     }
   }
-  auto out = amount_rows{{d.say("所退车票", "Refunded tickets"), amount + fee}};
+  auto out = amount_rows{{d.say("所退车票", "Refunded tickets"), amount + fee - restored}};
   if (auto const& order = d.update.first_order(); order.card) {
     out = price_rows(d, order);
     if (auto const used = order.total - amount - fee; used > minor_units{}) {
@@ -113,8 +123,10 @@ amount_rows refund_rows(draft const& d) {
   }
   out.emplace_back(d.say("退票费", "Refund fee"), minus(fee - reclaimed));
   if (reclaimed > minor_units{}) {
-    out.emplace_back(d.say("其余车票不再享有的优惠", "Discount that your other tickets lose"),
-                     minus(reclaimed));
+    out.emplace_back(lost_discount_label(d), minus(reclaimed));
+  }
+  if (restored > minor_units{}) {
+    out.emplace_back(d.say("退还此前扣回的优惠", "Discount that you had paid back"), restored);
   }
   out.emplace_back(credited_by(d.update) == minor_units{} ? d.say("退款", "Refund")
                                                           : d.say("存入代金券", "Credit"),
@@ -214,9 +226,8 @@ std::string refund_route(draft const& d) {
                  "Refunds go back to the voucher that you paid with.");
   }
   return payment_refund_route(d) +
-         d.say("用代金券支付的部分（{}）只退回该代金券。",
-               " The part that you paid by voucher ({}) can only go back to that voucher.",
-               d.money(by_voucher));
+         d.say("用代金券支付的部分只退回该代金券。",
+               " The part that you paid by voucher can only go back to that voucher.");
 }
 
 void add_amounts(draft& d) {
@@ -232,7 +243,9 @@ void add_amounts(draft& d) {
   if (tables.empty()) {
     tables.push_back(booking_rows(d));
   }
-  if (tables.front().empty()) {
+  // Nothing was paid, as for a ride on a pass.
+  auto const is_zero = [](auto const& row) { return row.second == minor_units{}; };
+  if (tables.size() == 1 && std::ranges::all_of(tables.front(), is_zero)) {
     return;
   }
   d.add(d.say("费用明细", "Payment"), block_style::heading);

@@ -70,6 +70,13 @@ class reader_of_news {
                      .credit = e.voucher,
                      .reclaimed = e.reclaimed});
   }
+  // It follows the refund of its booking.
+  void operator()(discount_returned const& e) {
+    auto& refund = news_.at(news_.size() - 1);
+    refund.amount += e.amount;
+    refund.restored += e.amount;
+    refund.credit = refund.credit == voucher_id{} ? e.voucher : refund.credit;
+  }
   void operator()(card_issued const& e) {
     news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
   }

@@ -27,6 +27,7 @@ struct order_news {
   instant at{};                                // of its record
   voucher_id credit{};                         // gets `amount`, in place of the buyer's payments
   minor_units reclaimed{};                     // as in tickets_refunded
+  minor_units restored{};                      // the part of `amount` from discount_returned
 
   // Whether its order has just got its tickets, or its card.
   bool is_sale() const {

@@ -67,6 +67,15 @@ void book::give_back(
   vouchers.voucher = credit;
 }
 
+void book::apply(discount_returned const& e, instant at) {
+  auto const slot = existing(e.order);
+  CHECK(e.amount <= supplement(slot).reclaimed);
+  give_back(slot, ledger_account::fees, e.amount, e.voucher, at);
+  auto& row = supplements_[slot];
+  row.reclaimed = row.reclaimed - e.amount;
+  row.returned += e.amount;
+}
+
 void book::apply(card_ordered const& e, instant at) {
   CHECK(e.card.price > minor_units{});
   auto const slot = add_order(e.order, e.account, e.money, at, e.expires_at);
@@ -102,7 +111,7 @@ void book::apply(card_refunded const& e, instant at) {
     give_back(slot, ledger_account::revenue, e.amount, e.voucher, at);
     ledger_.transfer(money(o), ledger_account::revenue, ledger_account::fees, e.fee);
   }
-  supplements_[slot].card_returned = e.amount;
+  supplements_[slot].returned = e.amount;
   move_on(o, order_status::refunded);
   --accounts_[o.account].open;
   note_if_over(slot, at);

@@ -255,7 +255,7 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
   if (auto const* const card = cards_.find(slot)) {
     out.card = card_view{.terms = card->terms, .rides_used = card->rides_used};
     out.returned =
-        status == order_status::refunded ? supplement(slot).card_returned : minor_units{};
+        status == order_status::refunded ? supplement(slot).returned : minor_units{};
   }
   if (auto const* const row = waiting_.find(slot); row != nullptr) {
     out.waits_for = waiting_view{.passengers = row->passengers,
@@ -293,6 +293,9 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
         out.changed |= one.changed ? one.tickets : 0;
       }
     }
+  }
+  if (refunded != 0 || (out.replaces && status == order_status::ticketed)) {
+    out.returned += supplement(slot).returned;
   }
   out.tickets.reserve(o.tickets);
   out.routes.reserve(o.tickets);

@@ -251,6 +251,7 @@ class book {
   void apply(card_issued const&, instant at);
   void apply(card_refunded const&, instant at);
   void apply(card_closed const&, instant at);
+  void apply(discount_returned const&, instant at);
   void apply(voucher_redeemed const&, instant at);
   void apply(voucher_adjusted const&, instant at);
   // After each record: did money move?

@@ -1,28 +1,29 @@
 #include "sales/booking/bundle_discounts.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "catalog/fare/passenger_fare.h"
-#include "sales/booking/booking_orders.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/leg_fares.h"
+#include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/promo_discount.h"
-#include "sales/command/refusals.h"
 #include "sales/journeys/connection.h"
 
 namespace chepiao {
 namespace {
 
-using bundle_key = std::pair<discount_kind, std::uint16_t>;
-
 void take_off(held_ticket& ticket, bundle_discount discount) {
   ticket.price = ticket.price - discount.amount;
   ticket.offer.edit().discounts.push_back(discount);
+}
+
+void use_discount(held_ticket& ticket, bundle_discount& discount, minor_units amount) {
+  ticket.price = ticket.price - amount;
+  discount.unused = discount.unused - amount;
+  discount.amount += amount;
 }
 
 // The first leg of the way back, or 0 if the legs are not a return trip.
@@ -125,7 +126,8 @@ void add_transfer_discount(pricing const& at,
   }
 }
 
-// The return and group discounts of a new order.
+// The return and group discounts of a new order. Both are recorded, so that either can fall back
+// to the other.
 class party_discounts {
  public:
   party_discounts(pricing const& at,
@@ -159,11 +161,19 @@ class party_discounts {
                is_eligible(other);
       };
       if (is_eligible(t) && std::ranges::any_of(tickets_, is_other_way)) {
-        reduce(t, t.price, products_.return_percent,
-               {.kind = discount_kind::return_trip,
-                .bundle = member_of(t),
-                .part = static_cast<std::uint8_t>(t.leg < turn ? 0 : 1),
-                .parts_min = 2});
+        take_off(t, {.kind = discount_kind::return_trip,
+                     .bundle = member_of(t),
+                     .part = static_cast<std::uint8_t>(t.leg < turn ? 0 : 1),
+                     .parts_min = 2,
+                     .unused = percent_off(t, products_.return_percent)});
+      }
+    }
+  }
+
+  void use(discount_kind kind) {
+    for (auto& t : tickets_) {
+      for (auto& each : t.offer.edit().discounts) {
+        use_discount(t, each, each.kind == kind ? each.unused : minor_units{});
       }
     }
   }
@@ -189,28 +199,23 @@ class party_discounts {
 
   // Each step is a bundle of its own, so a shrinking group loses only the steps above its size.
   void add_group_steps(held_ticket& t, std::int32_t percent) const {
-    auto const fare = t.price;
+    auto off = minor_units{};
     auto bundle = std::uint16_t{t.leg};
     for (auto const& step : products_.groups) {
       if (step.percent <= percent) {
-        reduce(t, fare, step.percent,
-               {.kind = discount_kind::group,
-                .bundle = bundle,
-                .part = member_of(t),
-                .parts_min = static_cast<std::uint8_t>(step.passengers_min)});
+        auto const below = std::exchange(off, std::max(off, percent_off(t, step.percent)));
+        take_off(t, {.kind = discount_kind::group,
+                     .bundle = bundle,
+                     .part = member_of(t),
+                     .parts_min = static_cast<std::uint8_t>(step.passengers_min),
+                     .unused = off - below});
       }
       bundle += book::kTicketsPerOrderMax;
     }
   }
 
-  // Down to `percent` off `fare`.
-  void reduce(held_ticket& t,
-              minor_units fare,
-              std::int32_t percent,
-              bundle_discount discount) const {
-    discount.amount =
-        t.price - std::min(t.price, share_of_fare(at_.rules.prices, fare, 100 - percent));
-    take_off(t, discount);
+  minor_units percent_off(held_ticket const& t, std::int32_t percent) const {
+    return t.price - std::min(t.price, share_of_fare(at_.rules.prices, t.price, 100 - percent));
   }
 
   pricing const& at_;
@@ -219,24 +224,16 @@ class party_discounts {
   std::span<held_ticket> tickets_;
 };
 
-// The tickets of one bundle.
-struct bundle_state {
-  std::set<std::uint8_t> parts;
-  std::uint8_t parts_min = 0;
-  minor_units amount{};
-
-  void add(bundle_discount const& discount) {
-    parts.insert(discount.part);
-    parts_min = discount.parts_min;
-    amount += discount.amount;
+// Whoever leaves a group still has a return.
+void fall_back_to_return(held_ticket& ticket) {
+  auto for_group = minor_units{};
+  for (auto const& each : ticket.offer->discounts) {
+    for_group += each.kind == discount_kind::group ? each.amount : minor_units{};
   }
-  bool is_whole() const { return parts.size() >= parts_min && !parts.empty(); }
-};
-using bundle_states = std::map<bundle_key, bundle_state>;
-
-void add_bundles(bundle_states& to, ticket_offer const& offer) {
-  for (auto const& discount : offer.discounts) {
-    to[{discount.kind, discount.bundle}].add(discount);
+  for (auto& each : ticket.offer.edit().discounts) {
+    if (each.kind == discount_kind::return_trip) {
+      use_discount(ticket, each, std::clamp(each.unused - for_group, minor_units{}, ticket.price));
+    }
   }
 }
 
@@ -246,15 +243,19 @@ void inherit(bundle_key key,
              minor_units old_fares,
              std::span<held_ticket> tickets) {
   for (auto& t : tickets) {
-    auto amount = old_fares == minor_units{}
-                      ? minor_units{}
-                      : rounded_share(t.price, count(old.amount), count(old_fares), {});
+    auto const share_of = [&](minor_units sum) {
+      return old_fares == minor_units{} ? minor_units{}
+                                        : rounded_share(t.price, count(sum), count(old_fares), {});
+    };
+    auto amount = share_of(old.amount);
+    auto unused = share_of(old.unused);
     for (auto const part : old.parts) {
       take_off(t, {.kind = key.first,
                    .amount = std::min(std::exchange(amount, {}), t.price),
                    .bundle = key.second,
                    .part = part,
-                   .parts_min = old.parts_min});
+                   .parts_min = old.parts_min,
+                   .unused = std::exchange(unused, {})});
     }
   }
 }
@@ -283,10 +284,15 @@ void add_bundle_discounts(pricing const& at,
   }
   auto discounts = party_discounts{at, party, tickets};
   auto const for_group = products.groups.empty() ? 0 : discounts.best_group_percent();
-  if (turn > 0 && products.return_percent > for_group) {
+  auto const for_return = turn > 0 ? products.return_percent : 0;
+  if (for_return > 0) {
     discounts.add_return(turn);
-  } else if (for_group > 0) {
+  }
+  if (for_group > 0) {
     discounts.add_group();
+  }
+  if (for_return > 0 || for_group > 0) {
+    discounts.use(for_return > for_group ? discount_kind::return_trip : discount_kind::group);
   }
 }
 
@@ -320,57 +326,32 @@ void carry_bundle_discounts(pricing const& at,
     auto const* const fare = at.rules.products->find(t.offer->product.code, product_kind::fare);
     return fare == nullptr || fare->takes_discounts;
   });
+  auto const slot = at.state.slot_of(old.front().order);
+  auto booking = bundles_of_booking(at.state, slot);
+  auto const has_paid_back = reclaimed_discounts(at.state, slot) > minor_units{};
+  auto has_left_group = false;
   for (auto [key, bundle] : bundles) {
     auto const is_transfer = key.first == discount_kind::transfer;
     auto const base = std::exchange(old_fares, old_fares - bundle.amount);
-    bundle.amount = is_transfer || takes_discounts ? bundle.amount : minor_units{};
+    if (replaced.lost.empty() && !booking[key].is_whole()) {
+      bundle.unused = {};
+      if (has_paid_back) {
+        inherit(key, bundle, total_price(tickets), tickets);
+        continue;
+      }
+    }
+    if (!is_transfer && !takes_discounts) {
+      bundle.amount = bundle.unused = {};
+    }
     auto const leaves_group = key.first == discount_kind::group && together < bundle.parts_min;
+    has_left_group = has_left_group || leaves_group;
     if (inherits && !leaves_group && (!is_transfer || (keeps_journey && !bundle.is_whole()))) {
       inherit(key, bundle, base, tickets);
     }
   }
-}
-
-result<minor_units> discounts_to_reclaim(book const& b,
-                                         std::uint32_t slot,
-                                         bundle_removal const& removal) {
-  auto const has_discount = [&](ticket_id id) {
-    return !has_ticket(removal.excused, id) && !b.offer(b.ticket(id))->discounts.empty();
-  };
-  if (!b.has_offers() || std::ranges::none_of(ticket_ids_in(removal.removed), has_discount)) {
-    return minor_units{};
+  if (has_left_group) {
+    std::ranges::for_each(tickets, fall_back_to_return);
   }
-  auto before = bundle_states{};
-  auto after = bundle_states{};
-  auto reclaimed = minor_units{};
-  for (auto const each : booking_slots(b, slot)) {
-    auto const& o = b.order(each);
-    // Its fee was worked out with these tickets still there.
-    if (o.status == order_status::reserved && !b.supplement(each).keeps_places) {
-      return refuse(refusal_code::change_pending);
-    }
-    reclaimed += b.supplement(each).reclaimed;
-    for (auto i = std::uint8_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
-      if ((b.refunded(each) & ticket_bit(i)) != 0 || has_ticket(removal.excused, {o.id, i})) {
-        continue;
-      }
-      add_bundles(before, *b.offer(b.ticket(o, i)));
-      if (!has_ticket(removal.removed, {o.id, i})) {
-        add_bundles(after, *b.offer(b.ticket(o, i)));
-      }
-    }
-  }
-  for (auto const& t : removal.added) {
-    add_bundles(after, *t.offer);
-  }
-  // A bundle that was broken earlier, and never charged for, was broken by a disruption.
-  auto lost = minor_units{};
-  for (auto const& [key, bundle] : after) {
-    if (!bundle.is_whole() && (before[key].is_whole() || reclaimed > minor_units{})) {
-      lost += bundle.amount;
-    }
-  }
-  return std::max(lost - reclaimed, minor_units{});
 }
 
 }  // namespace chepiao

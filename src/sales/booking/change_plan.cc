@@ -14,6 +14,7 @@
 #include "sales/booking/kept_promo.h"
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/leg_tickets.h"
+#include "sales/booking/lost_discounts.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/passenger_rules.h"
 #include "sales/booking/promo_discount.h"
@@ -283,7 +284,7 @@ class change_planner {
       spread_discount(excess, own);
       plan_.cost.promo = promo_share(book_, replaced_);  // the old fare has the old discount
     }
-    TRY(products.add_extras(legs_, own));
+    TRY(products.add_extras(legs_, request_.without_extras, own));
     auto fresh = fresh_;
     fresh.price = total_price(own);
     auto cost = TRY(cost_of_replacing(old, fresh, now_));

@@ -103,17 +103,17 @@ result<void> changed_products::add_extra(sold_extra const& old,
 }
 
 result<void> changed_products::add_extras(std::span<leg_request const> legs,
+                                          std::span<std::string const> without,
                                           std::span<held_ticket> tickets) const {
-  auto const is_seat_fee = [](sold_extra const& unit) {
-    return unit.category == extra_category::seat_choice;
-  };
   for (auto& t : tickets) {
     // Its own old leg comes first, so that the units keep their prices.
     for (auto i = std::size_t{0}; i <= old_.legs.size(); ++i) {
       auto const units = std::span{old_offer(i == 0 ? t.leg : i - 1).extras};
       for (auto k = std::size_t{0}; k < units.size(); ++k) {
         auto const nth = units_of(units.first(k), units[k].name.code);
-        if (!is_seat_fee(units[k]) && units_of(t.offer->extras, units[k].name.code) == nth) {
+        auto const comes_along =
+            !units[k].is_seat_fee() && std::ranges::count(without, units[k].name.code) == 0;
+        if (comes_along && units_of(t.offer->extras, units[k].name.code) == nth) {
           TRY(add_extra(units[k], nth, t));
         }
       }
@@ -123,7 +123,7 @@ result<void> changed_products::add_extras(std::span<leg_request const> legs,
       continue;
     }
     auto const& had = old_offer(t.leg).extras;
-    auto const fee = std::ranges::find_if(had, is_seat_fee);
+    auto const fee = std::ranges::find_if(had, &sold_extra::is_seat_fee);
     if (fee != had.end() && t.leg < old_.legs.size()) {
       chepiao::add_extra(t, *fee);
     } else if (!is_owed()) {

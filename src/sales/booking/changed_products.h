@@ -1,7 +1,7 @@
 #pragma once
 
 #include <span>
-#include <string_view>
+#include <string>
 
 #include "sales/booking/replaced_legs.h"
 #include "sales/booking/ticket_pricing.h"
@@ -23,8 +23,11 @@ class changed_products {
                          bool is_route_owed,
                          std::span<held_ticket> tickets) const;
 
-  // Every new leg gets the extras that any old one had. Refusal: product_not_offered.
-  result<void> add_extras(std::span<leg_request const>, std::span<held_ticket> tickets) const;
+  // Every new leg gets the extras that any old one had, except those `without`. Refusal:
+  // product_not_offered.
+  result<void> add_extras(std::span<leg_request const>,
+                          std::span<std::string const> without,
+                          std::span<held_ticket> tickets) const;
 
   // What the old tickets would not give back stays forfeited on tickets of another fare. Returns
   // the fee on the difference, raised if cheaper tickets would give back some of that.

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <bit>
+#include <functional>
 #include <numeric>
 #include <utility>
 #include <vector>
@@ -15,8 +16,10 @@
 #include "sales/booking/find_seats.h"
 #include "sales/booking/find_stops.h"
 #include "sales/booking/kept_promo.h"
+#include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/promo_discount.h"
 #include "sales/booking/protect_journeys.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/waitlist_change.h"
@@ -139,7 +142,36 @@ bool travels_there(book const& b, document_hash who, departure_id there) {
   return found;
 }
 
-// The tickets as they would be on another departure: the same people, class and price. Nothing when
+// The party's old seats if somebody has paid for choosing one and all are free, or else any.
+result<leg_parts> seats_after_move(sale const& s,
+                                   leg_place const& place,
+                                   std::span<held_ticket const> people,
+                                   std::size_t seated) {
+  auto same = leg_request{};
+  auto has_paid = false;
+  for (auto const& t : people) {
+    has_paid = has_paid || std::ranges::any_of(t.offer->extras, &sold_extra::is_seat_fee);
+    if (t.place != ticket_place::lap) {
+      same.seats.push_back({t.coach, t.label});
+    }
+  }
+  if (has_paid) {
+    if (auto found = find_seats(s, place, same, {.people = seated}, {})) {
+      return found;
+    }
+  }
+  return find_seats(s, place, leg_request{}, {.people = seated}, {});
+}
+
+void drop_seat_fee(held_ticket& t) {
+  auto& offer = t.offer.edit();
+  auto const fare = t.price - offer.extras_price();
+  std::erase_if(offer.extras, std::mem_fn(&sold_extra::is_seat_fee));
+  t.price = fare + offer.extras_price();
+  offer.forfeit = std::min(offer.forfeit, t.price);
+}
+
+// The tickets as they would be on another departure: the same people, class and fare. Nothing when
 // one of them finds no seat there, or no room for an extra.
 struct moved {
   std::vector<held_ticket> tickets;
@@ -186,7 +218,7 @@ std::optional<moved> move_to(
   if (seated == 0 || seated > kPartyMax) {
     return std::nullopt;
   }
-  auto const found = find_seats(s, *place, leg_request{}, {.people = seated}, {});
+  auto const found = seats_after_move(s, *place, people, seated);
   if (!found) {
     return std::nullopt;
   }
@@ -209,6 +241,9 @@ std::optional<moved> move_to(
         other.day);
     if (t.place != ticket_place::lap) {
       auto const& seat = place->seats->seats[std::to_underlying(*next)];
+      if (t.label != seat.label || t.coach != made_up.coaches[seat.coach].number) {
+        drop_seat_fee(t);
+      }
       t.place = ticket_place::seat;
       t.seat = *next++;
       t.coach = made_up.coaches[seat.coach].number;
@@ -222,7 +257,7 @@ std::optional<moved> move_to(
   return out;
 }
 
-// The order for the moved tickets, in exchange for the old ones, worth the same.
+// The order for the moved tickets, in exchange for the old ones.
 void add_move(book const& b,
               sale const& s,
               ticket_set const& party,
@@ -241,6 +276,7 @@ void add_move(book const& b,
                                 .notifies = false};
   std::iota(granted.tickets.begin(), granted.tickets.end(), std::uint8_t{0});
   granted.fee_free = granted.tickets;
+  auto const seat_fees = b.worth(party) - total_price(to.tickets);
   std::ranges::move(to.openings, std::back_inserter(events));
   events.emplace_back(order_reserved{.order = id,
                                      .account = b.owner(o),
@@ -251,7 +287,7 @@ void add_move(book const& b,
                                      .promo = promo_share(b, party)});
   events.emplace_back(tickets_changed{.order = id,
                                       .credit = b.worth(party),
-                                      .returned = {},
+                                      .returned = seat_fees,
                                       .cause = refund_cause::disruption,
                                       .old_order = o.id,
                                       .others = others});
@@ -308,8 +344,11 @@ class settlement {
     for (auto const& part : party) {
       add_refund(book_, book_.slot_of(part.order), part.tickets, events_);
     }
+    std::ranges::move(discounts_to_return(book_, slot, {party, party}, refund_cause::disruption),
+                      std::back_inserter(events_));
     protect_rest(slot, party);
-    return party.size() == 1;  // the other orders are still in the caller's list
+    // The booking's other orders are still in the caller's list.
+    return party.size() == 1 && reclaimed_discounts(book_, slot) == minor_units{};
   }
   bool full(std::size_t orders) const { return moved_ || orders >= kRefundedPerRecordMax; }
   std::vector<event> take() { return std::move(events_); }

@@ -109,7 +109,7 @@ class extras_planner {
     fresh.price = old.price - old.offer->extras_price();
     fresh.offer.edit().extras.clear();
     for (auto const& unit : old.offer->extras) {
-      if (unit.category == extra_category::seat_choice) {
+      if (unit.is_seat_fee()) {
         add_extra(fresh, unit);
       }
     }

@@ -3,11 +3,11 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
-#include "sales/booking/bundle_discounts.h"
 #include "sales/booking/card_refund.h"
 #include "sales/booking/check_children.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/journey_rights.h"
+#include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/sandbox_orders.h"
@@ -19,6 +19,7 @@ namespace {
 
 struct refund_plan {
   std::vector<tickets_refunded> refunds;  // one for each order
+  std::vector<discount_returned> discounts;
   quote_view cost;
 };
 
@@ -121,6 +122,12 @@ result<refund_plan> plan(
     out.refunds.back().reclaimed += reclaimed;
     out.cost.reclaimed += reclaimed;
   }
+  out.discounts = discounts_to_return(b, slot, {.removed = tickets, .excused = excused},
+                                      asked.waived ? refund_cause::waived : refund_cause::asked);
+  for (auto const& each : out.discounts) {
+    out.cost.restored += each.amount;
+    out.cost.to_return += each.amount;
+  }
   // Staff decide for themselves: a waiver may be compensation for a journey that was made.
   if (!asked.waived) {
     TRY(check_children_left(b, s.rules, {tickets}));
@@ -154,19 +161,23 @@ result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked
                      .answer = recorded_result{.order = planned.cost.order,
                                                .status = b.status_without(first, after),
                                                .refunded = after}};
-  for (auto& refund : planned.refunds) {
-    if (asked.waived) {
-      refund.cause = refund_cause::waived;
-      refund.staff = asked.waived->staff;
-      refund.reason = asked.waived->reason;
-    }
+  auto const add = [&](auto refund) {
     if (asked.as_credit && refund.amount > minor_units{}) {
       auto const own = b.slot_of(refund.order);
       refund.voucher =
           voucher_of(booking_id(b, own), is_test_order(b, own, order_status::ticketed));
     }
     out.events.emplace_back(std::move(refund));
+  };
+  for (auto& refund : planned.refunds) {
+    if (asked.waived) {
+      refund.cause = refund_cause::waived;
+      refund.staff = asked.waived->staff;
+      refund.reason = asked.waived->reason;
+    }
+    add(std::move(refund));
   }
+  std::ranges::for_each(planned.discounts, add);
   return out;
 }
 

@@ -1,9 +1,11 @@
 #include <utility>
 
 #include "platform/base/check.h"
+#include "sales/booking/bundle_discounts.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/passenger_rules.h"
 #include "sales/booking/waiting_seats.h"
 
 namespace chepiao {
@@ -105,19 +107,25 @@ order_granted grant(book const& b,
                     sale const& s,
                     service const& train,
                     departure_row const& at,
-                    next_in_line const& next) {
+                    next_in_line const& next,
+                    instant now) {
   auto const& row = *b.waitlist().find(next.order);
   auto out = order_granted{.order = b.order(next.order).id,
                            .tickets = {},
                            .returned = row.deposit,
                            .discount = next.wish->discount};
+  auto people = std::vector<passenger_ref>{};
   for (auto i = std::size_t{0}; i < row.passengers.size(); ++i) {
+    people.push_back(passenger_of(row.passengers[i]));
     out.tickets.push_back(ticket_for(row, *next.wish, i));
     out.tickets.back().place = next.place;
   }
   if (next.place == ticket_place::seat) {
     sit_down(s, *formation_run(s.rules.schedule, train, &at), *at.stock, *next.wish, out.tickets);
   }
+  auto const place =
+      leg_place{.id = at.id, .stops = {next.wish->from, next.wish->to}, .train = &train};
+  add_bundle_discounts({b, s.rules, {&place, 1}, sales_channel::web, now}, people, out.tickets);
   for (auto const& ticket : out.tickets) {
     out.returned = out.returned - ticket.price;
   }
@@ -158,7 +166,7 @@ result<outcome> decide(book const& b, sale const& s, serve_waitlist const& asked
   if (auto const* const train = train_of(s, at); train != nullptr) {
     if (auto const next =
             find_next_in_line(b, {.rules = s.rules, .train = *train, .at = *at, .now = now})) {
-      return with_delay_rights(s, *at, grant(b, s, *train, *at, *next));
+      return with_delay_rights(s, *at, grant(b, s, *train, *at, *next, now));
     }
   }
   return outcome{.events = {waitlist_served{*departure}}, .answer = {}};

@@ -12,8 +12,8 @@ struct order_supplement {
   voucher_amounts vouchers{};
   std::uint8_t redemptions = 0;
   bool has_test_voucher = false;  // among those that paid for it
-  minor_units reclaimed{};        // by the change that it is, and by its refunds
-  minor_units card_returned{};    // what the refund of its card gave back
+  minor_units reclaimed{};        // by the change that it is and by its refunds, and not returned
+  minor_units returned{};         // given back for its card, or of reclaimed discounts
   bool keeps_places = false;      // as in exchange
 };
 

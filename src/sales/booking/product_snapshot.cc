@@ -49,7 +49,7 @@ void put_supplement(byte_writer& out, order_supplement const& row) {
   out.put(row.vouchers.voucher);
   out.put(row.redemptions);
   out.put(count(row.reclaimed));
-  out.put(count(row.card_returned));
+  out.put(count(row.returned));
   out.put(static_cast<std::uint8_t>((row.has_test_voucher ? 1 : 0) | (row.keeps_places ? 2 : 0)));
 }
 
@@ -65,7 +65,7 @@ order_supplement get_supplement(byte_reader& in) {
   row.vouchers.voucher = voucher_id{in.get<std::uint64_t>()};
   row.redemptions = in.get<std::uint8_t>();
   row.reclaimed = amount();
-  row.card_returned = amount();
+  row.returned = amount();
   auto const flags = in.get<std::uint8_t>();
   require_intact(flags <= 3, "booking: unknown flags of an order");
   row.has_test_voucher = (flags & 1U) != 0;

@@ -42,7 +42,7 @@ result<void> add_unit(pricing const& at,
   auto const has = std::ranges::count_if(
       ticket.offer->extras, [&](sold_extra const& unit) { return unit.name.code == code; });
   if (auto const* const unit = find_unit(owned, code, has)) {
-    if (unit->category != extra_category::seat_choice) {
+    if (!unit->is_seat_fee()) {
       add_extra(ticket, *unit);
     }
     return {};

@@ -291,6 +291,7 @@ struct change_tickets {
   // the order of their first tickets here. Refusals then name a leg as "legs[0]".
   std::vector<ticket_id> booking_tickets{};
   std::vector<leg_request> onward{};  // the new legs after `leg`
+  std::vector<std::string> without_extras{};  // codes of extras that do not come along
 };
 
 // Give tickets other extras. It is a change that keeps the seats, the fares and their terms, and

@@ -137,6 +137,7 @@ struct quote_view {
   instant asked_at{};
   std::optional<promo_use> promo{};  // of a new order, or what a change keeps
   minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets lose
+  minor_units restored{};   // the part of `to_return` that was reclaimed for these tickets earlier
   minor_units used{};       // of a pass that is refunded: the part of its price that was used
 };
 

@@ -637,6 +637,16 @@ struct voucher_adjusted {
   friend bool operator==(voucher_adjusted const&, voucher_adjusted const&) = default;
 };
 
+// Gives back what the order's fees have reclaimed of discounts, because the tickets that had lost
+// them are refunded in this record. They may be of another order of the booking.
+struct discount_returned {
+  order_id order;
+  minor_units amount{};
+  refund_cause cause{};  // these two as in tickets_refunded
+  voucher_id voucher{};
+  friend bool operator==(discount_returned const&, discount_returned const&) = default;
+};
+
 using event = std::variant<departure_opened,
                            order_reserved,
                            order_cancelled,
@@ -683,6 +693,7 @@ using event = std::variant<departure_opened,
                            card_refunded,
                            card_closed,
                            voucher_redeemed,
-                           voucher_adjusted>;
+                           voucher_adjusted,
+                           discount_returned>;
 
 }  // namespace chepiao

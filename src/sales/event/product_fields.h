@@ -29,7 +29,8 @@ void list_fields(auto const& codec, is<bundle_discount> auto& v) {
   using w = wire::BundleDiscount;
   codec(enum_or_first<w::kKindFieldNumber, discount_kind::group>(v.kind),
         varint<w::kAmountFieldNumber>(v.amount), varint<w::kBundleFieldNumber>(v.bundle),
-        varint<w::kPartFieldNumber>(v.part), varint<w::kPartsMinFieldNumber>(v.parts_min));
+        varint<w::kPartFieldNumber>(v.part), varint<w::kPartsMinFieldNumber>(v.parts_min),
+        varint<w::kUnusedFieldNumber>(v.unused));
 }
 
 void list_fields(auto const& codec, is<pass_use> auto& v) {
@@ -120,6 +121,13 @@ void list_fields(auto const& codec, is<voucher_adjusted> auto& v) {
   using w = wire::VoucherAdjusted;
   codec(fixed64<w::kVoucherFieldNumber>(v.voucher), text<w::kCurrencyFieldNumber>(v.money),
         varint<w::kAmountFieldNumber>(v.amount), fixed64<w::kStaffFieldNumber>(v.staff));
+}
+
+void list_fields(auto const& codec, is<discount_returned> auto& v) {
+  using w = wire::DiscountReturned;
+  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kAmountFieldNumber>(v.amount),
+        enum_or_first<w::kCauseFieldNumber, refund_cause::disruption>(v.cause),
+        fixed64<w::kVoucherFieldNumber>(v.voucher));
 }
 
 }  // namespace chepiao::field

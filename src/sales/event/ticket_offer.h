@@ -22,6 +22,8 @@ struct sold_extra {
   coded_name name;
   extra_category category{};
   minor_units price{};
+
+  bool is_seat_fee() const { return category == extra_category::seat_choice; }
   friend bool operator==(sold_extra const&, sold_extra const&) = default;
 };
 
@@ -35,6 +37,8 @@ struct bundle_discount {
   std::uint16_t bundle = 0;
   std::uint8_t part = 0;  // the leg of a journey, the direction, or the member of a group
   std::uint8_t parts_min = 0;
+  // What it would take off, too, if a higher discount had not been given instead.
+  minor_units unused{};
   friend bool operator==(bundle_discount const&, bundle_discount const&) = default;
 };
 

@@ -19,15 +19,15 @@ std::uint64_t mask_of_all(std::size_t tickets) {
 }
 
 void add_money_line(order_record& order, money_record const& line) {
-  if (line.amount > minor_units{}) {
+  if (line.amount != minor_units{}) {
     order.money_lines.push_back(line);
   }
 }
 
-// `e` is a tickets_refunded or a card_refunded.
-void add_refund(order_record& order, instant at, auto const& e) {
+// `e` is a tickets_refunded, a card_refunded or a discount_returned.
+void add_refund(order_record& order, instant at, auto const& e, minor_units fee) {
   add_money_line(order, {.at = at, .what = money_move::returned, .amount = e.amount});
-  add_money_line(order, {.at = at, .what = money_move::fee, .amount = e.fee});
+  add_money_line(order, {.at = at, .what = money_move::fee, .amount = fee});
   order.returned += e.amount;
   if (e.voucher != voucher_id{}) {
     order.vouchers.credited += e.amount;
@@ -225,7 +225,7 @@ void order_fold::on(instant, order_ticketed const& e) {
 
 void order_fold::on(instant at, tickets_refunded const& e) {
   auto& order = known(e.order);
-  add_refund(order, at, e);
+  add_refund(order, at, e, e.fee);
   remove_tickets(order, ticket_mask(e.tickets));
   if (e.cause != refund_cause::asked) {
     notify(order,
@@ -233,6 +233,10 @@ void order_fold::on(instant at, tickets_refunded const& e) {
             .kind = e.cause == refund_cause::waived ? notice_kind::waived : notice_kind::refunded,
             .amount = e.amount});
   }
+}
+
+void order_fold::on(instant at, discount_returned const& e) {
+  add_refund(known(e.order), at, e, minor_units{} - e.amount);
 }
 
 // One notice an order; whoever is left without a place hears what becomes of that later.
@@ -304,7 +308,7 @@ void order_fold::on(instant, card_issued const& e) {
 void order_fold::on(instant at, card_refunded const& e) {
   auto& order = known(e.order);
   order.status = order_status::refunded;
-  add_refund(order, at, e);
+  add_refund(order, at, e, e.fee);
   if (e.cause == refund_cause::waived) {
     notify(order, {.at = at, .kind = notice_kind::waived, .amount = e.amount});
   }

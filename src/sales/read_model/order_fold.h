@@ -51,6 +51,7 @@ class order_fold {
   void on(instant, payment_captured const&);
   void on(instant, order_ticketed const&);
   void on(instant, tickets_refunded const&);
+  void on(instant, discount_returned const&);
   void on(instant, tickets_changed const&);
   void on(instant, order_waitlisted const&);
   void on(instant, order_granted const&);

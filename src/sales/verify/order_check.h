@@ -33,6 +33,7 @@ class order_check {
   void ordered(card_ordered const&, instant at, findings&);
   void issued(card_issued const&, findings&);
   void refunded(card_refunded const&, instant at, findings&);
+  void refunded(discount_returned const&, findings&);
   void closed(card_closed const&, instant at, findings&);
   void redeemed(voucher_redeemed const&, instant at, findings&);
   voucher_check& vouchers() { return vouchers_; }

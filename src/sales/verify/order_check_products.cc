@@ -96,6 +96,13 @@ void order_check::refunded(card_refunded const& e, instant at, findings& out) {
   o->status = order_status::refunded;
 }
 
+void order_check::refunded(discount_returned const& e, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    out.demand(e.amount > minor_units{}, "refund_of_another_amount", e.order);
+    pay_back(*o, count(e.amount), e.voucher);
+  }
+}
+
 void order_check::closed(card_closed const& e, instant at, findings& out) {
   auto* const o = find(e.order, out);
   if (o == nullptr) {

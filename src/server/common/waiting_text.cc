@@ -4,6 +4,8 @@
 #include "sales/live_catalog/offset_at.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/place_class_text.h"
+#include "server/common/product_json.h"
+#include "server/contract/writer.h"
 
 namespace chepiao::api {
 namespace {
@@ -69,6 +71,8 @@ void append_waiting(std::string& out,
   append_time(out, waits.ends_at, offset_at(schedule, waits.wishes.front(), waits.ends_at));
   out += ",\"added_trains\":";
   out += json_bool(waits.added_trains);
+  contract::writer{out}.optional("product",
+                                 product_name_json(waits.passengers.front().offer->product));
   out += ",\"wishes\":[";
   for (auto i = std::size_t{0}; i < waits.wishes.size(); ++i) {
     out += i == 0 ? "" : ",";

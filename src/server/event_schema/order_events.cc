@@ -105,10 +105,12 @@ boost::json::object new_order_json(auto const& e, std::int64_t total) {
           {"replaces", nullptr}};
 }
 
-// `e` is a tickets_refunded or a card_refunded.
+// `e` is a tickets_refunded, a card_refunded or a discount_returned.
 void add_refund_fields(boost::json::object& data, auto const& e) {
   data["refunded"] = count(e.amount);
-  data["fee"] = count(e.fee);
+  if constexpr (requires { e.fee; }) {
+    data["fee"] = count(e.fee);
+  }
   data["cause"] = enum_name(e.cause, kCauseNames);
   if (e.voucher != voucher_id{}) {
     data["credited_to"] = voucher_reference(e.voucher);
@@ -243,6 +245,12 @@ void event_writer::operator()(card_refunded const& e) const {
   auto data = boost::json::object{};
   add_refund_fields(data, e);
   out.add(e.order, "card_refunded", std::move(data));
+}
+
+void event_writer::operator()(discount_returned const& e) const {
+  auto data = boost::json::object{};
+  add_refund_fields(data, e);
+  out.add(e.order, "discount_returned", std::move(data));
 }
 
 void event_writer::operator()(card_closed const& e) const {

@@ -6,6 +6,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
+#include "sales/event/discounts_by_kind.h"
 #include "server/event_schema/event_fields.h"
 
 namespace chepiao::event_stream {
@@ -35,8 +36,8 @@ void add_offer(boost::json::object& ticket, ticket_offer const& offer) {
   if (!offer.extras.empty()) {
     ticket["extras"] = array_of(offer.extras, sold_extra_json);
   }
-  if (!offer.discounts.empty()) {
-    ticket["discounts"] = array_of(offer.discounts, bundle_discount_json);
+  if (auto const discounts = discounts_by_kind(offer); !discounts.empty()) {
+    ticket["discounts"] = array_of(discounts, bundle_discount_json);
   }
   if (offer.pass) {
     ticket["pass"] = boost::json::object{{"order_id", to_text(offer.pass->pass)},

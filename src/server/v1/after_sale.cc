@@ -94,6 +94,12 @@ result<leg_request> new_leg_of(timetable const& schedule,
   return leg;
 }
 
+std::vector<std::string> extras_left_behind(auto const& body) {
+  auto const& codes = body.without_extras;
+  return codes ? std::vector<std::string>(codes->begin(), codes->end())
+               : std::vector<std::string>{};
+}
+
 template <auto Read>
 auto of_own_booking(request_context const& c) -> decltype(Read(c, found_booking{})) {
   auto const booking = TRY(booking_in_path(c, c.caller));
@@ -206,6 +212,7 @@ result<after_sale_request<change_tickets>> read_change(request_context const& c)
   auto const body = TRY(read_input<contract::NewChange>(c));
   change.tickets = TRY(ticket_positions(body.ticket_ids, change.order));
   change.leg = TRY(new_leg_of(c.schedule, body, ""));
+  change.without_extras = extras_left_behind(body);
   auto const text = TRY(posted_body(c));
   return after_sale_request_of(c, "change", std::move(change), body.quote, text);
 }
@@ -257,6 +264,7 @@ result<after_sale_request<change_tickets>> booking_change_of(request_context con
     auto& leg = i == 0 ? change.leg : change.onward.emplace_back();
     leg = TRY(new_leg_of(c.schedule, body.legs[i], path_in("legs", i) + '.'));
   }
+  change.without_extras = extras_left_behind(body);
   return booking_request_of(c, "change", booking, std::move(change), body);
 }
 
@@ -314,6 +322,7 @@ contract::Quote quote_json(request_context const& c,
     out.tickets[i].new_product = product_name_json(cost.tickets[i].offer->product);
   }
   out.lost_discount = contract::only_if(cost.reclaimed > minor_units{}, money(cost.reclaimed));
+  out.returned_discount = contract::only_if(cost.restored > minor_units{}, money(cost.restored));
   out.used = contract::only_if(cost.used > minor_units{}, money(cost.used));
   if (cost.promo) {
     out.promo_code = cost.promo->code;

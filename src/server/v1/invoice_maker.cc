@@ -133,11 +133,13 @@ std::vector<invoice_line> lines_of(order_view const& o) {
   if (count(kept) > 0) {
     out.push_back({.text = "退票费 Refund fee", .gross = kept});
   }
-  if (o.replaces && count(o.replaces->fee) > 0) {
+  // A discount that the change had reclaimed may have been returned since.
+  auto const fee = o.replaces ? o.replaces->fee + std::min(kept, minor_units{}) : minor_units{};
+  if (count(fee) > 0) {
     auto const* const text = o.replaces->keeps_places
                                  ? "取消附加服务的手续费 Fee for removed extras"
                                  : "改签费 Change fee";
-    out.push_back({.text = text, .gross = o.replaces->fee});
+    out.push_back({.text = text, .gross = fee});
   }
   return out;
 }

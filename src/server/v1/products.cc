@@ -44,7 +44,11 @@ contract::Product product_json(public_context const& c, product const& what) {
   }
   if (what.kind == product_kind::extra) {
     out.category = category_name(what.category);
+    out.per_ticket_max = what.per_ticket_max;
   }
+  auto const& days = what.conditions.travel;
+  if (days.from != kAllDays.from) out.travel_from = days.from;
+  if (days.until != kAllDays.until) out.travel_until = days.until;
   if (what.kind == product_kind::pass) {
     out.rides.emplace(contract::only_if(what.pass.rides > 0, contract::integer{what.pass.rides}));
     out.valid_days = what.pass.valid_days;

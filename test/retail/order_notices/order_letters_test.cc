@@ -637,7 +637,8 @@ TEST_F(letters_about_products, list_what_was_sold_and_what_a_voucher_paid) {
     EXPECT_TRUE(email_says(sale, phrase));
   }
   auto const refund = only({tickets_refunded{order_, {0}, minor_units{1'000}}});
-  EXPECT_TRUE(email_says(refund, "4.00) can only go back to that voucher"));
+  EXPECT_TRUE(email_says(refund, "paid by voucher can only go back to that voucher"));
+  EXPECT_FALSE(email_says(refund, "4.00"));
   EXPECT_FALSE(email_says(refund, kCode));
 }
 
@@ -706,6 +707,21 @@ TEST_F(letters_about_products, give_a_disrupted_ride_back_to_its_pass_and_promis
   auto const cancelled =
       only({tickets_refunded{.order = order_, .tickets = {0}, .cause = refund_cause::disruption}});
   EXPECT_TRUE(email_says(cancelled, "The ride is back on your pass:"));
+  EXPECT_FALSE(email_says(cancelled, "efunded"));
+}
+
+TEST_F(letters_about_products, keep_a_lost_discount_apart_from_the_change_fee) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_}});
+  auto change = saver_with_bicycle(2);
+  change.replaces = exchange{
+      .order = order_, .tickets = {0}, .fee = minor_units{170}, .reclaimed = minor_units{70}};
+  auto const email = only(
+      {change,
+       tickets_changed{.order = change.order, .credit = minor_units{1'000}, .old_order = order_},
+       order_ticketed{change.order}});
+  EXPECT_TRUE(
+      email_says(email, "Change fee: ¥1.00\n  Discount that your other tickets lose: ¥0.70"));
 }
 
 TEST_F(letters_about_products, describe_a_pass_and_its_refund) {

@@ -196,7 +196,62 @@ TEST_F(bundle_discounts, that_a_change_has_reclaimed_are_not_reclaimed_again) {
   ASSERT_EQ(ask(shorter), "ok");
   EXPECT_EQ(count(order(2).replaces.value().fee), 200);
   EXPECT_EQ(refund(1, {3}), 1'600);
-  EXPECT_EQ(refund(1, {1}), 1'800);
+  EXPECT_EQ(refund(1, {0, 1}), 3'800);
+  EXPECT_EQ(count(order(2).returned), 600 + 200);  // from the order that had charged it
+}
+
+TEST_F(bundle_discounts, cost_the_same_in_two_refunds_as_in_one) {
+  buy(hold_of(1, {leg(0, 0, 2), leg(2, 0, 2)}));
+  EXPECT_EQ(refund(1, {1}), 1'600);
+  restart();
+  EXPECT_EQ(refund(1, {0}), 2'000);
+}
+
+TEST_F(bundle_discounts, that_were_paid_back_come_back_with_a_cancelled_train) {
+  auto const total = buy(hold_of(1, {leg(0, 0, 2)}, 4)).total;
+  EXPECT_EQ(refund(1, {0}), 400);
+  ASSERT_EQ(ask(change_extras{id(1), kBuyer, id(2), {{1, {{"bag"}}}}}), "ok");
+  ASSERT_EQ(pay(2), "ok");
+  ASSERT_EQ(ask(cancel_departure{leg(0, 0, 2).departure, {}}), "ok");
+  wait(1s);
+  EXPECT_EQ(count(order(1).returned + order(2).returned), count(total) + 100);
+}
+
+TEST_F(bundle_discounts, are_paid_back_once_by_a_group_that_changes_in_halves) {
+  buy(hold_of(1, {leg(0, 0, 2)}, 4));
+  auto half = change(1, 2, leg(1, 0, 2));
+  half.tickets = {0, 1};
+  ASSERT_EQ(ask(half), "ok");
+  EXPECT_EQ(count(order(2).due), 4 * 400);
+  ASSERT_EQ(pay(2), "ok");
+  ASSERT_EQ(ask(change(1, 3, leg(1, 0, 2))), "ok");
+  EXPECT_EQ(count(order(3).due), 0);
+}
+
+TEST_F(bundle_discounts, of_a_group_and_of_a_return_fall_back_to_each_other) {
+  for (auto const n : {1U, 2U, 3U}) {
+    EXPECT_EQ(count(buy(hold_of(n, {leg(0, 0, 2), leg(2, 0, 2)}, 4)).total), 12'800);
+  }
+  EXPECT_EQ(refund(1, {0, 4}), 12'800 - 3 * 3'600);
+  EXPECT_EQ(refund(2, {4, 5, 6, 7}), 6'400);
+  auto alone = change(3, 4, leg(1, 0, 2));
+  alone.tickets = {0};
+  ASSERT_EQ(ask(alone), "ok");
+  EXPECT_EQ(count(order(4).due), 4 * 200);
+}
+
+TEST_F(bundle_discounts, reach_a_group_on_the_waitlist) {
+  buy(hold_of(1, {leg(1, 0, 2)}, 4));
+  ASSERT_EQ(
+      ask(join_waitlist{.order = id(2),
+                        .account = kBuyer,
+                        .wishes = {{.departure = leg(1, 0, 2).departure, .to = stop_index{2}}},
+                        .passengers = hold_of(2, {}, 4).passengers}),
+      "ok");
+  ASSERT_EQ(pay(2), "ok");
+  refund(1);
+  EXPECT_EQ(count(order(2).total), 6'400);
+  EXPECT_EQ(count(order(2).returned), 1'600);
 }
 
 TEST_F(bundle_discounts, are_not_paid_back_after_a_disruption) {
@@ -210,7 +265,7 @@ TEST_F(bundle_discounts, never_make_a_shrunken_group_cheaper_than_its_rest) {
   EXPECT_EQ(count(buy(hold_of(1, {leg(0, 0, 2)}, 5)).total), 8'000);
   EXPECT_EQ(refund(1, {0}), 1'600);  // four are still a group
   EXPECT_EQ(refund(1, {1}), 400);    // three pay 6,000
-  EXPECT_EQ(refund(1, {2}), 1'600);  // the discount is not paid back twice
+  EXPECT_EQ(refund(1, {2}), 2'000);  // two pay 4,000
 }
 
 TEST_F(bundle_discounts, skip_a_fare_that_takes_none) {
@@ -332,6 +387,36 @@ TEST_F(extras, without_room_on_a_replacement_get_their_ticket_refunded) {
   ASSERT_EQ(ask(cancel_departure{leg(0, 0, 2).departure, {leg(1, 0, 2).departure}}), "ok");
   wait(1s);
   EXPECT_EQ(count(order(1).returned), 2'300);
+  auto rebooking = change(1, 3, leg(1, 0, 2));
+  rebooking.booking_tickets = {{id(1), 0}};
+  EXPECT_EQ(ask(rebooking), "extra_sold_out");
+  rebooking.without_extras = {"bike"};
+  ASSERT_EQ(ask(rebooking), "ok");
+  EXPECT_EQ(count(order(3).due), 2'000);
+}
+
+TEST_F(extras, give_the_chosen_seat_on_a_replacement_or_its_fee_back) {
+  auto named = leg(0, 0, 2);
+  auto n = std::uint64_t{0};
+  for (auto const* const label : {"02A", "09F"}) {
+    named.seats = {{"01", label}};
+    buy(hold_of(++n, {named}));
+  }
+  ASSERT_EQ(ask(cancel_departure{named.departure, {leg(1, 0, 2).departure}}), "ok");
+  wait(1s);
+  auto moved = std::vector<order_view>{};
+  for (auto const& entry : sales.history) {
+    for (auto const& each : entry.events) {
+      if (auto const* const e = std::get_if<tickets_changed>(&each)) {
+        moved.push_back(sales.machine.find_order(e->order).value());
+      }
+    }
+  }
+  ASSERT_EQ(moved.size(), 2U);
+  EXPECT_EQ(moved[0].tickets[0].label, "02A");
+  EXPECT_EQ(count(moved[0].total), 2'050);
+  EXPECT_EQ(count(moved[1].total), 2'000);
+  EXPECT_EQ(count(moved[1].returned), 50);
 }
 
 TEST_F(extras, are_added_later_on_the_same_seat_of_a_full_train) {

@@ -123,7 +123,7 @@ shared_offer take(wire::TicketOffer const& in) {
     out.discounts.push_back({take_enum(known(each).kind(), discount_kind::group),
                              minor_units{each.amount()}, narrow<std::uint16_t>(each.bundle()),
                              narrow<std::uint8_t>(each.part()),
-                             narrow<std::uint8_t>(each.parts_min())});
+                             narrow<std::uint8_t>(each.parts_min()), minor_units{each.unused()}});
   }
   if (auto const& use = known(in.pass()); in.has_pass()) {
     out.pass = pass_use{take(use.has_pass(), use.pass()), take(use.name()), minor_units{use.fare()},
@@ -705,6 +705,12 @@ event take(wire::MoneyMoved const& in) {
     }
     case wire::MoneyMoved::kRestored:
       return payment_restored{take(in.restored())};
+    case wire::MoneyMoved::kDiscountReturned: {
+      auto const& e = known(in.discount_returned());
+      return discount_returned{take(e.has_order(), e.order()), minor_units{e.amount()},
+                               from_wire_or_first(e.cause(), refund_cause::disruption),
+                               voucher_id{e.voucher()}};
+    }
     case wire::MoneyMoved::kBalance: {
       auto const& one = known(in.balance());
       return balance_changed{.account = account_id{one.account()},

@@ -65,6 +65,7 @@ void put(wire::TicketOffer* out, ticket_offer const& in) {
     to->set_bundle(discount.bundle);
     to->set_part(discount.part);
     to->set_parts_min(discount.parts_min);
+    to->set_unused(count(discount.unused));
   }
   if (in.pass) {
     auto* const to = out->mutable_pass();
@@ -633,6 +634,13 @@ struct put_event {
     to->set_cause(static_cast<wire::RefundCause>(in.cause));
     to->set_staff(std::to_underlying(in.staff));
     to->set_reason(static_cast<wire::WaiverReason>(in.reason));
+    to->set_voucher(std::to_underlying(in.voucher));
+  }
+  void operator()(discount_returned const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_discount_returned();
+    put(to->mutable_order(), in.order);
+    to->set_amount(count(in.amount));
+    to->set_cause(static_cast<wire::RefundCause>(in.cause));
     to->set_voucher(std::to_underlying(in.voucher));
   }
   void operator()(card_closed const& in) const {

@@ -70,4 +70,15 @@ inline std::vector<record> product_events() {
           voucher_adjusted{voucher, euro, minor_units{-50}, account_id{8}}}}};
 }
 
+inline std::vector<record> discount_events() {
+  auto ticket = held_ticket{};
+  ticket.offer.edit().discounts = {
+      {.kind = discount_kind::return_trip, .parts_min = 2, .unused = minor_units{5}}};
+  auto out = product_events();
+  out.front().events = {
+      order_granted{.order = {7, 8}, .tickets = {ticket}},
+      discount_returned{{7, 8}, minor_units{5}, refund_cause::waived, voucher_id{6}}};
+  return out;
+}
+
 }  // namespace chepiao::test

@@ -407,6 +407,8 @@ class random_events {
         auto const all = product_events().front().events;
         return all[chance_.below(all.size())];
       }
+      case 47:
+        return discount_events().front().events[chance_.below(2)];
       default:
         return keys_forgotten{moment()};
     }

@@ -8703,6 +8703,8 @@ export interface components {
             quote?: string;
             /** @description For each passenger, consecutive legs of one journey. They may be `lost` ones. */
             ticket_ids: string[];
+            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less. */
+            without_extras?: string[];
         };
         BookingChangeLeg: {
             /** @description Class code. */
@@ -11327,6 +11329,8 @@ export interface components {
             ticket_ids?: string[];
             /** @description Station code (a name is understood, too). */
             to: string;
+            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less. */
+            without_extras?: string[];
         };
         NewCounterCardOrder: {
             card: components["schemas"]["NewCardOrder"];
@@ -12054,7 +12058,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "extras_requested" | "extras_changed" | "extras_completed";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -12392,6 +12396,8 @@ export interface components {
             name_en: string;
             /** @description Empty: all. */
             passenger_types: string[];
+            /** @description Of an extra. */
+            per_ticket_max?: number;
             /** @description The price is this share of the standard fare, plus `amount`. */
             percent: number;
             /** @description Of what is left of its price. */
@@ -12399,6 +12405,16 @@ export interface components {
             /** @description Of a pass, like the next two. Null: any number. */
             rides?: number | null;
             scope: components["schemas"]["RideScope"];
+            /**
+             * Format: date
+             * @description The first day of travel, if it is limited. Of a pass: the earliest first day.
+             */
+            travel_from?: string;
+            /**
+             * Format: date
+             * @description Likewise the last.
+             */
+            travel_until?: string;
             valid_days?: number;
         };
         /** @enum {string} */
@@ -12597,6 +12613,8 @@ export interface components {
             promo_code?: string;
             /** @description To be sent with the same body to refunds or changes. */
             quote: string;
+            /** @description The part of `to_return`, if any, that an earlier refund or change had charged as `lost_discount` for these tickets. */
+            returned_discount?: components["schemas"]["Money"];
             /** @description Empty for the refund of a card. */
             tickets: components["schemas"]["QuoteLine"][];
             to_pay: components["schemas"]["Money"];
@@ -13696,6 +13714,8 @@ export interface components {
             ends_at: string;
             /** @description How many travel together. */
             passengers: number;
+            /** @description The fare. Absent for the standard fare. */
+            product?: components["schemas"]["ProductName"];
             wishes: components["schemas"]["WaitingWish"][];
         };
         WaitingWish: {
@@ -18067,6 +18087,12 @@ export interface operations {
                         /** @description Of an import, or a draft with a feed. */
                         risks: components["schemas"]["ImportRisk"][];
                         unsellable: components["schemas"]["Unsellable"];
+                        /** @description About extras, passes and vouchers that are already sold. They do not prevent the activation. */
+                        warnings?: {
+                            code: string;
+                            detail: string;
+                            detail_zh: string;
+                        }[];
                     };
                 };
             };

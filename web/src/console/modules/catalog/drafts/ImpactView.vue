@@ -13,9 +13,9 @@ import UnsellableNotice from '../UnsellableNotice.vue'
 
 type Departure = Impact['listed'][number]
 
-const { outcome } = defineProps<{ outcome: Omit<Activation, 'version'> }>()
+const { outcome } = defineProps<{ outcome: Omit<Activation, 'version'> & { warnings?: { detail: string; detail_zh: string }[] } }>()
 
-const { t } = useI18n()
+const { t, locale } = useI18n()
 const format = useFormat()
 const figures = ['retimed', 'fee_free', 'reseated', 'lost', 'waiting_lost'] as const
 
@@ -45,7 +45,8 @@ const columns = computed((): Column<Departure>[] => [
       <p class="font-semibold">{{ $t('c.catalog.impact.problems') }}</p>
       <p v-for="problem in outcome.problems" :key="problem.message" class="wrap-anywhere">{{ problem.message }}</p>
     </UiNotice>
-    <p v-else-if="!outcome.impact.departures">{{ $t('c.catalog.impact.none') }}</p>
+    <p v-else-if="!outcome.impact.departures && !outcome.warnings?.length">{{ $t('c.catalog.impact.none') }}</p>
+    <UiNotice v-for="each in outcome.warnings" :key="each.detail" tone="warn">{{ locale === 'zh' ? each.detail_zh : each.detail }}</UiNotice>
     <template v-if="outcome.impact.departures">
       <div class="grid grid-cols-2 gap-3 lg:grid-cols-5">
         <StatTile
