@@ -368,7 +368,7 @@ schemas:
         type: array
         items: {type: string, x-max-bytes: 64}
         maxItems: 20
-        description: "Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less."
+        description: "Codes of extras that do not come along, for example after `extra_sold_out`. They are refunded by their ticket's terms."
     additionalProperties: false
 
   QuoteLine:

@@ -294,7 +294,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
       }
     }
   }
-  if (refunded != 0 || (out.replaces && status == order_status::ticketed)) {
+  // A repeat of an earlier command shows the order as it was then.
+  if (!out.card && status == o.status && refunded == this->refunded(slot)) {
     out.returned += supplement(slot).returned;
   }
   out.tickets.reserve(o.tickets);

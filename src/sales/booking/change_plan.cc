@@ -273,6 +273,30 @@ class change_planner {
     });
   }
 
+  // Extras that stay behind are refunded by their ticket's terms, and the rest is changed.
+  result<change_cost> cost_with_extras_left(replaced_legs old, ticket_terms const& fresh) const {
+    auto left = old.terms;
+    left.price = {};
+    for (auto const id : ticket_ids_in(old.live)) {
+      for (auto const& unit : book_.offer(book_.ticket(id))->extras) {
+        if (!unit.is_seat_fee() &&
+            std::ranges::count(request_.without_extras, unit.name.code) > 0) {
+          left.price += unit.price;
+        }
+      }
+    }
+    auto fee = minor_units{};
+    if (left.price > minor_units{} && now_ >= old.free_until) {
+      for (auto const* const rules : old.rules) {
+        fee = std::max(fee, refund_fee(*rules, left, now_).value_or(left.price));
+      }
+    }
+    old.terms.price = old.terms.price - left.price;
+    auto cost = TRY(cost_of_replacing(old, fresh, now_));
+    cost.difference_fee += fee;
+    return cost;
+  }
+
   result<void> add_cost(std::size_t passenger) {
     auto const& old = old_[passenger];
     auto const at = terms();
@@ -287,7 +311,7 @@ class change_planner {
     TRY(products.add_extras(legs_, request_.without_extras, own));
     auto fresh = fresh_;
     fresh.price = total_price(own);
-    auto cost = TRY(cost_of_replacing(old, fresh, now_));
+    auto cost = TRY(cost_with_extras_left(old, fresh));
     cost.difference_fee = products.carry_forfeit(cost.difference_fee, own);
     for (auto& t : own) {
       t.marks = to_byte(cost.marks);

@@ -35,6 +35,16 @@ void add_refund(order_record& order, instant at, auto const& e, minor_units fee)
   }
 }
 
+minor_units discounts_returned_next(std::span<event const> events) {
+  auto sum = minor_units{};
+  for (auto const& each : events) {
+    auto const* const returned = std::get_if<discount_returned>(&each);
+    if (returned == nullptr) break;
+    sum += returned->amount;
+  }
+  return sum;
+}
+
 order_waitlisted waiting_of(order_record const& order) {
   if (order.waits_for.empty()) {
     throw store_mismatch{"the store does not know what order " + to_text(order.id) + " waits for"};
@@ -96,7 +106,9 @@ void order_fold::begin() {
 
 void order_fold::fold(record const& r) {
   ride_steps_.clear();
+  later_events_ = r.events;
   for (auto const& each : r.events) {
+    later_events_ = later_events_.subspan(1);
     std::visit([&](auto const& e) { on(r.at, e); }, each);
   }
   update_passes();
@@ -231,7 +243,7 @@ void order_fold::on(instant at, tickets_refunded const& e) {
     notify(order,
            {.at = at,
             .kind = e.cause == refund_cause::waived ? notice_kind::waived : notice_kind::refunded,
-            .amount = e.amount});
+            .amount = e.amount + discounts_returned_next(later_events_)});
   }
 }
 

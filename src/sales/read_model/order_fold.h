@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <stdexcept>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -114,6 +115,7 @@ class order_fold {
 
   order_buffer orders_;
   std::vector<std::pair<order_id, int>> ride_steps_;  // by pass, of the record being folded
+  std::span<event const> later_events_;               // of that record
   booking_links links_;
   provider_fold provider_;
   route_fold routes_;

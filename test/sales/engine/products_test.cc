@@ -459,6 +459,11 @@ TEST_F(extras, of_a_fare_without_refunds_are_not_refunded_either) {
   buy(with_extra(hold_of(1, {leg(0, 0, 2, "saver")}), "bike"));
   ASSERT_EQ(ask(set(1, 2, {})), "ok");
   EXPECT_EQ(count(order(2).returned), 0);
+  buy(with_extra(hold_of(3, {leg(0, 0, 1, "saver")}), "bike"));
+  auto dearer = change(3, 4, leg(1, 0, 1, "flex"));
+  dearer.without_extras = {"bike"};
+  ASSERT_EQ(ask(dearer), "ok");
+  EXPECT_EQ(count(order(4).due), 500);
 }
 
 TEST_F(extras, are_bought_again_by_a_late_payment) {

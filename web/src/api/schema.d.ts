@@ -8703,7 +8703,7 @@ export interface components {
             quote?: string;
             /** @description For each passenger, consecutive legs of one journey. They may be `lost` ones. */
             ticket_ids: string[];
-            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less. */
+            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. They are refunded by their ticket's terms. */
             without_extras?: string[];
         };
         BookingChangeLeg: {
@@ -11329,7 +11329,7 @@ export interface components {
             ticket_ids?: string[];
             /** @description Station code (a name is understood, too). */
             to: string;
-            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. The new tickets cost that much less. */
+            /** @description Codes of extras that do not come along, for example after `extra_sold_out`. They are refunded by their ticket's terms. */
             without_extras?: string[];
         };
         NewCounterCardOrder: {
