@@ -100,7 +100,7 @@ chepiao_library(identity/abuse
   EXTERNAL PkgConfig::pangocairo)
 chepiao_library(identity/accounts
   PUBLIC notify/outbox platform/crypto platform/text sales/event
-  PRIVATE sales/booking
+  PRIVATE sales/live_catalog
   EXTERNAL PkgConfig::argon2 PkgConfig::icu contract phonenumber)
 chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
@@ -119,7 +119,6 @@ chepiao_library(retail/trips
 chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetable)
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
-  PRIVATE sales/booking
   EXTERNAL proto)
 chepiao_library(retail/order_notices
   PUBLIC identity/accounts notify/push retail/watch sales/read_model

@@ -3,8 +3,8 @@
 #include <chrono>
 
 #include "catalog/fare/passenger_types.h"
+#include "catalog/fare/type_code.h"
 #include "identity/accounts/document.h"
-#include "sales/booking/passenger_rules.h"
 #include "sales/command/refusals.h"
 #include "sales/live_catalog/live_catalog.h"
 
@@ -20,13 +20,17 @@ result<void> check_traveller_age(catalog_snapshot const& catalog,
                                  service_day day) {
   auto const type = type_code_of(who);
   auto const is_child = who.type == passenger_type::child;
-  if (!is_child && find_category(catalog.prices(), type) == nullptr) return {};
+  auto const* const own = find_category(catalog.prices(), type);
+  if (!is_child && own == nullptr) return {};
   auto const born = birth_date_in(who.document, who.document_number);
   if (!born) return {};
   auto const age = age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}});
   // An infant may be younger than the child fare begins.
   if (is_child && on_lap && age < catalog.limits.lap_age_limit) return {};
-  if (!is_age_of_type(catalog.prices(), catalog.limits, type, age)) {
+  auto const usual_max = type == "child" ? catalog.limits.child_age_limit - 1 : age;
+  auto const age_min = own != nullptr ? own->age_min.value_or(age) : age;
+  auto const age_max = own != nullptr ? own->age_max.value_or(usual_max) : usual_max;
+  if (age < age_min || age > age_max) {
     return refuse(refusal_code::age_does_not_fit, "type");
   }
   if (is_child && on_lap) {

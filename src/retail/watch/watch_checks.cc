@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 
 #include "catalog/fare/passenger_types.h"
+#include "catalog/fare/type_code.h"
 #include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/search.h"
 #include "retail/watch/refusals.h"
 #include "retail/watch/train_wish.h"
 #include "retail/watch/watch_options.h"
 #include "retail/watch/watch_products.h"
-#include "sales/booking/passenger_rules.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"

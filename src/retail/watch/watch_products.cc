@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "sales/booking/passenger_rules.h"
+#include "catalog/fare/type_code.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 

@@ -18,10 +18,6 @@ bool has_preset_types(tariff const& prices) {
 
 }  // namespace
 
-std::string_view type_code(passenger_type type, std::string_view category) {
-  return category.empty() ? passenger_name(type) : category;
-}
-
 passenger_category const* category_of(tariff const& prices, std::string_view category) {
   return category.empty() ? nullptr : find_category(prices, category);
 }
@@ -70,18 +66,6 @@ int trips_per_year(selling_rules const& rules, passenger_type type, std::string_
   auto const is_student = category.empty() ? type == passenger_type::student
                                            : category == passenger_name(passenger_type::student);
   return is_student ? rules.limits.student_trips_per_year : 0;
-}
-
-bool is_age_of_type(tariff const& prices,
-                    sale_limits const& limits,
-                    std::string_view code,
-                    int age) {
-  auto const usual_max =
-      code == passenger_name(passenger_type::child) ? limits.child_age_limit - 1 : age;
-  auto const* const own = find_category(prices, code);
-  return own != nullptr
-             ? own->age_min.value_or(age) <= age && age <= own->age_max.value_or(usual_max)
-             : age <= usual_max;
 }
 
 shared_offer offer_of_type(selling_rules const& rules, passenger_ref const& who) {

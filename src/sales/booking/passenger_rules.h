@@ -4,6 +4,7 @@
 #include <span>
 #include <string_view>
 
+#include "catalog/fare/type_code.h"
 #include "platform/base/result.h"
 #include "sales/booking/rules.h"
 #include "sales/command/command.h"
@@ -19,12 +20,8 @@ bool resolve_type(tariff const&, passenger_ref&);
 // The same for all. Refusal: invalid_field.
 result<void> resolve_types(tariff const&, std::span<passenger_ref>);
 
-// `age` is in whole years.
-bool is_age_of_type(tariff const&, sale_limits const&, std::string_view code, int age);
-
 // The rest is for passengers that are resolved. `category` is as in passenger_ref.
 
-std::string_view type_code(passenger_type, std::string_view category);
 passenger_category const* category_of(tariff const&, std::string_view category);  // may be null
 bool needs_companion(selling_rules const&, passenger_type, std::string_view category);
 int trips_per_year(selling_rules const&, passenger_type, std::string_view category);  // 0: any
