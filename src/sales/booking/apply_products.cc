@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <utility>
 
 #include "platform/base/check.h"
@@ -10,6 +11,13 @@ namespace chepiao {
 order_supplement book::supplement(std::uint32_t slot) const {
   auto const found = supplements_.find(slot);
   return found == supplements_.end() ? order_supplement{} : found->second;
+}
+
+bool book::has_empty_refund(std::uint32_t slot) const {
+  auto const found = refunds_.find(slot);
+  return found != refunds_.end() && std::ranges::any_of(found->second, [](refund_row const& row) {
+           return !row.changed && row.amount == minor_units{};
+         });
 }
 
 // Products without a capacity are counted too, because a later catalog may give them one.

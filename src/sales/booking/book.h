@@ -147,6 +147,8 @@ class book {
   promo_codes const& promos() const { return promos_; }
   class cards const& cards() const { return cards_; }
   order_supplement supplement(std::uint32_t slot) const;
+  // Whether fees took all of some refund of the order.
+  bool has_empty_refund(std::uint32_t slot) const;
   catalog_state const& catalog() const { return catalog_; }
   // What ticket `index` of the order was sold as, and what has become of that.
   ticket_route route_of(order_row const&, std::size_t index) const;

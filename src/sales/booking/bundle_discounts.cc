@@ -343,7 +343,9 @@ void carry_bundle_discounts(pricing const& at,
     if (!is_transfer && !takes_discounts) {
       bundle.amount = bundle.unused = {};
     }
-    auto const leaves_group = key.first == discount_kind::group && together < bundle.parts_min;
+    auto const leaves_group =
+        key.first == discount_kind::group &&
+        together < std::min<std::size_t>(bundle.parts_min, booking[key].parts.size());
     has_left_group = has_left_group || leaves_group;
     if (inherits && !leaves_group && (!is_transfer || (keeps_journey && !bundle.is_whole()))) {
       inherit(key, bundle, base, tickets);

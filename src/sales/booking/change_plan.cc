@@ -17,6 +17,7 @@
 #include "sales/booking/lost_discounts.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/passenger_rules.h"
+#include "sales/booking/passes.h"
 #include "sales/booking/promo_discount.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/replaced_legs.h"
@@ -273,6 +274,16 @@ class change_planner {
     });
   }
 
+  // A lost ride went back to its pass, which may have been refunded as unused since.
+  minor_units fares_of_ended_pass(replaced_legs const& old) const {
+    auto sum = minor_units{};
+    for (auto const id : ticket_ids_in(old.lost)) {
+      auto const& use = book_.offer(book_.ticket(id))->pass;
+      sum += use && find_open_pass(book_, use->pass) == nullptr ? use->fare : minor_units{};
+    }
+    return sum;
+  }
+
   // Extras that stay behind are refunded by their ticket's terms, and the rest is changed.
   result<change_cost> cost_with_extras_left(replaced_legs old, ticket_terms const& fresh) const {
     auto left = old.terms;
@@ -303,7 +314,7 @@ class change_planner {
     auto const products = changed_products{at, old, given_back_};
     auto own = tickets_of(passenger);
     auto const old_fares = old.terms.price + book_.worth(old.lost) - products.old_extras_price();
-    auto const excess = total_price(own) - old_fares;
+    auto const excess = total_price(own) - old_fares - fares_of_ended_pass(old);
     if (excess > minor_units{} && keeps_fare(passenger) && !names_other_fare(passenger)) {
       spread_discount(excess, own);
       plan_.cost.promo = promo_share(book_, replaced_);  // the old fare has the old discount

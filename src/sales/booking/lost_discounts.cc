@@ -61,11 +61,19 @@ minor_units discounts_owed(book const& b, std::uint32_t slot, bundle_removal con
   }
   auto const lost_earlier = unearned_among(staying, before);
   auto const lost_anyway = unearned_among(staying, live_offers(b, slot, removal.excused));
-  if (reclaimed_discounts(b, slot) > minor_units{}) {
-    return unearned_among(after, after) - (lost_anyway - lost_earlier);
+  auto const lost_in_all = unearned_among(before, before);
+  if (auto const reclaimed = reclaimed_discounts(b, slot); reclaimed > minor_units{}) {
+    // What was never charged is still owed if a refund was too small for it, and else was excused.
+    auto const is_in_debt = std::ranges::any_of(
+        booking_slots(b, slot), [&](std::uint32_t each) { return b.has_empty_refund(each); });
+    auto const still_lost = removal.added.empty() ? lost_earlier : lost_in_all;
+    auto const excused =
+        is_in_debt ? minor_units{} : std::clamp(lost_in_all - reclaimed, minor_units{}, still_lost);
+    return std::max(unearned_among(after, after) - (lost_anyway - lost_earlier) - excused,
+                    minor_units{});
   }
-  // An earlier loss that was never charged for came from a disruption, and a change passes it on.
-  auto const passes_on_loss = unearned_among(before, before) > lost_earlier;
+  // An earlier loss that was never charged for was excused, and a change passes it on.
+  auto const passes_on_loss = lost_in_all > lost_earlier;
   return unearned_among(passes_on_loss ? staying : after, after) - lost_anyway;
 }
 

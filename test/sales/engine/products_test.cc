@@ -240,6 +240,41 @@ TEST_F(bundle_discounts, of_a_group_and_of_a_return_fall_back_to_each_other) {
   EXPECT_EQ(count(order(4).due), 4 * 200);
 }
 
+TEST_F(bundle_discounts, that_a_cancellation_has_excused_are_not_charged_later) {
+  buy(hold_of(1, {leg(0, 0, 2), leg(2, 0, 2)}, 4));
+  refund(1, {0});
+  ASSERT_EQ(ask(cancel_departure{leg(2, 0, 2).departure, {}}), "ok");
+  wait(1s);
+  auto rest = change(1, 2, leg(1, 0, 2));
+  rest.tickets = {1, 2, 3};
+  ASSERT_EQ(ask(rest), "ok");
+  EXPECT_EQ(count(order(2).due), 0);
+}
+
+TEST_F(bundle_discounts, stay_with_the_rest_of_a_group_after_a_waiver) {
+  buy(hold_of(1, {leg(0, 0, 2)}, 4));
+  auto waived = refund_tickets{id(1), kBuyer, {0}};
+  waived.waived = fee_waiver{account_id{99}};
+  ASSERT_EQ(ask(waived), "ok");
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
+  EXPECT_EQ(count(order(2).due), 0);
+}
+
+TEST_F(fare_products, are_charged_for_a_lost_ride_whose_pass_was_refunded) {
+  auto ride = hold_of(2, {leg(0, 0, 1)});
+  ASSERT_EQ(ask(order_card{id(1), kBuyer, "two", ride.passengers.front(), kToday + 1}), "ok");
+  ASSERT_EQ(pay(1), "ok");
+  ride.passengers.front().pass = id(1);
+  buy(ride);
+  ASSERT_EQ(ask(cancel_departure{leg(0, 0, 1).departure, {}}), "ok");
+  wait(1s);
+  ASSERT_EQ(refund(1), 1'350);
+  auto rebooking = change(2, 3, leg(1, 0, 1));
+  rebooking.booking_tickets = {{id(2), 0}};
+  ASSERT_EQ(ask(rebooking), "ok");
+  EXPECT_EQ(count(order(3).due), 1'000);
+}
+
 TEST_F(bundle_discounts, reach_a_group_on_the_waitlist) {
   buy(hold_of(1, {leg(1, 0, 2)}, 4));
   ASSERT_EQ(
