@@ -73,6 +73,15 @@ it.each<[string, string, Partial<Booking>, object, string[]]>([
   expect(all.filter((offer) => view.text().includes(offer))).toEqual(offers)
 })
 
+it('still offers the only change after a rebooking', async () => {
+  vi.setSystemTime(beforeSampleTrip)
+  const lost = sampleOrder({ order_id: 'old', status: 'REFUNDED', tickets: [sampleTicket(1, { ticket_id: 'old-1', status: 'REFUNDED' })] })
+  vi.mocked(get).mockResolvedValue({ changes: [{}], one_change_only: true } as never)
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({ orders: [lost, sampleOrder({ replaces: { ...replaces, ticket_ids: ['old-1'] } })] }) } })
+  await flushPromises()
+  expect(view.text()).toContain('Change')
+})
+
 it('judges a ticket with added extras by the terms of its first sale', () => {
   const first = sampleOrder({ order_id: 'old', status: 'CHANGED', tickets: [], created_at: '2026-11-01T10:00:00+08:00' })
   const reissued = sampleOrder({ replaces: { ...replaces, extras_only: true }, tickets: [sampleTicket(1, { product: { code: 'flex', name: '', name_en: 'Flex' } })] })

@@ -24,10 +24,12 @@ interface Doubt {
 function legsInDoubt({ orders, journeys }: Booking): Doubt[] {
   if (journeys.some((journey) => journey.remedies || isBroken(journey))) return []
   const ticketed = orders.filter(({ status }) => status === 'TICKETED')
+  // Rebooking a ticket that a cancellation has refunded does not count as a change.
+  const refunded = orders.flatMap(({ tickets }) => tickets.filter(({ status }) => status === 'REFUNDED').map(({ ticket_id }) => ticket_id))
   return ticketed.flatMap((order) =>
     order.legs.flatMap((leg) => {
       const { replaces, created_at: soldAt } = saleOf(order, orders)
-      const isChanged = Boolean(replaces) && !leg.fee_free
+      const isChanged = Boolean(replaces) && !leg.fee_free && !replaces?.ticket_ids.some((id) => refunded.includes(id))
       const products = new Set(order.tickets.filter((ticket) => ticket.leg === leg.leg).map(productOf))
       return [...products].filter((product) => hasLeft(leg) || isChanged || (product && !leg.fee_free)).map((product) => ({ order, leg, product, soldAt, isChanged }))
     }),
