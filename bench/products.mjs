@@ -12,10 +12,11 @@ import { parties, writeDemand } from './realistic/demand.mjs'
 import { writeTimetable } from './timetable.mjs'
 
 const { values: options } = parseArgs({
-  options: { baseline: { type: 'string' }, national: { type: 'string' }, rounds: { type: 'string', default: '9' } },
+  options: { baseline: { type: 'string' }, national: { type: 'string' }, rounds: { type: 'string', default: '5' } },
 })
 const ACCOUNTS = 200
 const PAIRS = 5000
+const TURNS = 6 // of each load in a round
 
 const THREE_FARES = {
   'products.toml': `product = [
@@ -66,41 +67,35 @@ async function loadsFor(contender) {
   }
   const usual = pairs[Math.floor(pairs.length / 2)]
   return {
-    'Search, not cached': searches(4000, {}),
-    'Search, cached': searches(20_000, { among: pairs.filter((_, rank) => rank % 50 === 25), day_weights: [1] }),
-    'Search, cached, not compressed': { scenario: 'get', count: 20_000, more: ['--path', `/api/v1/journeys?${usual.query}&date=${day(2)}`] },
-    'Search with a time of day': searches(4000, { query: '&depart_after=06:00' }),
-    'Search with changes': searches(200, { query: '&changes=1' }),
-    'Lowest fares of a week': searches(2000, { path: '/api/v1/lowest-fares' }),
-    'Mix: 98 searches to a purchase': { scenario: 'search=98', count: 20_000, more: ['--scenario', 'purchase=1', '--demand', skewedFile, ...parties] },
-    Hold: { scenario: 'hold', count: 5000, more: ['--demand', skewedFile, ...parties] },
+    'Search, not cached': searches(1000, {}),
+    'Search, cached': searches(4000, { among: pairs.filter((_, rank) => rank % 50 === 25), day_weights: [1] }),
+    'Search, cached, not compressed': { scenario: 'get', count: 4000, more: ['--path', `/api/v1/journeys?${usual.query}&date=${day(2)}`] },
+    'Search with a time of day': searches(1000, { query: '&depart_after=06:00' }),
+    'Search with changes': searches(100, { query: '&changes=1' }),
+    'Lowest fares of a week': searches(500, { path: '/api/v1/lowest-fares' }),
+    'Mix: 98 searches to a purchase': { scenario: 'search=98', count: 2000, more: ['--scenario', 'purchase=1', '--demand', skewedFile, ...parties] },
+    Hold: { scenario: 'hold', count: 500, more: ['--demand', skewedFile, ...parties] },
   }
 }
 
-/** The CPU time of all threads in µs, once the read models have caught up and the server is idle. */
-async function settledCpu({ pid }) {
-  const used = () => readdirSync(`/proc/${pid}/task`).reduce((sum, task) => sum + parseInt(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'utf8')), 0) / 1000
+const cpuMicros = ({ pid }) =>
+  readdirSync(`/proc/${pid}/task`).reduce((sum, task) => sum + parseInt(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'utf8')), 0) / 1000
+
+/** The CPU time of all threads, once the server is idle. */
+async function settledCpu(server) {
   for (;;) {
-    const before = used()
-    await sleep(150)
-    if (used() - before < 3000) return used()
+    const before = cpuMicros(server)
+    await sleep(20)
+    if (cpuMicros(server) - before < 1000) return cpuMicros(server)
   }
 }
 
-async function measure(contender, loads) {
-  const server = await contender.serve('nation', ours.easySettings)
-  await contender.warmSessions(server)
-  const found = {}
-  let before = await settledCpu(server)
-  for (const [title, { scenario, count, more }] of Object.entries(loads)) {
-    const report = await contender.load(server, { scenario, connections: 16, seconds: 600, warmUpSeconds: 0, lines: 0, more: [...more, '--count', count] })
-    ours.succeeded(report, scenario.split('=')[0])
-    const after = await settledCpu(server)
-    found[title] = (after - before) / count
-    before = after
-  }
-  await server.stop()
-  return found
+/** @returns the CPU time of one request in µs */
+async function measure(contender, server, { scenario, count, more }, seed) {
+  const before = cpuMicros(server)
+  const report = await contender.load(server, { scenario, connections: 16, seconds: 600, warmUpSeconds: 0, lines: 0, more: [...more, '--count', count, '--seed', seed] })
+  ours.succeeded(report, scenario.split('=')[0])
+  return ((await settledCpu(server)) - before) / count
 }
 
 const contenders = [
@@ -109,17 +104,32 @@ const contenders = [
   await seeded('three', ours.build, THREE_FARES),
 ]
 const loads = await loadsFor(contenders[0])
-const rounds = []
-for (const turns = [...contenders]; rounds.length < Number(options.rounds); turns.reverse()) {
-  process.stderr.write(`round ${rounds.length + 1} of ${options.rounds}\n`)
-  const round = {}
-  for (const each of turns) round[each.name] = await measure(each, loads)
-  rounds.push(round)
+const turns = Object.fromEntries(Object.keys(loads).map((title) => [title, []]))
+for (let round = 1; round <= Number(options.rounds); ++round) {
+  process.stderr.write(`round ${round} of ${options.rounds}\n`)
+  const running = []
+  for (const each of contenders) {
+    const server = await each.serve('nation', ours.easySettings)
+    await each.warmSessions(server)
+    await settledCpu(server)
+    running.push([each, server])
+  }
+  // Short turns with the same requests, because a shared machine changes its speed within seconds.
+  for (const [title, load] of Object.entries(loads)) {
+    for (let turn = 0; turn < TURNS; ++turn) {
+      const found = {}
+      const seed = Object.values(turns).flat().length + 1
+      for (const [each, server] of running) found[each.name] = await measure(each, server, load, seed)
+      turns[title].push(found)
+      running.push(running.shift())
+    }
+  }
+  for (const [, server] of running) await server.stop()
 }
 
 function cell(name, title) {
-  const micros = median(rounds.map((round) => round[name][title]))
-  const ratio = median(rounds.map((round) => round[name][title] / round[contenders[0].name][title]))
+  const micros = median(turns[title].map((turn) => turn[name]))
+  const ratio = median(turns[title].map((turn) => turn[name] / turn[contenders[0].name]))
   return `${micros.toFixed(1)} µs (${ratio.toFixed(2)})`
 }
 const row = (title) => Object.fromEntries(contenders.map(({ name }) => [name, cell(name, title)]))

@@ -35,7 +35,7 @@ export class Contender {
 
   /** @returns {string} a new data folder with that timetable and nothing else */
   unsold(timetable) {
-    return ours.unsold(this.#path(timetable), 'sale')
+    return ours.unsold(this.#path(timetable), `${this.name}-sale`)
   }
 
   /** Starts a server with the accounts and default settings, apart from `settings`, behind a trusted proxy. */
