@@ -17,6 +17,9 @@ fare_parts whole(minor_units amount) {
 
 // A price for this kind of service goes before one for any kind.
 std::optional<minor_units> pair_price(tariff const& prices, fare_journey const& j) {
+  if (prices.pairs.empty()) {
+    return std::nullopt;
+  }
   for (auto const& wanted_kind : {j.run.kind, std::string{}}) {
     auto const wanted = pair_fare{.kind = wanted_kind,
                                   .from = j.origin(),

@@ -87,8 +87,7 @@ minor_units bounded_executed(executed_rules const& rules,
   auto const at = [&](std::int32_t percent) {
     return rounded_share(public_price, percent, 100, rules.round);
   };
-  return std::clamp(executed, std::min(at(rules.floor_percent), at(rules.cap_percent)),
-                    at(rules.cap_percent));
+  return std::min(std::max(executed, at(rules.floor_percent)), at(rules.cap_percent));
 }
 
 }  // namespace chepiao

@@ -37,12 +37,8 @@ bool station_day::holds(station_id station, instant at) const {
 
 service_day first_search_date(timetable const& schedule, instant now) {
   auto first = schedule.today(now);
-  auto seen = std::vector<date::time_zone const*>{};
-  for (auto const* zone : schedule.lookup->station_zones) {
-    if (zone != schedule.lookup->operator_zone && std::ranges::find(seen, zone) == seen.end()) {
-      seen.push_back(zone);
-      first = std::min(first, calendar_day_of(*zone, now));
-    }
+  for (auto const* zone : schedule.lookup->other_zones) {
+    first = std::min(first, calendar_day_of(*zone, now));
   }
   return first;
 }

@@ -151,7 +151,8 @@ std::vector<direct_journey> direct_journeys(timetable const& t,
   auto const boardings = gathered(t.lookup->boardings, from);
   auto const alightings = gathered(t.lookup->alightings, to);
   auto window = day_window{t, from, date};
-  auto found = std::vector<direct_journey>{};
+  auto candidates = std::vector<candidate>{};
+  candidates.reserve(std::min(boardings.size(), alightings.size()));
   auto a = alightings.begin();
   for (auto b = boardings.begin(); b != boardings.end();) {
     auto const id = b->service;
@@ -162,10 +163,21 @@ std::vector<direct_journey> direct_journeys(timetable const& t,
     }
     auto const a_end = std::find_if(a, alightings.end(), other);
     if (a != a_end && b->stop < (a_end - 1)->stop) {
-      add_journeys(t, {&t.services[position(id)], {b, b_end}, {a, a_end}}, window, found);
+      candidates.push_back({&t.services[position(id)], {b, b_end}, {a, a_end}});
     }
     b = b_end;
     a = a_end;
+  }
+  // A large timetable is not in the processor's cache. This way the misses overlap.
+  for (auto const& c : candidates) {
+    __builtin_prefetch(&c.what->kind);
+    __builtin_prefetch(&c.what->calls[position(c.boardings.front().stop)]);
+    __builtin_prefetch(&c.what->calls[position(c.alightings.back().stop)]);
+  }
+  auto found = std::vector<direct_journey>{};
+  found.reserve(candidates.size());
+  for (auto const& c : candidates) {
+    add_journeys(t, c, window, found);
   }
   std::ranges::sort(found, earlier);
   return found;

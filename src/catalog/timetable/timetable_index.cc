@@ -78,7 +78,11 @@ void index_stations(timetable const& t, timetable::index& out) {
   for (auto i = std::size_t{0}; i < t.stations.size(); ++i) {
     auto const& s = t.stations[i];
     out.by_code.push_back(static_cast<station_id>(static_cast<std::uint32_t>(i)));
-    out.station_zones.push_back(s.zone.empty() ? out.operator_zone : zone_of(s.zone));
+    auto const* const zone = s.zone.empty() ? out.operator_zone : zone_of(s.zone);
+    out.station_zones.push_back(zone);
+    if (zone != out.operator_zone && std::ranges::count(out.other_zones, zone) == 0) {
+      out.other_zones.push_back(zone);
+    }
   }
   std::ranges::sort(out.by_code, {}, [&](station_id id) -> std::string_view {
     return t.stations[position(id)].code;

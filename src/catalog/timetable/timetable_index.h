@@ -33,6 +33,7 @@ struct timetable::index {
   std::vector<std::uint64_t> formation_hashes;
   std::vector<date::time_zone const*> zones;          // as timetable::zones
   std::vector<date::time_zone const*> station_zones;  // by station
+  std::vector<date::time_zone const*> other_zones;    // those but the operator's, each once
   date::time_zone const* operator_zone = nullptr;
 
   // Built on first use by place_index_of().

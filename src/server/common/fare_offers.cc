@@ -134,7 +134,9 @@ void fare_lister::of_class(std::span<fare_offer const> of_ride,
   out.clear();
   out.reserve(of_ride.size());
   for (auto const& each : of_ride) {
-    if (!is_in_scope(each.fare->conditions.rides, ride)) {
+    // The default fare has no conditions.
+    if (each.fare != &catalog_.products.default_fare() &&
+        !is_in_scope(each.fare->conditions.rides, ride)) {
       continue;
     }
     auto& offer = out.emplace_back(each);
