@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/lost_tickets.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
