@@ -33,7 +33,7 @@ export default async function ({ open, step, t, server }) {
     await button(s('addRate')).click()
     await field(t('c.ui.from')).fill('2026-01-01')
     await field(s('rate')).fill('6,5')
-    await field(s('rateProducts')).fill('bicycle, pet')
+    await field(s('rateProducts')).fill('standard')
     await inspect('tax-rate')
     await field(s('comment')).fill('Groups <b>of eight</b>')
     await api('PATCH', '/admin/catalog/settings', { values: { 'hold-seconds': 900 } })
@@ -49,7 +49,7 @@ export default async function ({ open, step, t, server }) {
   await step('lists who changed what', async () => {
     await page.getByRole('link', { name: s('history') }).click()
     const row = await page.getByRole('row', { name: 'Groups <b>of eight</b>' }).innerText()
-    for (const text of ['owner', '20 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' }), '(bicycle, pet)']) assert(row.includes(text), row)
+    for (const text of ['owner', '20 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' }), '(standard)']) assert(row.includes(text), row)
     await inspect('history')
   })
 }
