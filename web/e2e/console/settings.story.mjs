@@ -49,7 +49,7 @@ export default async function ({ open, step, t, server }) {
   await step('lists who changed what', async () => {
     await page.getByRole('link', { name: s('history') }).click()
     const row = await page.getByRole('row', { name: 'Groups <b>of eight</b>' }).innerText()
-    for (const text of ['owner', '20 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' }), '(standard)']) assert(row.includes(text), row)
+    for (const text of ['owner', '64 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' }), '(standard)']) assert(row.includes(text), row)
     await inspect('history')
   })
 }
