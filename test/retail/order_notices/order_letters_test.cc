@@ -61,6 +61,7 @@ class written_letters {
       auto const guard = std::lock_guard{mutex_};
       written_.push_back(outbound::letter_in(plain));
     } catch (corrupt_bytes const&) {  // what is left of a letter, not the letter
+      return;
     }
   }
 
