@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // One sale after another. The order of the present one is kept in the tab until the next begins.
-import { computed, ref, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useSessionStorage } from '@vueuse/core'
 import type { Order, Schemas } from '@/api/types'
 import { money } from '@/i18n/format'
@@ -22,7 +22,7 @@ const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 // The page stays open all day, during which products and their prices can change.
 const emit = defineEmits<{ reloadCatalog: [] }>()
 
-const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
+const sale = useSessionStorage<{ orderId?: string; tendered?: number; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
 const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
 const form = useTemplateRef<{ isBusy: boolean }>('form')
@@ -30,6 +30,9 @@ const kind = ref<'tickets' | 'card'>(findRequest('card') ? 'card' : 'tickets')
 const cards = computed(() => cardsOf(catalog))
 const round = ref(0)
 const justPaid = ref(false)
+
+// Stored, so that after a reload the keys work before the order has been read again.
+watch(() => order.data, (now) => now && (sale.value.isSettled = now.status !== 'RESERVED'), { flush: 'sync' })
 
 function held(now: Order) {
   sale.value = { orderId: now.order_id }
@@ -55,7 +58,7 @@ function reset(next: typeof kind.value = 'tickets') {
 }
 
 // Seats that are held, or may be, have to be paid for or released first.
-const isUnfinished = () => (sale.value.orderId ? order.data?.status === 'RESERVED' || (!order.data && order.problem?.status !== 404) : form.value?.isBusy === true)
+const isUnfinished = () => (sale.value.orderId ? !sale.value.isSettled && order.problem?.status !== 404 : form.value?.isBusy === true)
 
 defineExpose({ reset, isUnfinished })
 </script>
