@@ -1,7 +1,8 @@
 // `serve --grpc`, used by independent clients and compared with the HTTP API.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { writeSelfSigned } from '../support/self_signed.mjs'
 import { reservePorts } from '../cluster/ports.mjs'
 import { startTrialCluster } from '../cluster/trial-cluster.mjs'
 import { until } from '../cluster/wait.mjs'
@@ -277,6 +278,9 @@ async function checkTls(check, server, descriptors, { certificate }) {
   try {
     const [secure, plain] = await Promise.all(clients.map((each) => each.call('Inventory.Availability', { from: 'S0', to: 'S2', date: day(5) })))
     check('with a certificate, TLS works and plain text does not', secure.body?.journeys.length === 1 && plain.status === 'UNAVAILABLE', shown([secure, plain]))
+    clients.push(new GrpcClient(descriptors, address, writeSelfSigned(dirname(certificate)).certificate))
+    const renewed = await clients.at(-1).call('grpc.health.v1.Health.Check')
+    check('a renewed certificate is served without a restart', renewed.body?.status === 'SERVING', shown(renewed))
   } finally {
     for (const each of clients) each.close()
   }
@@ -319,15 +323,13 @@ async function checkCluster(check, data, descriptors) {
 export async function drill(check, { short, skip }) {
   const folder = newFolder('grpc')
   const data = join(folder, 'data')
-  const tls = { certificate: join(folder, 'chain.pem'), key: join(folder, 'key.pem') }
+  const tls = writeSelfSigned(folder)
   const plain = new Server(data, '--grpc', '127.0.0.1:0', '--unpaid-orders-per-account', '10')
   const secure = new Server(data, '--grpc', '127.0.0.1:0', '--grpc-certificate', tls.certificate, '--grpc-key', tls.key)
   try {
     importLine(folder, { seats: 100, files: { 'products.toml': products, 'passengers.csv': 'type,percent\nadult,100\nsenior,70\n' } })
     const descriptors = compileProtos(folder)
     await checkPlain(check, plain, descriptors, { short, skip })
-    execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=drill',
-      '-addext', 'subjectAltName=IP:127.0.0.1', '-out', tls.certificate, '-keyout', tls.key], { stdio: 'ignore' })
     await checkTls(check, secure, descriptors, tls)
     await checkCluster(check, data, descriptors)
     const bad = run('serve', '--data', data, '--grpc', '50051')

@@ -28,6 +28,14 @@ class tls_client {
 
   int connect() { return SSL_connect(ssl_.get()); }
   std::string version() const { return SSL_get_version(ssl_.get()); }
+  // The server's certificate, as PEM.
+  std::string certificate() const {
+    auto const memory = std::unique_ptr<BIO, freed_by<BIO_free>>{BIO_new(BIO_s_mem())};
+    PEM_write_bio_X509(memory.get(), SSL_get0_peer_certificate(ssl_.get()));
+    auto* text = static_cast<char*>(nullptr);
+    auto const size = BIO_get_mem_data(memory.get(), &text);
+    return {text, static_cast<std::size_t>(size)};
+  }
   std::string protocol() const {
     auto const* name = static_cast<unsigned char const*>(nullptr);
     auto size = 0U;

@@ -97,10 +97,10 @@ void bind_port(tcp::acceptor& acceptor, server_options const& options) {
 
 listener::listener(std::shared_ptr<service> shared,
                    std::vector<std::shared_ptr<io_thread>> threads,
-                   asio::ssl::context* tls)
+                   tls_source tls)
     : service_{std::move(shared)},
       threads_{std::move(threads)},
-      tls_{tls},
+      tls_{std::move(tls)},
       acceptor_{threads_.front()->context()},
       pause_{threads_.front()->context()} {
   listen(acceptor_, service_->options);
@@ -159,7 +159,7 @@ void listener::welcome(std::size_t turn, tcp::socket socket) {
   auto peer = address_of(socket);
   auto made = std::shared_ptr<session>{};
   if (tls_ != nullptr) {
-    made = std::make_shared<tls_session>(thread, std::move(socket), std::move(peer), *tls_);
+    made = std::make_shared<tls_session>(thread, std::move(socket), std::move(peer), *tls_());
   } else {
     made = std::make_shared<plain_session>(thread, std::move(socket), std::move(peer));
   }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,11 +21,13 @@ void bind_port(boost::asio::ip::tcp::acceptor&, server_options const&);
 // Accepts connections on the first io_thread and deals them out to all in turn.
 class listener {
  public:
-  // Binds and listens; throws std::system_error. `tls` null: without TLS; else it outlives all
-  // sessions.
+  // The context for a new connection. OpenSSL keeps what the connection needs of it.
+  using tls_source = std::function<std::shared_ptr<boost::asio::ssl::context>()>;
+
+  // Binds and listens; throws std::system_error. `tls` null: without TLS.
   listener(std::shared_ptr<service>,
            std::vector<std::shared_ptr<io_thread>>,
-           boost::asio::ssl::context* tls);
+           tls_source tls);
 
   std::uint16_t port() const { return port_; }
 
@@ -40,7 +43,7 @@ class listener {
 
   std::shared_ptr<service> service_;
   std::vector<std::shared_ptr<io_thread>> threads_;
-  boost::asio::ssl::context* tls_;
+  tls_source tls_;
   boost::asio::ip::tcp::acceptor acceptor_;
   boost::asio::steady_timer pause_;
   std::size_t turn_ = 0;

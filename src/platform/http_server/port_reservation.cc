@@ -4,7 +4,7 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include "platform/http_server/listener.h"
-#include "platform/http_server/tls_context.h"
+#include "platform/http_server/server_certificate.h"
 
 namespace chepiao::http {
 
@@ -16,7 +16,7 @@ struct port_reservation::impl {
 port_reservation::port_reservation(server_options const& options)
     : impl_{std::make_unique<impl>()} {
   if (options.tls) {
-    make_tls_context(*options.tls);
+    server_certificate{*options.tls}.current();
   }
   bind_port(impl_->socket, options);
   // Sockets that both allow reuse can share a port while neither listens.

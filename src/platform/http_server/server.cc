@@ -10,8 +10,8 @@
 #include "platform/http_server/io_thread.h"
 #include "platform/http_server/listener.h"
 #include "platform/http_server/peer_tls.h"
+#include "platform/http_server/server_certificate.h"
 #include "platform/http_server/service.h"
-#include "platform/http_server/tls_context.h"
 
 namespace chepiao::http {
 namespace {
@@ -30,7 +30,6 @@ struct server::impl {
   enum class stage : std::uint8_t { built, running, stopped };
 
   std::shared_ptr<service> shared;
-  std::unique_ptr<boost::asio::ssl::context> tls;
   std::vector<std::shared_ptr<io_thread>> threads;
   std::unique_ptr<listener> door;
   std::mutex stage_mutex;
@@ -60,16 +59,19 @@ void server::start() {
   auto const guard = std::lock_guard{impl_->stage_mutex};
   CHECK(impl_->at == impl::stage::built);
   auto const& options = impl_->shared->options;
+  auto tls = listener::tls_source{};
   if (options.peer_key) {
-    impl_->tls = make_peer_tls_context(*options.peer_key);
+    tls = [context = std::shared_ptr{make_peer_tls_context(*options.peer_key)}] { return context; };
   } else if (options.tls) {
-    impl_->tls = make_tls_context(*options.tls);
+    tls = [certificate = std::make_shared<server_certificate>(*options.tls)] {
+      return certificate->current()->context;
+    };
   }
   auto threads = std::vector<std::shared_ptr<io_thread>>{};
   for (auto i = 0; i < thread_count(options); ++i) {
     threads.push_back(std::make_shared<io_thread>(impl_->shared));
   }
-  impl_->door = std::make_unique<listener>(impl_->shared, threads, impl_->tls.get());
+  impl_->door = std::make_unique<listener>(impl_->shared, threads, std::move(tls));
   impl_->threads = std::move(threads);
   for (auto i = std::size_t{0}; i < impl_->threads.size(); ++i) {
     impl_->threads[i]->start(i);

@@ -2,8 +2,8 @@
 
 #include <array>
 #include <string_view>
-#include <system_error>
 
+#include <boost/asio/ssl/error.hpp>
 #include <boost/system/system_error.hpp>
 
 namespace chepiao::http {
@@ -29,14 +29,10 @@ int choose_protocol(SSL*,
   return SSL_TLSEXT_ERR_OK;
 }
 
-void load(ssl::context& context, tls_files const& files) {
-  context.use_certificate_chain_file(files.certificate_chain.string());
-  context.use_private_key_file(files.private_key.string(), ssl::context::pem);
-}
-
 }  // namespace
 
-std::unique_ptr<ssl::context> make_tls_context(tls_files const& files) {
+std::unique_ptr<ssl::context> make_tls_context(std::string_view chain_pem,
+                                               std::string_view key_pem) {
   auto context = std::make_unique<ssl::context>(ssl::context::tls_server);
   auto* const native = context->native_handle();
   SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION);
@@ -44,12 +40,14 @@ std::unique_ptr<ssl::context> make_tls_context(tls_files const& files) {
   SSL_CTX_set_options(native, SSL_OP_NO_RENEGOTIATION | SSL_OP_CIPHER_SERVER_PREFERENCE |
                                   SSL_OP_NO_COMPRESSION | SSL_OP_PRIORITIZE_CHACHA);
   SSL_CTX_set_alpn_select_cb(native, choose_protocol, nullptr);
-  try {
-    load(*context, files);
-  } catch (boost::system::system_error const& failure) {
-    throw std::system_error{failure.code(), "cannot use the certificate " +
-                                                files.certificate_chain.string() +
-                                                " with the key " + files.private_key.string()};
+  // OpenSSL would ask for an encrypted key's password on the terminal.
+  SSL_CTX_set_default_passwd_cb(native, [](char*, int, int, void*) { return 0; });
+  context->use_certificate_chain(boost::asio::buffer(chain_pem));
+  context->use_private_key(boost::asio::buffer(key_pem), ssl::context::pem);
+  // A key of another algorithm than the certificate's gets this far.
+  if (SSL_CTX_check_private_key(native) != 1) {
+    throw boost::system::system_error{static_cast<int>(ERR_get_error()),
+                                      boost::asio::error::get_ssl_category()};
   }
   return context;
 }

@@ -2,8 +2,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <fstream>
-#include <sstream>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -19,6 +17,7 @@
 
 #include "platform/runtime/bell_thread.h"
 #include "server/grpc/call_dispatcher.h"
+#include "server/grpc/tls_credentials.h"
 
 namespace chepiao::api::rpc {
 namespace {
@@ -60,24 +59,6 @@ std::string_view start_failure_reason(std::string_view errors) {
              : "the host is not an address of this machine";
 }
 
-std::string pem_text(std::filesystem::path const& file) {
-  auto text = std::ostringstream{};
-  if (!(text << std::ifstream{file}.rdbuf())) {
-    throw std::runtime_error{fmt::format("gRPC cannot read {}", file.string())};
-  }
-  return std::move(text).str();
-}
-
-std::shared_ptr<grpc::ServerCredentials> credentials_of(server_options const& options) {
-  if (!options.tls) {
-    return grpc::InsecureServerCredentials();
-  }
-  auto tls = grpc::SslServerCredentialsOptions{};
-  tls.pem_key_cert_pairs.push_back({.private_key = pem_text(options.tls->private_key),
-                                    .cert_chain = pem_text(options.tls->certificate_chain)});
-  return grpc::SslServerCredentials(tls);
-}
-
 void set_limits(grpc::ServerBuilder& builder) {
   builder.SetMaxReceiveMessageSize(kMessageBytesMax);
   // gRPC inflates a message before it checks the size.
@@ -108,7 +89,9 @@ struct server::impl {
                              : fmt::format("[{}]:{}", options.host, options.port);
     auto builder = grpc::ServerBuilder{};
     set_limits(builder);
-    builder.AddListeningPort(address, credentials_of(options), &port);
+    credentials =
+        options.tls ? make_tls_credentials(*options.tls) : grpc::InsecureServerCredentials();
+    builder.AddListeningPort(address, credentials, &port);
     builder.RegisterCallbackGenericService(&dispatcher);
     auto errors = std::string{};
     start_errors = &errors;
@@ -140,6 +123,7 @@ struct server::impl {
   std::shared_ptr<call_resources> shared;
   call_dispatcher dispatcher;
   int port = 0;
+  std::shared_ptr<grpc::ServerCredentials> credentials;
   std::unique_ptr<grpc::Server> running;  // null after stop()
   std::shared_ptr<std::atomic<bool>> is_ready = std::make_shared<std::atomic<bool>>(false);
   std::optional<bool> reported;

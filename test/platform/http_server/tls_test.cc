@@ -4,6 +4,7 @@
 #include <string>
 #include <system_error>
 
+#include "platform/text/settings_text.h"
 #include "test/platform/http_server/test_server.h"
 #include "test/support/certificate_files.h"
 #include "test/support/tls_client.h"
@@ -116,6 +117,31 @@ TEST(tls, stops_with_a_connection_open) {
   ASSERT_EQ(client.connect(), 1);
   server->stop();
   EXPECT_EQ(client.receive_all(), "");
+}
+
+TEST(tls, takes_a_renewed_certificate_once_both_files_match) {
+  auto const files = certificate_files{};
+  auto const renewed = certificate_files{};
+  auto const old_pem = read_settings_text(files.certificate());
+  auto server = test_server{{post("/echo", echo(), 100)}, over_tls(files)};
+  auto const served = [&] {
+    auto connection = server.connect();
+    auto client = tls_client{connection};
+    return client.connect() == 1 ? client.certificate() : "no handshake";
+  };
+  auto early_connection = server.connect();
+  auto early = tls_client{early_connection};
+  ASSERT_EQ(early.connect(), 1);
+
+  std::filesystem::remove(files.certificate());
+  EXPECT_EQ(served(), old_pem);
+  std::filesystem::copy_file(renewed.certificate(), files.certificate());
+  EXPECT_EQ(served(), old_pem);
+  std::filesystem::rename(renewed.key(), files.key());
+  EXPECT_EQ(served(), read_settings_text(renewed.certificate()));
+
+  early.send("POST /echo HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 3\r\n\r\nabc");
+  EXPECT_TRUE(early.receive_all().ends_with("abc"));
 }
 
 TEST(tls, wants_files_that_belong_together) {
