@@ -33,7 +33,7 @@ install_without_services() { # PACKAGE...
   as_root rm -f "${made[@]}"
   for package in "$@"; do
     case $package in
-      nginx-light | redis-server | postgresql-15 | patroni | haproxy | prometheus)
+      caddy | nginx-light | redis-server | postgresql-15 | patroni | haproxy | prometheus)
         package=${package%-light}
         as_root systemctl disable "${package%-15}" >/dev/null 2>&1 || true
         ;;

@@ -1,13 +1,11 @@
 // Checks the real program against Stripe's own tools: stripe-mock validates every request against the OpenAPI
-// specification, and the stripe library signs the webhooks. See README.md for how to run it.
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
+// specification, and the stripe library signs the webhooks.
 import { readFileSync, writeFileSync } from 'node:fs'
-import http from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import Stripe from 'stripe'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
 import { newFolder, removeFolder, run, Server, writeLine } from '../drill/server.mjs'
+import { startStripeMock } from './stripe_mock.mjs'
 
 const secret = 'whsec_drill'
 const results = []
@@ -20,40 +18,6 @@ function check(what, holds, detail = '') {
 async function eventually(look) {
   const deadline = Date.now() + 30_000
   while (!(await look()) && Date.now() < deadline) await pause(100)
-}
-
-async function startMock() {
-  const child = spawn(process.env.STRIPE_MOCK ?? 'stripe-mock', ['-http-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'inherit'] })
-  process.on('exit', () => child.kill())
-  const port = await new Promise((resolve, reject) => {
-    child.on('error', reject)
-    child.on('exit', () => reject(new Error('stripe-mock ended')))
-    child.stdout.on('data', (chunk) => {
-      const found = String(chunk).match(/HTTP at address: 127\.0\.0\.1:(\d+)/)
-      if (found) resolve(found[1])
-    })
-  })
-  return `http://127.0.0.1:${port}`
-}
-
-// stripe-mock has no state and lists fixtures, so the proxy replaces the content of lists.
-async function startProxy(mock, intents) {
-  const calls = []
-  const proxy = http.createServer(async (request, response) => {
-    let form = ''
-    for await (const part of request) form += part
-    const { authorization, 'content-type': type } = request.headers
-    const reply = await fetch(mock + request.url, {
-      method: request.method, headers: { authorization, ...(type && { 'content-type': type }) }, body: request.method === 'POST' ? form : undefined,
-    })
-    const body = await reply.json()
-    const route = `${request.method} ${request.url.split('?')[0].replace(/cs_\w+/, '{id}')}`
-    if (body.data) body.data = body.object === 'search_result' ? intents : []
-    calls.push({ route, form: new URLSearchParams(form), status: reply.status, body })
-    response.writeHead(reply.status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
-  })
-  await once(proxy.listen(0, '127.0.0.1'), 'listening')
-  return { address: `http://127.0.0.1:${proxy.address().port}`, calls }
 }
 
 function setUp(folder, address) {
@@ -71,8 +35,7 @@ function setUp(folder, address) {
 }
 
 const folder = newFolder('stripe')
-const intents = []
-const { address, calls } = await startProxy(await startMock(), intents)
+const { address, calls, intents } = await startStripeMock()
 const callTo = (route) => calls.find((one) => one.route === route)
 setUp(folder, address)
 const server = new Server(`${folder}/data`, '--payments', `${folder}/payments.toml`)
