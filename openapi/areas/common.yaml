@@ -99,6 +99,7 @@ schemas:
       leg: {type: integer, description: "Which leg of the order, from 1.", minimum: 1}
       departure_id: {type: string, description: "The departure's present id; of a ticket that is gone, its last."}
       service: {type: string, description: Train number as sold.}
+      mode: {$ref: TransportMode}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at:
@@ -211,6 +212,7 @@ schemas:
     properties:
       departure_id: {type: string}
       service: {type: string}
+      mode: {$ref: TransportMode}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at: {type: [string, "null"], format: date-time}
@@ -499,6 +501,11 @@ schemas:
       conflicts: {type: array, items: {$ref: DraftEntityName}, description: With `draft_conflict`.}
       risks: {type: array, description: "Of an import, or a draft with a feed.", items: {$ref: ImportRisk}}
 
+  TransportMode:
+    type: string
+    enum: [rail, bus, ferry]
+    description: The kind of vehicle. Every leg has one, also after its service has left the timetable.
+
   LegStatus:
     type: string
     enum: [scheduled, delayed, cancelled]
@@ -511,6 +518,7 @@ schemas:
     properties:
       departure_id: {type: string, description: The departure.}
       service: {type: string, description: Train number as shown.}
+      mode: {$ref: TransportMode}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at: {type: string, format: date-time, description: Scheduled departure.}
@@ -524,6 +532,7 @@ schemas:
       leg: {type: integer, minimum: 1, description: As in the tickets.}
       departure_id: {type: string, description: The departure's present id.}
       service: {type: string, description: Train number as sold.}
+      mode: {$ref: TransportMode}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at:

@@ -222,6 +222,7 @@ schemas:
     properties:
       departure_id: {type: string}
       service: {type: string}
+      mode: {$ref: TransportMode}
       numbers: {type: array, items: {type: string}}
       kind: {type: string}
       status: {type: string, enum: [runs, shortened, cancelled, over]}

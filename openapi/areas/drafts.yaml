@@ -819,6 +819,7 @@ schemas:
     properties:
       numbers: {type: array, items: {type: string}}
       kind: {type: [string, "null"]}
+      mode: {type: [string, "null"], enum: [rail, bus, ferry, null], description: "Absent: it follows from the route, the kind or the vehicle."}
       route: {type: [string, "null"]}
       zone: {type: [string, "null"]}
       formation: {type: string}

@@ -519,6 +519,7 @@ schemas:
         type: string
         description: Train number as shown; the numbers of one run are joined by a slash.
         examples: [G1, D48/D49]
+      mode: {$ref: TransportMode}
       numbers: {type: array, items: {type: string}, description: All numbers of the run.}
       kind: {type: string, description: Kind of service., examples: [G]}
       from: {$ref: StationRef}
@@ -666,6 +667,7 @@ schemas:
       departure_id: {type: string, description: As asked.}
       date: {type: string, description: Service day., format: date}
       service: {type: string, description: Train number as shown.}
+      mode: {$ref: TransportMode}
       numbers: {type: array, items: {type: string}}
       kind: {type: string, description: Kind of service.}
       formation: {type: string, description: Name of the formation., examples: [CR400AF]}
@@ -824,6 +826,7 @@ schemas:
       payment_methods: {type: array, items: {$ref: PaymentMethod}, description: "How buyers can pay, the first one first."}
       place_classes: {type: array, items: {$ref: PlaceClass}}
       has_trains: {type: boolean, description: "False while the timetable has no trains, so nothing is on sale."}
+      modes: {type: array, items: {$ref: TransportMode}, description: "The modes that the timetable uses, the most frequent first."}
       sample_data: {type: boolean, description: "The timetable is sample data, not an operator's."}
       fares_assumed: {type: boolean, description: See Journey.}
       demo: {type: boolean, description: Started with --demo.}

@@ -15,6 +15,7 @@
 #include "catalog/bundle/service_days.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 
 namespace chepiao {
 namespace {
@@ -100,7 +101,7 @@ std::optional<timetable> without_exceptions(timetable const& schedule) {
     run.days = calendar_named(out, out.calendars[run.days].name).value();
     for (auto const day : days) {
       if (auto const* const changed = running.find(day_service_key(run.key, day))) {
-        out.services[position(changed->id)].calls.clear();
+        out.services[position(changed->id)] = withdrawn_service(schedule, *changed);
       }
     }
   }

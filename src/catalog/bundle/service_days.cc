@@ -74,6 +74,7 @@ void copy_train_identity(service const& from, service& to) {
   to.numbers = from.numbers;
   to.number_assumed = from.number_assumed;
   to.kind = from.kind;
+  to.mode = from.mode;
   to.route = from.route;
   to.zone = from.zone;
   to.direction = from.direction;

@@ -10,19 +10,13 @@
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 
 namespace chepiao {
 namespace {
 
 void run_only_on(timetable& schedule, service& run, service_day day) {
   set_service_days(schedule, run, {.from = {}, .until = {}, .added = {day}, .removed = {}}, {});
-}
-
-void withdraw_service(service& run) {
-  auto withdrawn = service{};
-  withdrawn.id = run.id;
-  withdrawn.key = std::move(run.key);
-  run = std::move(withdrawn);
 }
 
 // The entry with this key, which is added if there is none.
@@ -60,7 +54,7 @@ departure_id add_extra_departure(timetable& schedule, extra_departure extra, ser
   }
   for (auto& run : schedule.services) {
     if (run.is_extra && !next_running_day(schedule.calendars[run.days], today + -kKeptDays)) {
-      withdraw_service(run);
+      run = withdrawn_service(schedule, run);
     }
   }
   run_only_on(schedule, made, extra.day);
@@ -125,7 +119,7 @@ departure_id shift_departure(timetable& schedule,
   made.key = predecessor_key(old.key, made.id);
   made.numbers = old.numbers;
   if (is_single) {
-    withdraw_service(schedule.services[position(id.service)]);
+    schedule.services[position(id.service)] = withdrawn_service(schedule, old);
   }
   return moved;
 }

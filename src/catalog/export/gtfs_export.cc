@@ -12,6 +12,7 @@
 #include "catalog/export/gtfs_export_trips.h"
 #include "catalog/feed/cell_text.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "platform/text/ascii.h"
 #include "platform/text/encoding.h"
 #include "platform/text/utf8.h"
@@ -112,13 +113,17 @@ void export_gtfs_routes(timetable const& schedule,
   auto written = std::set<std::string>{};
   for (auto const& trip : exported.trips) {
     auto const& run = *trip.run;
-    auto const id = gtfs_route_id(run);
+    auto const& id = trip.route_id;
     if (written.insert(id).second) {
       auto const* const known = schedule.route_of(run);
       auto names = known != nullptr ? std::pair{known->short_name, known->long_name}
                                     : std::pair{std::string{}, std::string{}};
       if (names.first.empty() && names.second.empty()) {
-        auto const& name = run.kind.empty() ? id : run.kind;
+        auto const mode = mode_of(schedule, run);
+        auto const is_named_by_id = !run.route.empty() || mode == transport_mode::rail;
+        auto const name = !run.kind.empty() ? run.kind
+                          : is_named_by_id  ? id
+                                            : std::string{name_of(mode)};
         (name.size() <= kRouteShortNameMax ? names.first : names.second) = name;
       }
       routes.add({id, gtfs_agency_id(schedule, run), gtfs_name(names.first),
@@ -140,7 +145,7 @@ void export_gtfs_trips(timetable const& schedule,
   for (auto const& trip : exported.trips) {
     auto const& run = *trip.run;
     trips.add(
-        {gtfs_route_id(run), gtfs_service_id(trip.days), trip.id,
+        {trip.route_id, gtfs_service_id(trip.days), trip.id,
          gtfs_name(run.headsign.empty() ? schedule.stations[position(run.calls.back().at)].name
                                         : run.headsign),
          run.number_assumed ? "" : gtfs_name(fmt::format("{}", fmt::join(run.numbers, "/"))),

@@ -110,8 +110,9 @@ std::optional<published_fare> lowest_adult_price(catalog_bundle const& bundle,
 using route_prices =
     std::map<std::tuple<std::string, station_id, station_id>, std::optional<published_fare>>;
 
-void add_prices(catalog_bundle const& bundle, service const& run, route_prices& out) {
-  auto const route = gtfs_route_id(run);
+void add_prices(catalog_bundle const& bundle, exported_trip const& trip, route_prices& out) {
+  auto const& run = *trip.run;
+  auto const& route = trip.route_id;
   for (auto to = std::uint16_t{1}; to <= run.segments(); ++to) {
     for (auto from = std::uint16_t{0}; from < to && out.size() <= kGtfsFareRulesMax; ++from) {
       if (run.calls[from].boards && run.calls[to].alights) {
@@ -136,8 +137,8 @@ bool export_gtfs_fares(catalog_bundle const& bundle,
   auto prices = route_prices{};
   auto agencies = std::map<std::string, std::string_view>{};  // by route
   for (auto const& trip : exported.trips) {
-    add_prices(bundle, *trip.run, prices);
-    agencies.emplace(gtfs_route_id(*trip.run), gtfs_agency_id(*bundle.schedule, *trip.run));
+    add_prices(bundle, trip, prices);
+    agencies.emplace(trip.route_id, gtfs_agency_id(*bundle.schedule, *trip.run));
   }
   if (prices.size() > kGtfsFareRulesMax) {
     return false;

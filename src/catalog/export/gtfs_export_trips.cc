@@ -12,6 +12,7 @@
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/zone_time.h"
 
 namespace chepiao {
@@ -153,10 +154,27 @@ class gtfs_trip_maker {
   std::map<std::pair<std::string_view, service_day>, instant> day_starts_;
 };
 
+// A GTFS route has one type, so its services of another mode get a route of their own.
+void assign_route_ids(timetable const& schedule, std::vector<exported_trip>& trips) {
+  auto modes = std::map<std::string, transport_mode>{};
+  for (auto& trip : trips) {
+    trip.route_id = gtfs_route_id(*trip.run);
+    modes.try_emplace(trip.route_id, mode_of(schedule, *trip.run));
+  }
+  for (auto& trip : trips) {
+    auto const mode = mode_of(schedule, *trip.run);
+    while (modes.try_emplace(trip.route_id, mode).first->second != mode) {
+      trip.route_id += fmt::format("-{}", name_of(mode));
+    }
+  }
+}
+
 }  // namespace
 
 exported_trips gtfs_trips_of(timetable const& schedule, service_day today) {
-  return gtfs_trip_maker{schedule, today}.make();
+  auto out = gtfs_trip_maker{schedule, today}.make();
+  assign_route_ids(schedule, out.trips);
+  return out;
 }
 
 service_day gtfs_edition_day(service_day today) {

@@ -15,6 +15,7 @@ struct exported_trip {
   std::string id;
   std::uint32_t days = 0;    // index into exported_trips::calendars
   std::int32_t shift_s = 0;  // added to the service's times
+  std::string route_id{};
 };
 
 struct exported_trips {

@@ -77,7 +77,7 @@ void export_services(catalog_bundle const& bundle, export_files& files) {
       "services.csv",
       {"key", "numbers", "kind", "formation", "days"},
       {"calendar", "time_zone", "route_id", "exact_numbers", "other_keys", "number_assumed",
-       "formation_assumed", "km_usable", "stop_numbers", "direction", "headsign", "extra"}};
+       "formation_assumed", "km_usable", "stop_numbers", "direction", "headsign", "extra", "mode"}};
   auto days = std::vector<std::string>{};
   auto calendars = csv_table{"calendars.csv", {"name", "days"}};
   auto names = std::set<std::string_view>{""};
@@ -110,7 +110,8 @@ void export_services(catalog_bundle const& bundle, export_files& files) {
          !s.direction   ? ""
          : *s.direction ? "1"
                         : "0",
-         guarded_cell(s.headsign), flag_cell(s.is_extra)});
+         guarded_cell(s.headsign), flag_cell(s.is_extra),
+         std::string{s.mode ? name_of(*s.mode) : ""}});
   }
   table.write_to(files);
 }

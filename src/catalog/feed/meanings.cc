@@ -151,6 +151,7 @@ constexpr auto kImportMeanings = std::to_array<coded_words>({
      {"A stop has no name, so its id is shown.", "车站没有名称，将显示其编号。"}},
     {"name_too_long number_too_long", {"A name or train number is too long.", "名称或车次过长。"}},
     {"bad_position", {"A station's position cannot be read.", "车站的坐标无法识别。"}},
+    {"bad_mode", {"A service's mode cannot be read.", "班次的交通方式无法识别。"}},
     {"bad_route_type", {"A route's type cannot be read.", "线路类型无法识别。"}},
     {"bad_date bad_days", {"Dates cannot be read.", "日期无法识别。"}},
     {"calendar_backwards",

@@ -148,6 +148,8 @@ constexpr auto kImportRemedies = std::to_array<coded_words>({
     {"bad_position",
      {"Write stop_lat and stop_lon in degrees, such as 39.9 and 116.4.",
       "请以度为单位填写 stop_lat 和 stop_lon，例如 39.9 和 116.4。"}},
+    {"bad_mode",
+     {"Write rail, bus or ferry, or leave it empty.", "请填写 rail、bus 或 ferry，或者留空。"}},
     {"bad_route_type",
      {"Give a route_type, such as 2 for rail or 3 for bus.",
       "请填写 route_type，例如铁路为 2，公路为 3。"}},

@@ -14,26 +14,16 @@ constexpr std::uint64_t kRoutesMax = 100'000;
 constexpr auto kNotAZone = "is not an IANA time zone such as Europe/Berlin";
 
 // Rail for what is no route type.
-std::int32_t route_type_in(std::string_view field) {
-  auto const read = parse_whole(field).value_or(-1);
+std::int32_t route_type_in(gtfs_table& table, gtfs_table::column route_type) {
+  auto const read = parse_whole(table[route_type]).value_or(-1);
+  if (read < 0) {
+    table.repair("bad_route_type", fmt::format("route_type \"{}\" is not a route type; the route "
+                                               "is sold as rail",
+                                               table[route_type]));
+  }
   auto const is_known =
       (read >= 0 && read <= 7) || read == 11 || read == 12 || (read >= 100 && read < 1800);
   return is_known ? static_cast<std::int32_t>(read) : 2;
-}
-
-gtfs_traffic traffic_of(gtfs_table& table, gtfs_table::column route_type) {
-  auto const read = parse_whole(table[route_type]);
-  if (!read || *read < 0) {
-    table.repair("bad_route_type", fmt::format("route_type \"{}\" is not a route type; the route "
-                                               "is sold as a train",
-                                               table[route_type]));
-    return gtfs_traffic::rail;
-  }
-  // Route types 3 and 11, and the extended ones for coaches, buses and trolleybuses.
-  auto const type = *read;
-  auto const is_bus =
-      type == 3 || type == 11 || (type >= 200 && type < 300) || (type >= 700 && type < 900);
-  return is_bus ? gtfs_traffic::bus : gtfs_traffic::rail;
 }
 
 void read_agency_rows(gtfs_table& table, gtfs_feed& feed) {
@@ -113,12 +103,11 @@ void read_route_rows(gtfs_table& table, gtfs_feed& feed) {
     auto row = gtfs_route{.id = std::string{table[id]},
                           .name = std::string{name},
                           .agency = agency_of_route(table, agency, feed),
-                          .traffic = traffic_of(table, type),
                           .network = std::string{table[network]},
                           .line = table.line(),
                           .short_name = std::string{table[short_name]},
                           .long_name = std::string{table[long_name]},
-                          .type = route_type_in(table[type])};
+                          .type = route_type_in(table, type)};
     table.add_row(feed.routes, id, std::move(row), "duplicate_route");
   }
 }

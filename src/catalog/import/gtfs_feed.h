@@ -59,13 +59,10 @@ struct gtfs_agency {
   std::string url{};
 };
 
-enum class gtfs_traffic : std::uint8_t { rail, bus };
-
 struct gtfs_route {
   std::string id;
   std::string name;  // short name, else long name, else id
   std::uint32_t agency = 0;
-  gtfs_traffic traffic = gtfs_traffic::rail;
   std::string network;
   std::uint32_t line = 0;
   std::string short_name{};

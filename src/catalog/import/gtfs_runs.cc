@@ -10,6 +10,7 @@
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_times.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/service_mode.h"
 
 namespace chepiao {
 namespace {
@@ -155,7 +156,7 @@ gtfs_draft gtfs_runs::draft_of(std::uint32_t trip,
   run.kind_assumed = true;
   run.direction = about.direction;
   run.headsign = about.headsign;
-  if (route.traffic == gtfs_traffic::bus) {
+  if (mode_of_route_type(route.type) == transport_mode::bus) {
     run.rule_kind = "bus";
   } else if (!has_own_rules_) {
     // The built-in rules know Chinese train classes; a line that is called "D" elsewhere is none.

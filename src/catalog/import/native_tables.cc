@@ -13,6 +13,7 @@
 #include "catalog/import/native_values.h"
 #include "catalog/import/run_defect.h"
 #include "catalog/timetable/known_names.h"
+#include "catalog/timetable/service_mode.h"
 #include "platform/text/nearest_name.h"
 
 namespace chepiao {
@@ -20,7 +21,7 @@ namespace {
 
 auto service_cells(run_draft const& d) {
   return std::tie(d.number, d.more_numbers, d.kind, d.formation, d.days.name, d.route, d.other_keys,
-                  d.number_assumed, d.formation_assumed);
+                  d.number_assumed, d.formation_assumed, d.mode);
 }
 
 auto stop_cells(call const& c) {
@@ -56,7 +57,7 @@ native_tables::native_tables(table_folder const& folder,
 
 // The optional columns. Returns the reason and the cause if one of them cannot be used.
 std::optional<std::pair<std::string, std::string>> native_tables::read_options(
-    table_file const& row, read_service& made) {
+    table_file const& row, read_service& made) const {
   auto problem = std::optional<std::pair<std::string, std::string>>{};
   auto const flag = [&](std::string_view column) -> std::optional<bool> {
     if (row[column].empty()) {
@@ -77,6 +78,14 @@ std::optional<std::pair<std::string, std::string>> native_tables::read_options(
   made.draft.direction = flag("direction");
   made.draft.headsign = row["headsign"];
   made.draft.is_extra = flag("extra").value_or(false);
+  if (auto const mode = plain_code(row["mode"]); !is_placeholder(mode)) {
+    made.draft.mode = parse_transport_mode(mode);
+    if (!made.draft.mode) {
+      problem = {"bad_mode", value_problem("mode", mode, "is not rail, bus or ferry")};
+    } else if (made.draft.mode == transport_mode::bus && !formations_.has_own_rules()) {
+      made.draft.rule_kind = "bus";
+    }
+  }
   made.zone = plain_code(row["time_zone"]);
   if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
     problem = {"unknown_zone", value_problem("time_zone", made.zone,
@@ -185,7 +194,7 @@ void native_tables::read_services() {
                    {.required = {"key", "numbers", "kind", "days"},
                     .optional = {"formation", "calendar", "time_zone", "route_id", "exact_numbers",
                                  "other_keys", "number_assumed", "formation_assumed", "km_usable",
-                                 "stop_numbers", "direction", "headsign", "extra"}});
+                                 "stop_numbers", "direction", "headsign", "extra", "mode"}});
   services_file_ = table->rows().name();
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {

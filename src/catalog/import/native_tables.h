@@ -51,8 +51,8 @@ class native_tables {
 
   std::expected<calendar, std::string> days_in(table_file const&);
   void add_service(table_file const&);
-  static std::optional<std::pair<std::string, std::string>> read_options(table_file const&,
-                                                                         read_service&);
+  std::optional<std::pair<std::string, std::string>> read_options(table_file const&,
+                                                                  read_service&) const;
   void add_stop(table_file const&, table_row, native_stations const&);
   void reject_orphan(table_file const&, table_row, std::string const& key);
   std::optional<read_stop> stop_from(table_file const&, native_stations const&) const;

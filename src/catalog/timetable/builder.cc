@@ -6,6 +6,7 @@
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/display_name.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/zone_time.h"
 #include "platform/base/check.h"
 #include "platform/text/text_fold.h"
@@ -64,10 +65,7 @@ timetable_builder::timetable_builder(timetable const* previous,
                        static_cast<place_class_id>(static_cast<std::uint8_t>(i)));
   }
   for (auto const& s : previous_->services) {
-    auto withdrawn = service{};
-    withdrawn.id = s.id;
-    withdrawn.key = s.key;
-    made_.services.push_back(std::move(withdrawn));
+    made_.services.push_back(withdrawn_service(*previous_, s));
   }
 }
 

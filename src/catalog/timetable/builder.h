@@ -54,6 +54,7 @@ struct run_draft {
   std::optional<bool> direction{};
   std::string headsign{};
   bool is_extra = false;
+  std::optional<transport_mode> mode{};
 };
 
 // Whose code a recognised station has.

@@ -176,6 +176,7 @@ unmatched_service timetable_builder::service_from(merged_run const& run, service
   out.direction = first.direction;
   out.headsign = first.headsign;
   out.is_extra = first.is_extra;
+  out.mode = first.mode;
   out.days = calendar_index(run.days);
   out.zone = first.zone;
   out.calls = first.calls;
@@ -238,6 +239,9 @@ void timetable_builder::assign_ids(std::span<merged_run> runs,
       continue;
     }
     runs[i].old = &old;
+    if (keeps_setup_ && !run.mode) {
+      run.mode = old.mode;
+    }
     auto const aligned = aligned_with(services[i], old, *previous_, today);
     if (keeps_number(aligned ? aligned->next : services[i], old, previous_->calendars[old.days],
                      today)) {

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -13,12 +14,14 @@ inline std::string gtfs_route_id(service const& s) {
   return !s.route.empty() ? s.route : !s.kind.empty() ? s.kind : "train";
 }
 
-// The imported route_type, or else 3 for a bus and 2 for anything else.
+// The imported route_type, unless the service has another mode; else the basic type of its mode.
 inline std::int32_t gtfs_route_type(timetable const& schedule, service const& s) {
-  if (auto const* const route = schedule.route_of(s)) {
+  auto const mode = mode_of(schedule, s);
+  if (auto const* const route = schedule.route_of(s);
+      route != nullptr && mode_of_route_type(route->type) == mode) {
     return route->type;
   }
-  return s.kind == "bus" || schedule.formation_of(s).name.starts_with("bus") ? 3 : 2;
+  return mode == transport_mode::ferry ? 4 : mode == transport_mode::bus ? 3 : 2;
 }
 
 }  // namespace chepiao

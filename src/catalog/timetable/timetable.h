@@ -12,6 +12,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
+#include "platform/base/transport_mode.h"
 
 // The timetable: stations, services and what runs on which day with which coaches.
 // Immutable once built; shared between threads as std::shared_ptr<timetable const>.
@@ -134,6 +135,7 @@ struct service {
   std::optional<bool> direction{};  // the direction_id of a GTFS feed
   std::string headsign{};
   bool is_extra = false;  // a single departure that no timetable file has; imports keep it
+  std::optional<transport_mode> mode{};  // only if it was stated; read it with mode_of()
 
   std::uint16_t segments() const { return static_cast<std::uint16_t>(calls.size() - 1); }
 };
@@ -156,7 +158,7 @@ struct route_info {
 struct transfer_table;  // transfer_table.h
 
 // Everything by value and index. Ids index the vectors; a service whose `calls` is empty was
-// withdrawn by a later import and keeps only its id and key.
+// withdrawn by a later import and keeps only its id, key and mode.
 struct timetable {
   std::string name;  // shown to users: "Demo railway (sample data)"
   currency money;

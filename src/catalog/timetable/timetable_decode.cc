@@ -132,6 +132,9 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   out.direction = from.direction() == 0 ? std::nullopt : std::optional{from.direction() == 2};
   out.headsign = from.headsign();
   out.is_extra = from.is_extra();
+  if (from.mode() != 0 && from.mode() <= kTransportModes.size()) {
+ out.mode = kTransportModes.at(from.mode() - 1);
+}
   for (auto const& each : from.stop_numbers()) {
     out.stop_numbers[each.key()].assign(each.numbers().begin(), each.numbers().end());
   }

@@ -100,6 +100,7 @@ void put(service const& s, schedule::v1::Service& out) {
   out.set_direction(!s.direction ? 0 : *s.direction ? 2 : 1);
   out.set_headsign(s.headsign);
   out.set_is_extra(s.is_extra);
+  out.set_mode(s.mode ? std::to_underlying(*s.mode) + 1U : 0U);
   for (auto const& [key, numbers] : s.stop_numbers) {
     auto& to = *out.add_stop_numbers();
     to.set_key(key);

@@ -1,11 +1,13 @@
 #include "catalog/timetable/timetable_index.h"
 
 #include <algorithm>
+#include <map>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
 
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/zone_time.h"
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
@@ -105,6 +107,22 @@ std::uint64_t hash_of(formation const& f) {
   return first_u64(hash.finish());
 }
 
+std::vector<transport_mode> modes_by_frequency(timetable const& t) {
+  auto counts = std::map<transport_mode, std::size_t>{};
+  for (auto const& s : t.services) {
+    if (!s.calls.empty()) {
+      ++counts[mode_of(t, s)];
+    }
+  }
+  auto out = std::vector<transport_mode>{};
+  out.reserve(counts.size());
+  for (auto const& [mode, count] : counts) {
+    out.push_back(mode);
+  }
+  std::ranges::stable_sort(out, std::ranges::greater{}, [&](auto mode) { return counts.at(mode); });
+  return out;
+}
+
 }  // namespace
 
 void timetable::build_index() {
@@ -124,6 +142,7 @@ void timetable::build_index() {
   }
   index_stations(*this, *made);
   index_calls(*this, *made);
+  made->modes = modes_by_frequency(*this);
   lookup = std::move(made);
 }
 

@@ -31,6 +31,7 @@ struct timetable::index {
       alightings;                    // by station; sorted by service, stop; not at first stops
   std::vector<std::uint32_t> calls;  // by station: how busy it is
   std::vector<std::uint64_t> formation_hashes;
+  std::vector<transport_mode> modes;  // as modes_of()
   std::vector<date::time_zone const*> zones;          // as timetable::zones
   std::vector<date::time_zone const*> station_zones;  // by station
   std::vector<date::time_zone const*> other_zones;    // those but the operator's, each once

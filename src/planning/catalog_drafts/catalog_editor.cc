@@ -9,6 +9,7 @@
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/transfer_table.h"
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/toml_json.h"
@@ -210,10 +211,7 @@ void catalog_editor::withdraw(std::string const& key) {
     withdraw(day_service_key(key, day));
   }
   rerouted_.insert(run->id);
-  auto withdrawn = service{};
-  withdrawn.id = run->id;
-  withdrawn.key = key;
-  *run = std::move(withdrawn);
+  *run = withdrawn_service(schedule(), *run);
 }
 
 void catalog_editor::remove_pair(std::size_t index) {

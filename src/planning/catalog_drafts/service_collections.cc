@@ -12,6 +12,7 @@
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/known_names.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/collection.h"
 #include "planning/catalog_drafts/draft_error.h"
@@ -258,6 +259,14 @@ class calendar_collection final : public collection {
   }
 };
 
+// Absent rather than null, so that a service equals its copy in a draft of an earlier release.
+boost::json::object with_stated_mode(std::optional<transport_mode> mode, boost::json::object run) {
+  if (mode) {
+    run["mode"] = name_of(*mode);
+  }
+  return run;
+}
+
 class service_collection final : public collection {
  public:
   service_collection()
@@ -286,21 +295,23 @@ class service_collection final : public collection {
     auto const& t = base.schedule();
     auto const& days = defined_days(t, *run);
     auto const& zone = t.zones[run->zone];
-    return boost::json::object{
-        {"numbers", texts_json(run->numbers)},
-        {"kind", text_or_null(run->kind)},
-        {"route", text_or_null(run->route)},
-        {"zone", text_or_null(zone == t.operator_zone ? "" : zone)},
-        {"formation", t.formation_of(*run).name},
-        {"calendar", text_or_null(is_shared(days) ? days.name : "")},
-        {"days", is_shared(days) ? boost::json::value{} : boost::json::value(days_json(days))},
-        {"stops", stops_json(t, *run)}};
+    return with_stated_mode(
+        run->mode,
+        {{"numbers", texts_json(run->numbers)},
+         {"kind", text_or_null(run->kind)},
+         {"route", text_or_null(run->route)},
+         {"zone", text_or_null(zone == t.operator_zone ? "" : zone)},
+         {"formation", t.formation_of(*run).name},
+         {"calendar", text_or_null(is_shared(days) ? days.name : "")},
+         {"days", is_shared(days) ? boost::json::value{} : boost::json::value(days_json(days))},
+         {"stops", stops_json(t, *run)}});
   }
 
   draft_result<boost::json::object> check(draft_view const& view,
                                           entity_key const& key,
                                           field_reader const& in) const override {
-    TRY(in.only({"numbers", "kind", "route", "zone", "formation", "calendar", "days", "stops"}));
+    TRY(in.only(
+        {"numbers", "kind", "mode", "route", "zone", "formation", "calendar", "days", "stops"}));
     if (!read(view.base(), key)) {
       TRY(check_no_mark("key", key[0]));
     }
@@ -315,16 +326,22 @@ class service_collection final : public collection {
     }
     auto const zone = TRY(in.zone("zone"));
     auto const is_usual_zone = zone == text_in(view.find("network", {}).value(), "zone");
-    return boost::json::object{
-        {"numbers", texts_json(numbers)},
-        {"kind", text_or_null(plain_code(TRY(in.text("kind"))))},
-        {"route", text_or_null(TRY(in.text("route")))},
-        {"zone", text_or_null(is_usual_zone ? "" : zone)},
-        {"formation", TRY(in.required_text("formation"))},
-        {"calendar", text_or_null(in.has("calendar") ? TRY(in.required_text("calendar")) : "")},
-        {"days", in.has("days") ? boost::json::value(days_json(TRY(read_days_field(in))))
-                                : boost::json::value{}},
-        {"stops", TRY(checked_stops(in, running_in(view.base(), key[0])))}};
+    auto const mode_text = plain_code(TRY(in.text("mode")));
+    auto const mode = parse_transport_mode(mode_text);
+    if (!mode && !mode_text.empty()) {
+      return in.fail("mode", "must be rail, bus or ferry", "应为 rail、bus 或 ferry");
+    }
+    return with_stated_mode(
+        mode,
+        {{"numbers", texts_json(numbers)},
+         {"kind", text_or_null(plain_code(TRY(in.text("kind"))))},
+         {"route", text_or_null(TRY(in.text("route")))},
+         {"zone", text_or_null(is_usual_zone ? "" : zone)},
+         {"formation", TRY(in.required_text("formation"))},
+         {"calendar", text_or_null(in.has("calendar") ? TRY(in.required_text("calendar")) : "")},
+         {"days", in.has("days") ? boost::json::value(days_json(TRY(read_days_field(in))))
+                                 : boost::json::value{}},
+         {"stops", TRY(checked_stops(in, running_in(view.base(), key[0])))}});
   }
 
   draft_result<void> put(catalog_editor& out,
@@ -339,6 +356,7 @@ class service_collection final : public collection {
     run.number_assumed = run.number_assumed && numbers == run.numbers;
     run.numbers = numbers;
     run.kind = text_in(value, "kind");
+    run.mode = transport_mode_named(text_in(value, "mode"));
     run.route = text_in(value, "route");
     run.zone = out.index_of_zone(zone.empty() ? t.operator_zone : zone);
     TRY(put_formation_and_stops(out, id, value));

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/timetable_wire.h"
 #include "planning/catalog_versions/bundle_files.h"
 #include "planning/catalog_versions/fare_difference.h"
@@ -97,6 +98,7 @@ changed_items service_difference(timetable const& from, timetable const& to) {
             {{"key", a.key == b.key},
              {"numbers", a.numbers == b.numbers},
              {"kind", a.kind == b.kind && a.route == b.route},
+             {"mode", mode_of(from, a) == mode_of(to, b)},
              {"stops", same_by(a.calls, b.calls, stop)},
              {"times", same_by(a.calls, b.calls, times) && from.zones[a.zone] == to.zones[b.zone]},
              {"distances", same_by(a.calls, b.calls, &call::distance_m)},

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/service_mode.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 
 namespace chepiao {
@@ -41,10 +42,7 @@ std::shared_ptr<timetable const> with_all_ids(timetable schedule, timetable cons
     schedule.stations[id].is_deleted = true;
   }
   for (auto id = services_before; id < schedule.services.size(); ++id) {
-    auto withdrawn = service{};
-    withdrawn.id = schedule.services[id].id;
-    withdrawn.key = std::move(schedule.services[id].key);
-    schedule.services[id] = std::move(withdrawn);
+    schedule.services[id] = withdrawn_service(in_force, schedule.services[id]);
   }
   schedule.build_index();
   return std::make_shared<timetable const>(std::move(schedule));

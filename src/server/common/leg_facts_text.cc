@@ -14,13 +14,14 @@ void append_station(std::string& out, station_facts const& station) {
   out += '}';
 }
 
-void append_leg_facts(std::string& out, leg_facts const& leg) {
+void append_leg_facts(std::string& out, wire_names const& names, leg_facts const& leg) {
   out += ",\"service\":";
   if (leg.numbers.size() == 1) {
     append_quoted(out, leg.numbers.front());
   } else {
     append_quoted(out, train_title(leg.numbers));
   }
+  names.append_mode(out, leg.departure.service);
   out += ",\"from\":";
   append_station(out, leg.from.station);
   out += ",\"to\":";
@@ -31,11 +32,11 @@ void append_leg_facts(std::string& out, leg_facts const& leg) {
   append_time(out, leg.to.at, leg.to.utc_offset);
 }
 
-void append_scheduled_leg(std::string& out, leg_facts const& leg) {
+void append_scheduled_leg(std::string& out, wire_names const& names, leg_facts const& leg) {
   out += "{\"departure_id\":\"";
   append_text(out, leg.departure);
   out += '"';
-  append_leg_facts(out, leg);
+  append_leg_facts(out, names, leg);
   out += '}';
 }
 

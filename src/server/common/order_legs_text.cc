@@ -17,15 +17,16 @@ namespace {
 void append_unknown_route(std::string& out, wire_names const& names, ticket_route const& route) {
   out += ",\"service\":";
   out += names.service_title(route.sold.departure.service);
+  names.append_mode(out, route.sold.departure.service);
   out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
   out += R"(,"departs_at":null,"arrives_at":null)";
   out += R"(,"expected_departs_at":null,"expected_arrives_at":null)";
 }
 
-void append_schedule_change(std::string& out, ticket_route const& route) {
+void append_schedule_change(std::string& out, wire_names const& names, ticket_route const& route) {
   if (route.changed) {
     out += ",\"schedule_change\":";
-    append_scheduled_leg(out, *route.changed);
+    append_scheduled_leg(out, names, *route.changed);
   }
 }
 
@@ -71,19 +72,19 @@ void append_order_leg_fields(std::string& out,
   out += '"';
   if (is_known(route.sold)) {
     auto const& now = route.current();
-    append_leg_facts(out, route.sold);
+    append_leg_facts(out, names, route.sold);
     append_leg_status(out, route.status, now.from.at, now.from.utc_offset, now.to.at,
                       now.to.utc_offset);
   } else {
     append_unknown_route(out, names, route);
     out += route.status.cancelled ? R"(,"status":"cancelled")" : R"(,"status":"scheduled")";
   }
-  append_schedule_change(out, route);
+  append_schedule_change(out, names, route);
   out += ",\"fee_free\":";
   out += json_bool(route.fee_free);
   if (route.alternative) {
     out += ",\"alternative\":";
-    append_scheduled_leg(out, *route.alternative);
+    append_scheduled_leg(out, names, *route.alternative);
   }
 }
 
@@ -92,12 +93,12 @@ void append_ticket_route(std::string& out, wire_names const& names, ticket_route
     return append_unknown_route(out, names, route);
   }
   auto const& now = route.current();
-  append_leg_facts(out, route.sold);
+  append_leg_facts(out, names, route.sold);
   out += ",\"expected_departs_at\":";
   append_time(out, now.from.at + route.status.departure_delay, now.from.utc_offset);
   out += ",\"expected_arrives_at\":";
   append_time(out, expected_arrival(route), now.to.utc_offset);
-  append_schedule_change(out, route);
+  append_schedule_change(out, names, route);
 }
 
 void append_order_legs(std::string& out, wire_names const& names, order_view const& order) {

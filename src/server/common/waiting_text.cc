@@ -12,10 +12,11 @@ namespace {
 
 void append_wish_leg(std::string& out, wire_names const& names, waiting_wish const& wish) {
   if (wish.leg) {
-    return append_leg_facts(out, *wish.leg);
+    return append_leg_facts(out, names, *wish.leg);
   }
   out += ",\"service\":";
   out += names.service_title(wish.departure.service);
+  names.append_mode(out, wish.departure.service);
   out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
   out += ",\"departs_at\":null";
 }

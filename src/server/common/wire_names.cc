@@ -1,8 +1,10 @@
 #include "server/common/wire_names.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "catalog/timetable/english_name.h"
+#include "catalog/timetable/service_mode.h"
 #include "platform/text/json_text.h"
 
 namespace chepiao::api {
@@ -61,7 +63,10 @@ wire_names::wire_names(timetable const& schedule) {
   for (auto const& s : schedule.services) {
     titles_.push_back(in_quotes(s.numbers.empty() ? s.key : joined(s.numbers)));
     services_.push_back(service_piece(s, titles_.back()));
+    modes_.push_back(mode_of(schedule, s));
+    append_mode(services_.back(), s.id);
   }
+  modes_.push_back(mode_of(schedule, static_cast<service_id>(schedule.services.size())));
 }
 
 std::string_view wire_names::station(station_id id) const {
@@ -78,6 +83,12 @@ std::string_view wire_names::service(service_id id) const {
 
 std::string_view wire_names::service_title(service_id id) const {
   return at(titles_, std::to_underlying(id), R"("")");
+}
+
+void wire_names::append_mode(std::string& out, service_id id) const {
+  out += R"(,"mode":")";
+  out += name_of(modes_[std::min<std::size_t>(std::to_underlying(id), modes_.size() - 1)]);
+  out += '"';
 }
 
 }  // namespace chepiao::api

@@ -19,16 +19,19 @@ class wire_names {
   std::string_view station(station_id) const;
   // "class":"second","name":"二等座","name_en":"Second class"
   std::string_view place_class(place_class_id) const;
-  // "service":"D48/D49","numbers":["D48","D49"],"kind":"D"
+  // "service":"D48/D49","numbers":["D48","D49"],"kind":"D","mode":"rail"
   std::string_view service(service_id) const;
   // The number as shown, quoted: "D48/D49". A withdrawn service shows its key.
   std::string_view service_title(service_id) const;
+  // Appends ,"mode":"bus". Also for a withdrawn service.
+  void append_mode(std::string&, service_id) const;
 
  private:
   std::vector<std::string> stations_;
   std::vector<std::string> classes_;
   std::vector<std::string> services_;
   std::vector<std::string> titles_;
+  std::vector<transport_mode> modes_;  // by service, and a last one for unknown ids
 };
 
 constexpr std::string_view text_of(seat_position position) {

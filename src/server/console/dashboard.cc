@@ -101,7 +101,8 @@ std::vector<contract::BoardDeparture> dashboard_departures(request_context const
   constexpr auto kShown = std::size_t{8};
   auto const next = c.reporting.read(
       [&](sql::connection& db) { return next_departures(db, c.schedule, now, kShown); });
-  return contract::list_of(next, [&](auto const& each) { return board_departure_json(each, now); });
+  return contract::list_of(
+      next, [&](auto const& each) { return board_departure_json(c.schedule, each, now); });
 }
 
 contract::DashboardWaitlist dashboard_waitlist(request_context const& c, instant now) {
@@ -114,7 +115,8 @@ contract::DashboardWaitlist dashboard_waitlist(request_context const& c, instant
         .orders = total.orders, .passengers = total.passengers, .departures = {}};
     for (auto const id : most_waitlisted(db, c.schedule.today(now) + -kLongestRunDays, kShown)) {
       if (auto departure = find_board_departure(db, c.schedule, id)) {
-        out.departures.push_back(board_departure_json({*std::move(departure), stop_index{}}, now));
+        out.departures.push_back(
+            board_departure_json(c.schedule, {*std::move(departure), stop_index{}}, now));
       }
     }
     return out;

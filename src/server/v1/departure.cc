@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "catalog/timetable/english_name.h"
+#include "catalog/timetable/service_mode.h"
 #include "contract/search.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_status.h"
@@ -120,6 +121,7 @@ result<contract::Departure> get_departure(public_context const& c) {
       contract::Departure{.departure_id = to_text(id),
                           .date = id.day,
                           .service = run->numbers.empty() ? run->key : train_title(run->numbers),
+                          .mode = name_of(mode_of(c.schedule, *run)),
                           .numbers = contract::list_of(run->numbers),
                           .kind = run->kind,
                           .formation = train.name,

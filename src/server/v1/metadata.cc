@@ -8,6 +8,7 @@
 #include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
+#include "catalog/timetable/service_mode.h"
 #include "contract/search.h"
 #include "planning/catalog_versions/product_warnings.h"
 #include "platform/base/currency_digits.h"
@@ -122,6 +123,8 @@ result<contract::Settings> get_settings(public_context const& c) {
       .place_classes = contract::list_of(c.schedule.place_classes, settings_class_json),
       .has_trains = std::ranges::any_of(c.schedule.services,
                                         [](service const& each) { return !each.calls.empty(); }),
+      .modes = contract::list_of(modes_of(c.schedule),
+                                 [](transport_mode each) { return name_of(each); }),
       .sample_data = facts.sample_data,
       .fares_assumed = c.catalog.prices().assumed,
       .demo = facts.demo,

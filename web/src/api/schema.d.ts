@@ -8570,6 +8570,7 @@ export interface components {
             kind: string;
             /** @description The mean over all segments that run, likewise. */
             load_permille: number;
+            mode?: components["schemas"]["TransportMode"];
             origin: components["schemas"]["BoardStop"];
             /** @description The most sold tickets on one segment. Standing tickets count; lap tickets do not. */
             peak: number;
@@ -8782,6 +8783,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description As in the tickets. */
             leg: number;
+            mode?: components["schemas"]["TransportMode"];
             /** @description The train and scheduled times now. Present if they are not those that were sold. */
             schedule_change?: components["schemas"]["ScheduledLeg"];
             /** @description Train number as sold. */
@@ -9664,6 +9666,7 @@ export interface components {
             formation_assumed: boolean;
             /** @description Kind of service. */
             kind: string;
+            mode?: components["schemas"]["TransportMode"];
             /** @description The feed has no train numbers. */
             number_assumed: boolean;
             numbers: string[];
@@ -9821,6 +9824,7 @@ export interface components {
             /** @description The coaches. */
             formation: string;
             kind: string;
+            mode?: components["schemas"]["TransportMode"];
             numbers: string[];
             runs_from: components["schemas"]["StationRef"];
             runs_to: components["schemas"]["StationRef"];
@@ -10385,6 +10389,11 @@ export interface components {
             }[];
             formation: string;
             kind?: string | null;
+            /**
+             * @description Absent: it follows from the route, the kind or the vehicle.
+             * @enum {string|null}
+             */
+            mode?: "rail" | "bus" | "ferry" | null;
             numbers: string[];
             route?: string | null;
             readonly service_id?: number | null;
@@ -11055,6 +11064,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description Kind of service. */
             kind: string;
+            mode?: components["schemas"]["TransportMode"];
             /** @description All numbers of the run. */
             numbers: string[];
             /**
@@ -11957,6 +11967,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description As in the tickets. */
             leg: number;
+            mode?: components["schemas"]["TransportMode"];
             /** @description The train and scheduled times now. Present if they are not those that were sold. */
             schedule_change?: components["schemas"]["ScheduledLeg"];
             /** @description Train number as sold. */
@@ -12989,6 +13000,7 @@ export interface components {
             /** @description The departure. */
             departure_id: string;
             from: components["schemas"]["StationRef"];
+            mode?: components["schemas"]["TransportMode"];
             /** @description Train number as shown. */
             service: string;
             to: components["schemas"]["StationRef"];
@@ -13112,6 +13124,8 @@ export interface components {
             last_date: string;
             /** @description Legs in one order. */
             legs_max: number;
+            /** @description The modes that the timetable uses, the most frequent first. */
+            modes?: components["schemas"]["TransportMode"][];
             /** @description Whose tickets these are. */
             operator_name: string;
             /** @description Those on sale, adult first. */
@@ -13557,6 +13571,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description Which leg of the order, from 1. */
             leg: number;
+            mode?: components["schemas"]["TransportMode"];
             /** @description What a refund keeps at least, because an earlier fare of this ticket would not have given it back. */
             non_refundable?: components["schemas"]["Money"];
             /** @description The pass that pays the fare. */
@@ -13669,6 +13684,11 @@ export interface components {
             /** @description Plain text. */
             text: string;
         };
+        /**
+         * @description The kind of vehicle. Every leg has one, also after its service has left the timetable.
+         * @enum {string}
+         */
+        TransportMode: "rail" | "bus" | "ferry";
         Travellers: {
             travellers: components["schemas"]["KnownTraveller"][];
         };
@@ -13740,6 +13760,7 @@ export interface components {
             /** @description An estimate of the chances, by the formula in docs/guide/waitlist.md; null like `ahead`. */
             estimated_permille: number | null;
             from: components["schemas"]["StationRef"];
+            mode?: components["schemas"]["TransportMode"];
             price: components["schemas"]["Money"];
             service: string;
             standing: boolean;

@@ -79,7 +79,8 @@ api_result<contract::DepartureBoard> get_board(request_context const& c,
       .total = page.total,
       .up_to_date = is_up_to_date,
       .departures = contract::list_of(
-          page.entries, [&](auto const& each) { return board_departure_json(each, now); }),
+          page.entries,
+          [&](auto const& each) { return board_departure_json(c.schedule, each, now); }),
       .next_cursor = contract::only_if(next < page.total, std::to_string(next))};
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "platform/base/order_reference.h"
 #include "server/common/product_json.h"
 #include "server/common/wire_names.h"
@@ -153,13 +154,16 @@ std::optional<contract::DepartureChartQuota> chart_quota_json(departure_record c
 
 }  // namespace
 
-contract::BoardDeparture board_departure_json(board_entry const& entry, instant now) {
+contract::BoardDeparture board_departure_json(timetable const& schedule,
+                                              board_entry const& entry,
+                                              instant now) {
   auto const& d = entry.departure;
   auto const sums = occupancy_of(d);
   auto const is_reported_cancelled = !d.is_cancelled() && d.status.skips_all(d.stops);
   return {.departure_id = to_text(d.id),
           .date = d.id.day,
           .service = train_title(d.route.run.numbers),
+          .mode = name_of(mode_of(schedule, d.id.service)),
           .kind = d.route.run.kind,
           .origin = board_stop_json(d, d.is_cancelled() ? stop_index{} : d.runs_from),
           .terminus = board_stop_json(d, d.is_cancelled() ? last_stop_of(d) : d.runs_to),
@@ -187,7 +191,8 @@ contract::DepartureChart chart_json(departure_chart const& chart,
   auto const& d = chart.departure;
   auto const& schedule = catalog.schedule();
   auto out = contract::DepartureChart();
-  out.departure = board_departure_json({d, d.is_cancelled() ? stop_index{} : d.runs_from}, now);
+  out.departure =
+      board_departure_json(schedule, {d, d.is_cancelled() ? stop_index{} : d.runs_from}, now);
   out.up_to_date = is_up_to_date;
   // As the routes that change a departure decide it.
   out.operable = schedule.runs(d.id) && !d.is_cancelled() && !d.is_closed &&

@@ -9,7 +9,7 @@
 
 namespace chepiao::api::console {
 
-contract::BoardDeparture board_departure_json(board_entry const&, instant now);
+contract::BoardDeparture board_departure_json(timetable const&, board_entry const&, instant now);
 
 contract::DepartureChart chart_json(departure_chart const&,
                                     catalog_snapshot const&,

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/service_mode.h"
 #include "contract/departures.h"
 #include "platform/base/await_result.h"
 #include "platform/text/json_fields.h"
@@ -73,6 +74,7 @@ contract::DepartureRun departure_run_json(timetable const& schedule,
       view.route ? view.route->run : itinerary_of(schedule, train, departure.id.day).run;
   return {.departure_id = to_text(departure.id),
           .service = train.numbers.empty() ? train.key : train_title(train.numbers),
+          .mode = name_of(mode_of(schedule, train)),
           .numbers = contract::list_of(train.numbers),
           .kind = train.kind,
           .status = operating_status(route, view),
