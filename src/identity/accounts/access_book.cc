@@ -19,12 +19,18 @@ bool outlasts(std::optional<instant> const& until, std::optional<instant> const&
 
 access_book::access_book(std::vector<role> own, std::vector<grant> grants, bool had_administrator)
     : grants_{std::move(grants)}, had_administrator_{had_administrator} {
-  for (auto const& each : standard_roles()) {
-    roles_.emplace(each.name, each);
-  }
   for (auto& each : own) {
     auto name = each.name;
     roles_.emplace(std::move(name), std::move(each));
+  }
+  // An operator's role keeps its name and holders when a release adds a standard role of that name.
+  // The standard one then gets a name that no custom role can have, for as long as it is needed.
+  for (auto each : standard_roles()) {
+    auto const is_taken = !roles_.emplace(each.name, each).second;
+    each.name += "_standard";
+    if (is_taken || std::ranges::count(grants_, each.name, &grant::role) > 0) {
+      roles_.emplace(each.name, each);
+    }
   }
   for (auto const& each : grants_) {
     if (auto const known = roles_.find(each.role); known != roles_.end()) {

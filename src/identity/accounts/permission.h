@@ -18,13 +18,14 @@ enum class standard_role : std::uint8_t {
   dispatcher,
   clerk,
   gate,
+  driver,
   support,
   finance,
   auditor,  // sees everything, changes nothing
   technician,
   customer,  // buys and travels: whoever signs in; an API client only when it was given
 };
-inline constexpr auto kStandardRoles = std::size_t{9};
+inline constexpr auto kStandardRoles = std::size_t{10};
 
 struct permission_row {
   // Over what somebody must have it.

@@ -19,6 +19,7 @@ constexpr auto kTitles = std::to_array<role_text>({
     {"dispatcher", "调度员", "Dispatcher"},
     {"clerk", "售票员", "Counter clerk"},
     {"gate", "检票员", "Gate"},
+    {"driver", "司机", "Driver"},
     {"support", "客服", "Customer service"},
     {"finance", "财务", "Finance"},
     {"auditor", "审计", "Auditor"},
