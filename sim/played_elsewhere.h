@@ -8,6 +8,7 @@
 // The commands and events that never occur on the fixed railway. sim/money covers real providers
 // and waiting rooms, and sim/catalog covers catalog versions and operations on the day, and
 // sim/products covers extras, cards, vouchers and promo codes.
+// Undoing a check-in is in no simulator, but in test/scenario/on_board.txt.
 
 namespace chepiao::sim {
 
@@ -25,6 +26,7 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          close_hall,
                                          forget_payments,
                                          end_halls,
+                                         undo_check_in,
                                          delay_departure,
                                          set_platform,
                                          block_seats,
@@ -60,6 +62,7 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           departure_revised,
                                           departure_status_set,
                                           seats_blocked,
+                                          check_in_undone,
                                           card_ordered,
                                           card_issued,
                                           card_refunded,

@@ -327,6 +327,7 @@ schemas:
             changed,
             change_completed,
             checked_in,
+            check_in_undone,
             delayed,
             schedule_changed,
             platform_changed,

@@ -231,6 +231,15 @@ class order_indexer final : public reporting_fold {
     }
   }
 
+  void on(check_in_undone const& e) {
+    if (auto* const row = rows_.find(e.order)) {
+      row->checked_in &= ~ticket_bit(e.ticket);
+      log(*row, {.kind = timeline_kind::check_in_undone,
+                 .staff = e.staff,
+                 .tickets = ticket_bit(e.ticket)});
+    }
+  }
+
   void on(order_affected const& e) {
     // It only frees the rest of a journey, whatever broke it. The cause has its own entry.
     if (e.change == order_change::connection_missed && e.tickets.empty()) {

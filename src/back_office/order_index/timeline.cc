@@ -43,8 +43,9 @@ std::string_view name_of(timeline_kind kind) {
                                                            "extras_requested",
                                                            "extras_changed",
                                                            "extras_completed",
-                                                           "discount_returned"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::discount_returned) + 1U);
+                                                           "discount_returned",
+                                                           "check_in_undone"});
+  static_assert(kNames.size() == std::to_underlying(timeline_kind::check_in_undone) + 1U);
   return kNames.at(std::to_underlying(kind));
 }
 

@@ -47,6 +47,7 @@ enum class timeline_kind : std::uint8_t {
   extras_changed,
   extras_completed,
   discount_returned,
+  check_in_undone,
 };
 
 // One thing that happened to an order. Members that do not apply have their default.

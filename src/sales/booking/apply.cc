@@ -127,6 +127,15 @@ void book::apply(ticket_checked_in const& e, instant) {
   tickets_.set(o.first_ticket + e.ticket, t);
 }
 
+void book::apply(check_in_undone const& e, instant) {
+  auto const& o = orders_[existing(e.order)];
+  CHECK(e.ticket < o.tickets);
+  auto t = tickets_[o.first_ticket + e.ticket];
+  CHECK(t.checked_in && departures_[t.departure].id == e.departure);
+  t.checked_in = false;
+  tickets_.set(o.first_ticket + e.ticket, t);
+}
+
 std::uint32_t book::add_order(
     order_id id, account_id account, currency money, instant at, instant pay_by) {
   CHECK(slot_of(id) == kNone);

@@ -228,6 +228,7 @@ class book {
   void apply(departure_restocked const&, instant at);
   void apply(disruption_served const&, instant at);
   void apply(ticket_checked_in const&, instant at);
+  void apply(check_in_undone const&, instant at);
   void apply(payment_begun const&, instant at);
   void apply(payment_received const&, instant at);
   void apply(payment_ended const&, instant at);

@@ -57,7 +57,8 @@ result<leg_place> check_leg(book const& b,
                             stretch stops,
                             place_class_id wanted,
                             instant now,
-                            leg_field field) {
+                            leg_field field,
+                            seconds grace) {
   auto const& schedule = s.rules.schedule;
   auto const* const train = schedule.find(id.service);
   if (train == nullptr || !schedule.runs(id)) {
@@ -67,7 +68,7 @@ result<leg_place> check_leg(book const& b,
   auto const days_ahead = boarding_day(*train, id, stops.from) - schedule.today(now);
   auto const* opened = b.find(id);
   auto const leaves =
-      schedule.departs_at(*train, id.day, stops.from) + announced_delay(opened, stops.from);
+      schedule.departs_at(*train, id.day, stops.from) + announced_delay(opened, stops.from) + grace;
   // A service timed in a zone west of the operator's may still be to come on an earlier date.
   if (days_ahead < 0 && now >= leaves) {
     return refuse(refusal_code::past_date, field("departure_id"));

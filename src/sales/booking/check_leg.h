@@ -49,8 +49,9 @@ bool is_as_opened(timetable const&, service const&, departure_row const&);
 // Could seats of this class be sold there at `now`? Refusals, in this order: unknown_departure,
 // not_served, past_date, not_on_sale, not_on_sale_yet, departed, unknown_class; then
 // departure_cancelled, sales_closed, and not_on_sale when the departure keeps another run than the
-// timetable's. An opened departure that is returned has stock.
+// timetable's. An opened departure that is returned has stock. Selling ends `grace` after the
+// expected time at the stop.
 result<leg_place> check_leg(
-    book const&, sale const&, departure_id, stretch, place_class_id, instant now, leg_field);
+    book const&, sale const&, departure_id, stretch, place_class_id, instant now, leg_field, seconds grace = {});
 
 }  // namespace chepiao

@@ -90,6 +90,8 @@ result<outcome> decide(book const&, sale const&, shorten_departure const&, insta
 // Refusals: unknown_order, unknown_ticket, already_refunded, already_checked_in, change_pending,
 // check_in_closed, departure_cancelled, invalid_field (seen in the future).
 result<outcome> decide(book const&, sale const&, check_in const&, instant now);
+// Refusals: unknown_order, unknown_ticket, already_refunded, check_in_closed.
+result<outcome> decide(book const&, sale const&, undo_check_in const&, instant now);
 // It runs with other coaches: everybody who can keeps the seat, by its name, or gets another of the
 // class. Also unknown_formation, same_formation.
 result<outcome> decide(book const&, sale const&, restock_departure const&, instant now);

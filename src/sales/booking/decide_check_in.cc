@@ -70,4 +70,23 @@ result<outcome> decide(book const& b, sale const&, check_in const& asked, instan
   return out;
 }
 
+result<outcome> decide(book const& b, sale const&, undo_check_in const& request, instant) {
+  auto const slot = TRY(any_order(b, request.order));
+  auto const& o = b.order(slot);
+  if (request.ticket >= o.tickets) return refuse(refusal_code::unknown_ticket);
+  auto const gone = b.refunded(slot);
+  if ((gone >> request.ticket & 1U) != 0) return refuse(refusal_code::already_refunded);
+  if (o.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
+  auto const& departure = b.departure(b.ticket(o, request.ticket));
+  if (!departure.stock) return refuse(refusal_code::check_in_closed);
+  auto out = outcome{
+      .events = {}, .answer = recorded_result{.order = o.id, .status = o.status, .refunded = gone}};
+  auto const linked = with_linked(b, o, std::uint64_t{1} << request.ticket);
+  visit_tickets(linked & b.checked_in(slot) & ~gone, [&](std::uint8_t ticket) {
+    out.events.emplace_back(check_in_undone{
+        .departure = departure.id, .order = o.id, .ticket = ticket, .staff = request.staff});
+  });
+  return out;
+}
+
 }  // namespace chepiao

@@ -23,6 +23,9 @@
 namespace chepiao {
 namespace {
 
+// How late a vehicle may be, beyond its announced delay, for the crew to sell from a stop.
+constexpr auto kOnBoardGrace = seconds{3600};
+
 // Most orders have one leg; more than these are possible.
 using leg_places = boost::container::small_vector<leg_place, 4>;
 
@@ -40,10 +43,12 @@ bool overlap(timetable const& schedule, leg_place const& a, leg_place const& b) 
 result<leg_places> check_legs(book const& b, sale const& s, hold_seats const& asked, instant now) {
   auto places = leg_places{};
   places.reserve(asked.legs.size());
+  // Never beyond the departure's closing, after which its sold seats are forgotten.
+  auto const grace = asked.on_board ? std::min(kOnBoardGrace, s.rules.limits.close_after) : seconds{};
   for (auto i = std::size_t{0}; i < asked.legs.size(); ++i) {
     auto const& leg = asked.legs[i];
     places.push_back(TRY(
-        check_leg(b, s, leg.departure, {leg.from, leg.to}, leg.place_class, now, leg_field{i})));
+        check_leg(b, s, leg.departure, {leg.from, leg.to}, leg.place_class, now, leg_field{i}, grace)));
   }
   for (auto i = std::size_t{1}; i < places.size(); ++i) {
     for (auto j = std::size_t{0}; j < i; ++j) {

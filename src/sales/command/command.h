@@ -114,6 +114,8 @@ struct hold_seats {
   std::optional<promo_claim> promo{};
   // Of a quote: makes every check of a hold. For staff only, since it reveals who has tickets.
   bool is_dry_run = false;
+  // Sold by the crew, who may still be at a stop after its time.
+  bool on_board = false;
 };
 
 // Until when a request may get its seats.
@@ -318,6 +320,13 @@ struct check_in {
   instant seen_at{};        // by the gate; 1970: now
 };
 
+// Makes a ticket unused again. One that is not checked in stays as it is.
+struct undo_check_in {
+  order_id order;
+  std::uint8_t ticket = 0;  // index
+  account_id staff{};
+};
+
 // What the operator does with a departure; asked without an identity: asking twice is refused.
 // Passengers are moved to the replacements, the first that takes them, or refunded.
 struct cancel_departure {
@@ -465,6 +474,7 @@ using command_body = std::variant<hold_seats,
                                   widen_waitlist,
                                   restock_departure,
                                   check_in,
+                                  undo_check_in,
                                   begin_payment,
                                   take_payment,
                                   end_payment,

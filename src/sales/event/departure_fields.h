@@ -86,6 +86,12 @@ void list_fields(auto const& codec, is<ticket_checked_in> auto& v) {
         varint<w::kSeenAtMsFieldNumber>(v.seen_at), fixed64<w::kStaffFieldNumber>(v.staff));
 }
 
+void list_fields(auto const& codec, is<check_in_undone> auto& v) {
+  using w = wire::CheckInUndone;
+  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketFieldNumber>(v.ticket),
+        fixed64<w::kStaffFieldNumber>(v.staff));
+}
+
 void list_fields(auto const& codec, is<departure_opened> auto& v) {
   using w = wire::DepartureOpened;
   codec(departure<w::kDepartureFieldNumber>(v.departure), varint<w::kStopsFieldNumber>(v.stops),

@@ -348,6 +348,15 @@ struct ticket_checked_in {
   friend bool operator==(ticket_checked_in const&, ticket_checked_in const&) = default;
 };
 
+// Staff took back a mistaken check-in, so the ticket is unused again.
+struct check_in_undone {
+  departure_id departure;
+  order_id order;
+  std::uint8_t ticket = 0;  // index
+  account_id staff{};
+  friend bool operator==(check_in_undone const&, check_in_undone const&) = default;
+};
+
 // Idempotency keys first used at or before this time are forgotten.
 struct keys_forgotten {
   instant up_to{};
@@ -694,6 +703,7 @@ using event = std::variant<departure_opened,
                            card_closed,
                            voucher_redeemed,
                            voucher_adjusted,
-                           discount_returned>;
+                           discount_returned,
+                           check_in_undone>;
 
 }  // namespace chepiao

@@ -47,7 +47,8 @@ hold_seats make_hold(order_source source, order_request request) {
           .admitted = request.admitted,
           .instead_of = request.instead_of,
           .promo = std::move(request.promo),
-          .is_dry_run = request.is_dry_run};
+          .is_dry_run = request.is_dry_run,
+          .on_board = request.on_board};
 }
 
 }  // namespace

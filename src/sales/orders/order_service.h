@@ -23,6 +23,7 @@ struct order_request {
   std::optional<order_id> instead_of{};
   std::optional<promo_claim> promo{};
   bool is_dry_run = false;
+  bool on_board = false;
 };
 
 // What else an account may ask about its orders. A hold is deliberately not among them.

@@ -63,6 +63,7 @@ class order_fold {
   void on(instant, departure_restocked const&);
   void on(instant, disruption_served const&) {}
   void on(instant, ticket_checked_in const&) {}  // of use until the departure is over
+  void on(instant, check_in_undone const&) {}
   void on(instant, payment_begun const& e) { provider_.on(e); }
   void on(instant at, payment_received const& e) { provider_.on(at, e); }
   void on(instant, payment_ended const&) {}

@@ -97,6 +97,7 @@ class auditor {
   void fold(departure_restocked const& e, instant) { orders_.restocked(e, seats_, found_); }
   void fold(disruption_served const& e, instant) { seats_.served(e, found_); }
   void fold(ticket_checked_in const& e, instant at) { orders_.checked_in(e, at, found_); }
+  void fold(check_in_undone const& e, instant) { orders_.undone(e, found_); }
   void fold(payment_begun const& e, instant) { money_.begun(e, found_); }
   void fold(payment_received const& e, instant) {
     money_.received(e, found_);

@@ -531,6 +531,14 @@ void order_check::checked_in(ticket_checked_in const& e, instant at, findings& o
   }
 }
 
+void order_check::undone(check_in_undone const& e, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    auto const bit = e.ticket < o->tickets.size() ? std::uint64_t{1} << e.ticket : 0;
+    out.demand((o->checked_in & bit) != 0, "undone_without_check_in", e.order);
+    o->checked_in &= ~bit;
+  }
+}
+
 bool order_check::is_over(order const& o, seat_check const& seats) {
   switch (o.status) {
     case order_status::cancelled:

@@ -39,6 +39,7 @@ class order_check {
   voucher_check& vouchers() { return vouchers_; }
   // Once, with a ticket that is good.
   void checked_in(ticket_checked_in const&, instant at, findings&);
+  void undone(check_in_undone const&, findings&);
   // Tickets get other places: all of them leave the old ones before any takes a new one.
   void restocked(departure_restocked const&, seat_check&, findings&);
   // Likewise, and every live ticket and wish is listed; a ticket keeps its stations or loses its

@@ -25,6 +25,7 @@ struct event_writer {
   void operator()(order_widened const&) const;
   void operator()(order_granted const&) const;
   void operator()(ticket_checked_in const&) const;
+  void operator()(check_in_undone const&) const;
   void operator()(order_affected const&) const;
   void operator()(card_ordered const&) const;
   void operator()(card_issued const&) const;

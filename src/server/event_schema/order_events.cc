@@ -269,6 +269,11 @@ void event_writer::operator()(ticket_checked_in const& e) const {
            {"seen_at", to_rfc3339_utc(e.seen_at)}});
 }
 
+void event_writer::operator()(check_in_undone const& e) const {
+  out.add(e.order, "check_in_undone",
+          {{"ticket", e.ticket + 1}, {"departure_id", to_text(e.departure)}});
+}
+
 void event_writer::operator()(order_affected const& e) const {
   out.add(e.order, "affected",
           {{"change", enum_name(e.change, kChangeNames)},

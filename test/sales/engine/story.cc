@@ -347,6 +347,7 @@ std::string story::hold(std::string const& who, words& in) {
   if (in.skip("along")) {
     asked.accompanies = order_of(who, in);
   }
+  asked.on_board = in.skip("on-board");
   if (in.skip("as-agency")) {
     asked.channel = sales_channel::agency;
   }
@@ -438,6 +439,10 @@ std::string story::enter(std::string const& who, words& in) {
   auto asked = check_in{.order = order_of(who, in), .staff = account_id{number_for("a gate")}};
   auto const named = tickets(in);
   asked.ticket = named.empty() ? std::uint8_t{0} : named.front();
+  if (in.skip("undone")) {
+    auto const order = ask(undo_check_in{asked.order, asked.ticket, asked.staff}, in);
+    return order ? "unused" : told(order);
+  }
   if (in.skip("seen")) {
     asked.seen_at = kMorning - std::chrono::hours{6} + seconds{seconds_of_day(in.next())};
   }

@@ -43,6 +43,8 @@ namespace chepiao::test {
 //                                    → changed to 02-01A, fee 0.00, paid 6.00
 //   alice enter                      → aboard                  a gate, with her first ticket
 //   alice enter 2 seen 07:50         → aboard                  told later by a gate without network
+//   alice enter 2 undone             → unused                  staff take the check-in back
+//   alice hold G1 A-C on-board       → held 01A                sold by the crew
 //   alice quote refund 1             → fee 2.00, back 8.00                      also quote change
 //   alice refund old | order old                                       her order before the latest
 //   bob pay alice's                  → unknown_order

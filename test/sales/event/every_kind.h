@@ -426,4 +426,14 @@ inline std::vector<record> archive_events() {
                             student_trips_forgotten{service_day{20'779}}}}};
 }
 
+inline std::vector<record> boarding_events() {
+  return {record{.at = instant{milliseconds{5}},
+                 .identity = {},
+                 .result = {},
+                 .events = {check_in_undone{.departure = {service_id{3}, service_day{20779}},
+                                            .order = {5, 6},
+                                            .ticket = 1,
+                                            .staff = account_id{9}}}}};
+}
+
 }  // namespace chepiao::test

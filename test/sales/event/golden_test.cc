@@ -77,6 +77,11 @@ TEST(golden_journal, products_decode_for_ever) {
   EXPECT_EQ(encode(test::product_events()), golden("journal-v1-products"));
 }
 
+TEST(golden_journal, undone_check_ins_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-boarding")), test::boarding_events());
+  EXPECT_EQ(encode(test::boarding_events()), golden("journal-v1-boarding"));
+}
+
 TEST(golden_journal, returned_discounts_decode_for_ever) {
   EXPECT_EQ(decode(golden("journal-v1-discounts")), test::discount_events());
   EXPECT_EQ(encode(test::discount_events()), golden("journal-v1-discounts"));

@@ -575,6 +575,13 @@ event take(wire::DepartureChanged const& in) {
                                .seen_at = from_ms(one.seen_at_ms()),
                                .staff = account_id{one.staff()}};
     }
+    case wire::DepartureChanged::kCheckInUndone: {
+      auto const& one = known(in.check_in_undone());
+      return check_in_undone{.departure = departure,
+                             .order = take(one.has_order(), one.order()),
+                             .ticket = narrow<std::uint8_t>(one.ticket()),
+                             .staff = account_id{one.staff()}};
+    }
     case wire::DepartureChanged::HOW_NOT_SET:
       break;
   }

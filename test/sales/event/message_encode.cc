@@ -526,6 +526,14 @@ struct put_event {
     put(to->mutable_departure(), in.departure);
     to->mutable_served();
   }
+  void operator()(check_in_undone const& in) const {
+    auto* const changed = out->mutable_departure_changed();
+    put(changed->mutable_departure(), in.departure);
+    auto* const to = changed->mutable_check_in_undone();
+    put(to->mutable_order(), in.order);
+    to->set_ticket(in.ticket);
+    to->set_staff(std::to_underlying(in.staff));
+  }
   void operator()(ticket_checked_in const& in) const {
     auto* const changed = out->mutable_departure_changed();
     put(changed->mutable_departure(), in.departure);

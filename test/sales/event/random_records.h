@@ -409,6 +409,9 @@ class random_events {
       }
       case 47:
         return discount_events().front().events[chance_.below(2)];
+      case 48:
+        return check_in_undone{departure(), order(), static_cast<std::uint8_t>(number()),
+                               account_id{number()}};
       default:
         return keys_forgotten{moment()};
     }

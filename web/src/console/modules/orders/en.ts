@@ -70,7 +70,7 @@ export default {
     kinds: {
       held: 'Seats held', waitlisted: 'Joined the waitlist', payment_started: 'Payment started', payment_abandoned: 'Payment not completed',
       late_payment: 'Payment after the order ended', paid: 'Paid', granted: 'Seats found from the waitlist', cancelled: 'Cancelled', expired: 'Expired',
-      refunded: 'Refunded', changed: 'Changed to a new order', change_completed: 'Change completed', checked_in: 'Checked in', delayed: 'Delay update',
+      refunded: 'Refunded', changed: 'Changed to a new order', change_completed: 'Change completed', checked_in: 'Checked in', check_in_undone: 'Check-in undone', delayed: 'Delay update',
       schedule_changed: 'Schedule changed', platform_changed: 'Platform changed', connection_missed: 'Connection missed', reseated: 'Seats changed',
       not_running: 'Reported as cancelled or not stopping', running_again: 'Running again',
       payout: 'Refund paid out', payout_failed: 'Refund failed', external_refund: 'Refunded at the provider', dispute_opened: 'Dispute open',

@@ -68,7 +68,7 @@ export default {
     kinds: {
       held: '下单占座', waitlisted: '提交候补', payment_started: '发起支付', payment_abandoned: '支付未完成',
       late_payment: '订单结束后收到付款', paid: '已支付', granted: '候补兑现', cancelled: '订单取消', expired: '订单过期',
-      refunded: '退票', changed: '改签至新订单', change_completed: '改签完成', checked_in: '检票', delayed: '正晚点更新',
+      refunded: '退票', changed: '改签至新订单', change_completed: '改签完成', checked_in: '检票', check_in_undone: '撤销检票', delayed: '正晚点更新',
       schedule_changed: '时刻调整', platform_changed: '站台变更', connection_missed: '无法换乘', reseated: '座位调整',
       not_running: '停运或不停靠', running_again: '恢复运行',
       payout: '退款已付', payout_failed: '退款失败', external_refund: '在支付平台直接退款', dispute_opened: '支付争议处理中',
