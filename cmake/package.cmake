@@ -37,7 +37,7 @@ install(DIRECTORY clients/python DESTINATION usr/share/chepiao
         REGEX "/clients/python/(build|tests)$|/__pycache__$|\\.egg-info$" EXCLUDE)
 install(DIRECTORY proto/chepiao DESTINATION usr/share/chepiao/proto)
 install(FILES deploy/chepiao.service DESTINATION lib/systemd/system)
-install(DIRECTORY deploy/prometheus deploy/grafana deploy/haproxy DESTINATION usr/share/chepiao)
+install(DIRECTORY deploy/caddy deploy/prometheus deploy/grafana deploy/haproxy DESTINATION usr/share/chepiao)
 install(FILES deploy/copyright CHANGELOG.md DESTINATION usr/share/doc/chepiao)
 install(DIRECTORY docs/ DESTINATION usr/share/doc/chepiao FILES_MATCHING PATTERN *.md PATTERN images EXCLUDE)
 install(DIRECTORY DESTINATION etc/chepiao)

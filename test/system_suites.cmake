@@ -57,11 +57,14 @@ chepiao_suite(compat TIER quick PROGRAMS chepiao SECONDS 180 COMMAND node test/c
 chepiao_suite(postgres/compat PROGRAMS chepiao SECONDS 20 COMMAND bash tools/with-postgres.sh node test/compat/run.mjs --postgres)
 chepiao_suite(alipay-sdk PROGRAMS chepiao INPUTS test/alipay SECONDS 10
               COMMAND bash -c "bash tools/npm-install.sh test/alipay && node test/alipay/run.mjs")
+chepiao_suite(stripe-mock PROGRAMS chepiao INPUTS test/stripe SECONDS 30
+              COMMAND bash -c "bash tools/npm-install.sh test/stripe && node test/stripe/run.mjs")
 chepiao_suite(clients/python TIER quick INPUTS clients docs/agencies SECONDS 3 COMMAND python3 -B clients/python/tests/run.py)
 chepiao_suite(metrics PROGRAMS chepiao COMMAND node test/metrics/run.mjs)
 chepiao_suite(monitoring PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 20
               COMMAND bash tools/with-postgres.sh node test/monitoring/run.mjs)
 chepiao_suite(deploy PROGRAMS chepiao INPUTS deploy SECONDS 5 COMMAND node test/deploy/run.mjs)
+chepiao_suite(deploy/https PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 10 COMMAND node test/deploy/https.mjs)
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
