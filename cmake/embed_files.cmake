@@ -97,8 +97,8 @@ std::string_view view(char const* begin, char const* end) {
 
 }  // namespace
 
-std::span<http::asset const> ${FUNCTION}() {
-  static auto const table = std::array<http::asset, ${index}>{{
+std::span<embedded_file const> ${FUNCTION}() {
+  static auto const table = std::array<embedded_file, ${index}>{{
 ${rows}  }};
   return table;
 }

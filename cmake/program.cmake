@@ -7,6 +7,10 @@ file(GLOB_RECURSE demo_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/demo/*")
 chepiao_embed(cli_commands FOLDER "${PROJECT_SOURCE_DIR}/demo" HEADER cli/commands/demo_files.h
               FUNCTION demo_files EXCLUDE "\\.mjs$" DEPENDS ${demo_files})
 
+file(GLOB locale_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/locales/*/*.json")
+chepiao_embed(platform_i18n FOLDER "${PROJECT_SOURCE_DIR}/locales" HEADER platform/i18n/locale_files.h
+              FUNCTION locale_files DEPENDS ${locale_files})
+
 chepiao_read(openapi "${PROJECT_SOURCE_DIR}/openapi/chepiao.json")
 chepiao_embed_text(server_common openapi_text.inc "${openapi}")
 

@@ -7,6 +7,7 @@ chepiao_library(platform/base EXTERNAL spdlog::spdlog)
 chepiao_library(platform/text
   PUBLIC platform/base
   EXTERNAL Boost::json Boost::url PkgConfig::icu tomlplusplus::tomlplusplus)
+chepiao_library(platform/i18n PUBLIC platform/base PRIVATE platform/text EXTERNAL Boost::json PkgConfig::icu)
 chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTERNAL OpenSSL::Crypto)
 chepiao_library(platform/db
   PUBLIC platform/base
@@ -67,7 +68,7 @@ chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
   PRIVATE catalog/fare
   EXTERNAL tomlplusplus::tomlplusplus)
-chepiao_library(sales/journeys PUBLIC catalog/timetable sales/command)
+chepiao_library(sales/journeys PUBLIC catalog/timetable platform/i18n sales/command)
 chepiao_library(sales/live_catalog PUBLIC catalog/bundle catalog/routing sales/command sales/quota)
 chepiao_library(sales/availability
   PUBLIC catalog/fare catalog/routing sales/command sales/quota
@@ -85,9 +86,9 @@ chepiao_library(sales/verify
 
 chepiao_domain(notify USES platform)
 chepiao_library(notify/outbox
-  PUBLIC platform/db platform/http_client platform/runtime
+  PUBLIC platform/db platform/http_client platform/i18n platform/runtime
   PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json PkgConfig::icu PkgConfig::libcurl)
+  EXTERNAL Boost::json PkgConfig::libcurl)
 chepiao_library(notify/push
   PUBLIC notify/outbox platform/crypto
   PRIVATE platform/text
@@ -110,7 +111,7 @@ chepiao_library(identity/oidc
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/documents
-  PUBLIC platform/base
+  PUBLIC platform/i18n
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/trips
@@ -153,7 +154,10 @@ chepiao_library(back_office/departure_board
   PUBLIC catalog/timetable back_office/reporting
   PRIVATE back_office/order_index sales/read_model)
 chepiao_library(back_office/records PUBLIC platform/crypto platform/db PRIVATE platform/text)
-chepiao_library(back_office/shop PUBLIC platform/text PRIVATE back_office/records)
+chepiao_library(back_office/shop
+  PUBLIC platform/i18n platform/text
+  PRIVATE back_office/records
+  EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/counter
   PUBLIC platform/crypto platform/runtime back_office/records sales/pipeline back_office/reporting)
 chepiao_library(back_office/settings

@@ -16,6 +16,7 @@ set(catalog/fare SOURCES scenarios/after_sale_case.cc catalog/timetable/inline_f
 set(catalog/timetable SLOW planning_by_exact_search.*:planning_nationwide.*)
 set(cli/commands LINKS emulators bench)
 set(identity/accounts INPUTS src/identity/accounts)
+set(platform/i18n INPUTS src)
 set(retail/payment LINKS emulators SLOW money_of_*)
 set(planning/realtime LINKS proto)
 set(back_office/shop INPUTS web/src/styles)
@@ -28,7 +29,7 @@ set(sales/verify INPUTS test/compat)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
 
 chepiao_shared_program(platform platform/base platform/cluster platform/db platform/http_client platform/http_proxy
-  platform/ip platform/journal platform/render platform/runtime platform/text)
+  platform/i18n platform/ip platform/journal platform/render platform/runtime platform/text)
 chepiao_shared_program(catalog catalog/export catalog/fare)
 chepiao_shared_program(sales_rules sales/booking sales/event sales/inventory sales/quota)
 chepiao_shared_program(sales_writer sales/orders sales/pipeline sales/read_model sales/verify)

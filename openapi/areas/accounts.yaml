@@ -405,7 +405,7 @@ schemas:
           refused with the reason.
         maxLength: 254
         x-unchecked: [required, type]
-      language: {type: string, enum: [zh, en], description: The language of emails to the account., default: zh}
+      language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account; the operator's default if absent.}
     additionalProperties: false
 
   Account:
@@ -467,7 +467,7 @@ schemas:
       username: {type: string, description: Username.}
       email: {type: string, description: The account's email address.}
       email_confirmed: {type: boolean, description: The address has been verified.}
-      language: {type: string, enum: [zh, en], description: The language of emails to the account.}
+      language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account.}
       second_factor: {type: boolean, description: Signing in asks for a code.}
       created_at: {type: string, format: date-time, description: When it was opened.}
 
@@ -475,7 +475,7 @@ schemas:
     type: object
     required: [language]
     properties:
-      language: {type: string, enum: [zh, en], description: The language of emails to the account.}
+      language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account.}
     additionalProperties: false
 
   PasswordChange:

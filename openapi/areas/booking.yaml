@@ -346,7 +346,7 @@ schemas:
     additionalProperties: false
     properties:
       email: {type: string, x-unchecked: [required, type], maxLength: 254}
-      language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
+      language: {type: string, enum: [zh, en, de, fr, es], description: Of the emails; the operator's default if absent.}
 
   GuestEmail:
     type: object

@@ -15,8 +15,8 @@ operations:
         name: lang
         in: query
         required: false
-        description: Language of the file.
-        schema: {type: string, enum: [zh, en], default: zh}
+        description: Language of the file; the operator's default if absent.
+        schema: {type: string, enum: [zh, en, de, fr, es]}
       - name: format
         in: query
         required: false

@@ -222,7 +222,7 @@ schemas:
       email: {type: [string, "null"], description: Null when there is none.}
       email_confirmed: {type: boolean, description: Never true for a guest.}
       phone: {type: [string, "null"], description: In E.164 form.}
-      language: {type: string, enum: [zh, en]}
+      language: {type: string, enum: [zh, en, de, fr, es]}
       staff: {type: boolean, description: The account has a role.}
       created_at: {type: string, format: date-time}
       disabled_at: {type: [string, "null"], description: Null while the account is active., format: date-time}

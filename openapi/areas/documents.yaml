@@ -77,8 +77,8 @@ operations:
       - name: lang
         in: query
         required: false
-        description: Language of the page.
-        schema: {type: string, enum: [zh, en], default: zh}
+        description: Language of the page; the operator's default if absent.
+        schema: {type: string, enum: [zh, en, de, fr, es]}
       - name: format
         in: query
         required: false
@@ -141,7 +141,7 @@ operations:
     priority: order_read
     parameters:
       - OrderId
-      - {name: lang, in: query, required: false, description: Language of the page., schema: {type: string, enum: [zh, en], default: zh}}
+      - {name: lang, in: query, required: false, description: Language of the page; the operator's default if absent., schema: {type: string, enum: [zh, en, de, fr, es]}}
     responses:
       200:
         description: A4, with its barcode.
@@ -157,7 +157,7 @@ operations:
     priority: order_read
     parameters:
       - OrderId
-      - {name: lang, in: query, required: false, description: Language of the page., schema: {type: string, enum: [zh, en], default: zh}}
+      - {name: lang, in: query, required: false, description: Language of the page; the operator's default if absent., schema: {type: string, enum: [zh, en, de, fr, es]}}
     responses:
       200:
         description: A4, with the secret code.
@@ -177,8 +177,8 @@ operations:
       - name: lang
         in: query
         required: false
-        description: Language of the page.
-        schema: {type: string, enum: [zh, en], default: zh}
+        description: Language of the page; the operator's default if absent.
+        schema: {type: string, enum: [zh, en, de, fr, es]}
     responses:
       200: {description: "iCalendar (RFC 5545), with the events of its booking.", content: {text/calendar: {schema: {type: string}}}}
     errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]

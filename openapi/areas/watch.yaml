@@ -346,7 +346,7 @@ schemas:
       id: {type: string}
       name: {type: string}
       kind: {type: string}
-      language: {type: string, enum: [zh, en]}
+      language: {type: string, enum: [zh, en, de, fr, es]}
       events: {type: array, items: {type: string}}
 
   NewNotificationChannel:
@@ -356,7 +356,7 @@ schemas:
     properties:
       name: {type: string, minLength: 1, maxLength: 60, x-max-bytes: 60}
       kind: {type: string, description: One of `kinds`., x-max-bytes: 60}
-      language: {type: string, enum: [zh, en]}
+      language: {type: string, enum: [zh, en, de, fr, es]}
       events:
         type: array
         maxItems: 8

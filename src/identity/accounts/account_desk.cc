@@ -10,7 +10,7 @@
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/or_refusal.h"
-#include "notify/outbox/local_format.h"
+#include "platform/i18n/local_format.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 
@@ -34,7 +34,7 @@ cell place_of_address(account_id account) {
 
 // The clock of the operator's country.
 std::string time_text(instant at, outbound::language in) {
-  return outbound::local_time(at, std::chrono::hours{8}, in) + " (UTC+8)";
+  return local_time(at, std::chrono::hours{8}, in) + " (UTC+8)";
 }
 
 }  // namespace

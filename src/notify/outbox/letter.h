@@ -9,14 +9,15 @@
 #include "notify/outbox/email_content.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
+#include "platform/base/language.h"
 
 // E-mail that the program writes.
 
 namespace chepiao::outbound {
 
-enum class language : std::uint8_t { zh, en };
+using chepiao::language;
 
-// Each has a template in both languages, which names the facts it wants. Emails about a booking
+// Each has a template, which names the facts it wants. Emails about a booking
 // bring their own content; their templates serve those that an earlier release has queued.
 enum class letter_kind : std::uint8_t {
   confirm_email,     // link, code, minutes
@@ -62,6 +63,8 @@ constexpr bool is_disruption(letter_kind kind) {
 
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";
+// The optional fact with the name of the transport mode, which chooses the wording.
+inline constexpr auto kModeFact = "mode";
 // The optional fact with the signed link that opens a guest's order.
 inline constexpr auto kOrderLinkFact = "order_link";
 // The optional facts of an attached file: its bytes, its media type, and a name in plain ASCII.

@@ -87,7 +87,7 @@ letter letter_in(std::string_view bytes) {
       out.facts[name] = in.get_text();
     }
   }
-  if (out.kind > kLastLetterKind || out.in > language::en) {
+  if (out.kind > kLastLetterKind || out.in > kLanguages.back()) {
     throw corrupt_bytes{"a letter of another release"};
   }
   return out;

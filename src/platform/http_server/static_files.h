@@ -4,17 +4,11 @@
 #include <string_view>
 
 #include "platform/http_server/server.h"
+#include "platform/base/embedded_file.h"
 
 namespace chepiao::http {
 
-// One file of the web application, built into the program. Everything lives as long as the program.
-struct asset {
-  std::string_view path;  // "/index.html"
-  std::string_view mime;  // "text/html; charset=utf-8"
-  std::string_view etag;  // with its quotes
-  std::string_view bytes;
-  std::string_view gzip;  // the same, compressed; empty where that saves nothing
-};
+using asset = embedded_file;
 
 // Answers GET and HEAD from a table sorted by path: the server's fallback. A path without a dot
 // that a browser navigates to (it accepts HTML) and that is not under /api gets /index.html, so

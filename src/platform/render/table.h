@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "platform/base/instant.h"
+#include "platform/base/language.h"
 
 namespace chepiao::sheets {
 
@@ -27,7 +28,7 @@ constexpr auto kDecimalsMax = 6;
 using cell = std::variant<std::monostate, std::string, std::int64_t, instant>;
 using row = std::vector<cell>;  // as many as there are columns
 
-enum class language : std::uint8_t { zh, en };
+using chepiao::language;
 
 // One table for people and for programs: a list, a statement, a report.
 struct table {

@@ -1,16 +1,16 @@
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "platform/base/instant.h"
+#include "platform/base/language.h"
 
 namespace chepiao {
 
-enum class paper_language : std::uint8_t { zh, en };
+using paper_language = language;
 
 // A ticket as it is printed: texts in the reader's language.
 struct paper_ticket {

@@ -9,12 +9,12 @@
 namespace chepiao::booking_mail {
 
 std::string draft::time(leg_end const& end, instant at) const {
-  return outbound::local_time(at, at == end.at ? end.utc_offset : offset_at(schedule, end, at), in);
+  return local_time(at, at == end.at ? end.utc_offset : offset_at(schedule, end, at), in);
 }
 
 std::string draft::train(leg_facts const& leg) const {
   return leg.numbers.empty()
-             ? outbound::local_date(leg.departure.day, in)
+             ? local_date(leg.departure.day, in)
              : fmt::format("{} {} – {}", leg.numbers.front(), station(leg.from), station(leg.to));
 }
 

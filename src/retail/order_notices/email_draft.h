@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "notify/outbox/local_format.h"
+#include "platform/i18n/local_format.h"
 #include "platform/base/order_reference.h"
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
@@ -43,7 +43,7 @@ struct draft {
 
   std::string reference() const { return to_text(reference_of(update.first_order().order)); }
   std::string money(minor_units amount) const {
-    return outbound::local_money(amount, update.first_order().money, in);
+    return local_money(amount, update.first_order().money, in);
   }
   std::string const& station(leg_end const& end) const {
     return is_chinese() ? end.station.name : end.station.name_en;

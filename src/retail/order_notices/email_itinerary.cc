@@ -71,7 +71,7 @@ std::string stop_text(draft const& d,
   auto out = d.time(end, expected);
   if (expected > end.at) {
     out += d.say("（预计，晚点{}）", " (expected, {} late)",
-                 outbound::local_duration(expected - end.at, d.in));
+                 local_duration(expected - end.at, d.in));
   }
   return platform.empty() ? out : out + d.say(" · {} 站台", " · Platform {}", platform);
 }
@@ -108,7 +108,7 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
         {d.say("出发", "Departs"),
          stop_text(d, now.from, leaves_at(route), route.status.departure_platform)},
         {d.say("到达", "Arrives"), stop_text(d, now.to, arrives, route.status.arrival_platform)},
-        {d.say("历时", "Duration"), outbound::local_duration(arrives - leaves_at(route), d.in)}};
+        {d.say("历时", "Duration"), local_duration(arrives - leaves_at(route), d.in)}};
   }
   if (route.changed) {
     out.rows.push_back({d.say("购票时为", "You booked"),
@@ -134,7 +134,7 @@ void add_journey(draft& d, party_journey const& journey) {
     if (before != nullptr && leg.state == leg_state::valid) {
       auto const gap =
           std::max<milliseconds>(leaves_at(leg.route) - expected_arrival(before->route), {});
-      d.add(d.say("换乘时间：{}", "Time to change: {}", outbound::local_duration(gap, d.in)),
+      d.add(d.say("换乘时间：{}", "Time to change: {}", local_duration(gap, d.in)),
             block_style::note);
     }
     d.content.blocks.push_back(leg_card(d, leg));

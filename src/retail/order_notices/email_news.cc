@@ -267,7 +267,7 @@ late_start late_start_of(draft const& d, order_news const& news, ticket_route co
     return {};
   }
   auto const& from = route.current().from;
-  return {d.say(" · 晚点约{}", " · About {} late", outbound::local_duration(delay, d.in)),
+  return {d.say(" · 晚点约{}", " · About {} late", local_duration(delay, d.in)),
           d.say("，预计 {} 发车", ", expected to leave {}", d.time(from, from.at + delay))};
 }
 
@@ -299,7 +299,7 @@ std::string key_fact(draft const& d, letter_kind kind, leg_status const& status)
   }
   auto const delay = std::max(status.departure_delay, status.arrival_delay);
   return delay > seconds{0}
-             ? d.say(" · 晚点约{}", " · About {} late", outbound::local_duration(delay, d.in))
+             ? d.say(" · 晚点约{}", " · About {} late", local_duration(delay, d.in))
              : d.say(" · 已恢复正点", " · On time again");
 }
 

@@ -80,7 +80,7 @@ std::string reasons_for_offers(draft const& d, party_journey const& journey) {
     auto const delay = std::max(route.status.departure_delay, route.status.arrival_delay);
     if (route.fee_free && delay > seconds{0}) {
       out += d.say("{} 预计晚点约{}。", "{} is expected to be about {} late. ",
-                   d.train(route.current()), outbound::local_duration(delay, d.in));
+                   d.train(route.current()), local_duration(delay, d.in));
     } else if (route.fee_free && route.changed) {
       out += d.say("{} 的运行时刻已调整。", "The schedule of {} has changed. ",
                    d.train(route.current()));

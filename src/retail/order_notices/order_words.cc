@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "notify/outbox/local_format.h"
+#include "platform/i18n/local_format.h"
 #include "platform/text/amount_text.h"
 #include "sales/live_catalog/offset_at.h"
 
@@ -53,10 +53,10 @@ std::string journey_of(leg_facts const& leg, outbound::language language) {
 
 std::string local_journey(leg_facts const& leg, outbound::language language) {
   if (leg.numbers.empty()) {
-    return outbound::local_date(leg.departure.day, language);
+    return local_date(leg.departure.day, language);
   }
   return train_and_stations(leg, language) + (language == outbound::language::zh ? "，" : ", ") +
-         outbound::local_time(leg.from.at, leg.from.utc_offset, language);
+         local_time(leg.from.at, leg.from.utc_offset, language);
 }
 
 leg_facts waitlisted_leg(std::span<waiting_wish const> choices,

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/place_index.h"
-#include "notify/outbox/local_format.h"
+#include "platform/i18n/local_format.h"
 #include "platform/text/form.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/live_catalog/itinerary_of.h"
@@ -50,7 +50,7 @@ outbound::letter letter_about(timetable const& schedule,
   };
   auto const& route = failure.wish.ways.front();
   auto const day = std::ranges::min(failure.wish.days);
-  auto const date = to.is_channel ? to_text(day) : outbound::local_date(day, to.speaks);
+  auto const date = to.is_channel ? to_text(day) : local_date(day, to.speaks);
   auto const& why = row_of(failure.why);
   return {.to = to.address,
           .in = to.speaks,

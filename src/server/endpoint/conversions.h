@@ -11,6 +11,7 @@
 #include "platform/base/result.h"
 #include "platform/text/scan.h"
 #include "server/contract/values.h"
+#include "platform/i18n/operator_wording.h"
 
 // Conversions between the contract's texts and the domains' values. Refusal: invalid_field, naming
 // `field`.
@@ -58,12 +59,12 @@ inline result<std::optional<std::int64_t>> number_parameter(
 // For a code that the contract has checked. An absent one means Chinese.
 template <typename Language>
 Language language_from_code(std::optional<contract::text> const& code) {
-  return code == "en" ? Language::en : Language::zh;
+  return parse_language(code.value_or("")).value_or(language::zh);
 }
 
-template <typename Language>
-std::string_view language_code(Language value) {
-  return value == Language::en ? "en" : "zh";
+// The same for a passenger, for whom an absent one means the operator's default.
+inline language passenger_language(std::optional<contract::text> const& code) {
+  return parse_language(code.value_or("")).value_or(default_language());
 }
 
 }  // namespace chepiao::api

@@ -40,7 +40,7 @@ async_result<contract::GuestSession> begin_guest_checkout(request_context const&
   auto contact = guest_contact{};
   auto const email = TRY(personal_text(body.email, "email"));
   contact.email = TRY(normal_email(email));
-  contact.language = language_from_code<outbound::language>(body.language);
+  contact.language = passenger_language(body.language);
   TRY(check_guest_checkout_on(c));
   if (!c.accounts.accounts().admit_sign_up(c.request.peer)) {
     return refuse(refusal_code::too_many_attempts);

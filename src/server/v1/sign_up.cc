@@ -84,7 +84,7 @@ async_result<created_account> sign_up(request_context const& c,
   account.username = TRY(personal_text(body.username, "username"));
   account.password = TRY(personal_text(body.password, "password"));
   account.email = TRY(personal_text(body.email, "email"));
-  account.speaks = language_from_code<outbound::language>(body.language);
+  account.speaks = passenger_language(body.language);
   auto const content = TRY(body_meaning(c));
   auto const earlier = TRY(keys.begin(key, content));
   if (earlier) return sign_up_response(*earlier, account.username, true);

@@ -70,7 +70,7 @@ async_result<http::response> get_order_tickets(request_context const& c,
   auto const query = TRY(input);
   return with_own_order(c, id, pool_name::printers, [&c, query](order_view const& order) {
     auto pdf = ticket_documents(c).tickets_pdf(std::span{&order, 1},
-                                               language_from_code<paper_language>(query.lang),
+                                               passenger_language(query.lang),
                                                barcode_form_named(query.format));
     return ticket_file_response(ticket_file::pdf, std::move(pdf), order_file_name(order.order));
   });
@@ -96,7 +96,7 @@ async_result<http::response> get_pass_code(request_context const& c) {
 // `Card` is ticket_papers::pass or ticket_papers::voucher.
 template <auto Card, typename Query>
 async_result<http::response> get_card_pdf(request_context const& c, Query const& query) {
-  auto const language = language_from_code<paper_language>(query.lang);
+  auto const language = passenger_language(query.lang);
   auto const print = [&c, language](order_view const& order) {
     auto const papers = ticket_documents(c);
     auto pdf = papers.card_pdf(order, (papers.*Card)(order, language), language);
@@ -110,7 +110,7 @@ async_result<http::response> get_card_pdf(request_context const& c, Query const&
 async_result<http::response> get_order_calendar(request_context const& c,
                                                 result<contract::TicketFileQuery> const& input) {
   auto const id = TRY(order_id_in_path(c));
-  auto const language = language_from_code<paper_language>(TRY(input).lang);
+  auto const language = passenger_language(TRY(input).lang);
   return c.run_on(pool_name::readers, [&c, id, language]() -> result<http::response> {
     auto const booking = TRY(load_booking(c, id, c.caller));
     auto const* const order = booking.find(id);
@@ -126,7 +126,7 @@ async_result<http::response> get_booking_tickets(request_context const& c,
                                                  contract::GetBookingTicketsPdfQuery const& query) {
   return with_own_booking(c, pool_name::printers, [&c, query](found_booking const& booking) {
     auto pdf = ticket_documents(c).tickets_pdf(booking.orders,
-                                               language_from_code<paper_language>(query.lang),
+                                               passenger_language(query.lang),
                                                barcode_form_named(query.format));
     return ticket_file_response(ticket_file::pdf, std::move(pdf),
                                 to_text(reference_of(booking.id())));
@@ -137,7 +137,7 @@ result<http::response> get_booking_calendar(request_context const& c,
                                             contract::GetBookingCalendarQuery const& query) {
   auto const booking = TRY(booking_in_path(c, c.caller));
   auto file = ticket_documents(c).calendar(
-      booking.orders, language_from_code<paper_language>(query.lang), c.time.now());
+      booking.orders, passenger_language(query.lang), c.time.now());
   return ticket_file_response(ticket_file::calendar, std::move(file),
                               to_text(reference_of(booking.id())));
 }

@@ -1,10 +1,10 @@
-#include "notify/outbox/local_format.h"
+#include "platform/i18n/local_format.h"
 
 #include <chrono>
 
 #include <gtest/gtest.h>
 
-namespace chepiao::outbound {
+namespace chepiao {
 namespace {
 
 TEST(local_format, money_has_its_symbol_and_the_decimals_of_iso_4217) {
@@ -27,4 +27,4 @@ TEST(local_format, a_duration_is_rounded_up_and_has_no_empty_part) {
 }
 
 }  // namespace
-}  // namespace chepiao::outbound
+}  // namespace chepiao

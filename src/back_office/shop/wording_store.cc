@@ -1,0 +1,93 @@
+#include "back_office/shop/wording_store.h"
+
+#include <utility>
+
+#include <spdlog/spdlog.h>
+
+#include "back_office/records/back_office_db.h"
+#include "platform/db/values.h"
+#include "platform/i18n/operator_wording.h"
+
+namespace chepiao {
+namespace {
+
+void raise_wording_revision(sql::connection& db) {
+  run_once(db, "INSERT OR REPLACE INTO wording_revision VALUES (1, ?)", wording_revision(db) + 1);
+}
+
+bool fits_original(language in, std::string const& key, std::string const& text) {
+  auto const& originals = built_in_texts(in);
+  auto const original = originals.find(key);
+  return original != originals.end() && !check_placeholders(key, original->second, text);
+}
+
+}  // namespace
+
+std::int64_t wording_revision(sql::connection& db) {
+  auto row = db.prepare("SELECT revision FROM wording_revision");
+  return row.step() ? row.integer(0) : 0;
+}
+
+void load_wording(sql::connection& db) {
+  auto wording = operator_wording{};
+  auto chosen = std::vector<language>{};
+  for (auto rows = db.prepare("SELECT code FROM shop_languages ORDER BY sort_order"); rows.step();) {
+    if (auto const known = parse_language(rows.text(0))) chosen.push_back(*known);
+  }
+  if (!chosen.empty()) wording.languages = std::move(chosen);
+  for (auto rows = db.prepare("SELECT language, name, text FROM rewordings"); rows.step();) {
+    auto code = std::string{};
+    auto key = std::string{};
+    auto text = std::string{};
+    read_row(rows, code, key, text);
+    if (auto const in = parse_language(code); in && fits_original(*in, key, text)) {
+      wording.texts(*in).emplace(std::move(key), std::move(text));
+    } else {
+      spdlog::warn("the rewording of {} ({}) is not used: no text has that key and its placeholders",
+                   key, code);
+    }
+  }
+  use_wording(std::move(wording));
+}
+
+wording_store::wording_store(back_office_db& records) : records_{records} {
+  records_.read(load_wording);
+}
+
+wording_store::~wording_store() {
+  use_wording({});
+}
+
+void wording_store::set_languages(std::vector<language> const& languages) {
+  auto const lock = std::lock_guard{mutex_};
+  records_.write([&](sql::connection& db) {
+    run_once(db, "DELETE FROM shop_languages");
+    auto order = std::int64_t{0};
+    for (auto const each : languages) {
+      run_once(db, "INSERT INTO shop_languages VALUES (?, ?)", std::string{language_code(each)},
+               order++);
+    }
+    raise_wording_revision(db);
+  });
+  auto next = *current_wording();
+  next.languages = languages;
+  use_wording(std::move(next));
+}
+
+void wording_store::reword(language in,
+                           std::string const& key,
+                           std::optional<std::string> const& text) {
+  auto const lock = std::lock_guard{mutex_};
+  auto const code = std::string{language_code(in)};
+  records_.write([&](sql::connection& db) {
+    run_once(db, "DELETE FROM rewordings WHERE language = ? AND name = ?", code, key);
+    if (text) run_once(db, "INSERT INTO rewordings VALUES (?, ?, ?)", code, key, *text);
+    raise_wording_revision(db);
+  });
+  auto next = *current_wording();
+  next.texts(in).erase(key);
+  if (text) next.texts(in).emplace(key, *text);
+  use_wording(std::move(next));
+}
+
+}  // namespace chepiao
