@@ -5,7 +5,8 @@ file(GLOB web_settings CONFIGURE_DEPENDS LIST_DIRECTORIES false "${PROJECT_SOURC
 # The agency console shows these samples.
 file(GLOB web_samples CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/clients/python/examples/*.py")
 list(APPEND web_samples "${PROJECT_SOURCE_DIR}/docs/agencies/api-and-signing.md")
-set(web_files ${web_inputs} ${web_settings} ${web_samples})
+file(GLOB web_texts CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/locales/*/*.json")
+set(web_files ${web_inputs} ${web_texts} ${web_settings} ${web_samples})
 set(web_list "${PROJECT_BINARY_DIR}/generated/web_files.txt")
 list(JOIN web_files "\n" lines)
 file(CONFIGURE OUTPUT "${web_list}" CONTENT "@lines@\n" @ONLY)

@@ -71,6 +71,7 @@ areas:
   - draft_editors
   - settings
   - shop
+  - wording
   - promo_codes
   - sales
   - finance

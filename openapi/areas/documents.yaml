@@ -284,6 +284,10 @@ schemas:
         maxLength: 32
       address: {type: string, x-unchecked: [type], maxLength: 200}
       country: {type: string, x-unchecked: [type], description: "ISO 3166-1, two letters.", default: CN, pattern: "^[A-Za-z]{2}$"}
+      language:
+        type: string
+        enum: [zh, en, de, fr, es]
+        description: Of a new invoice and its credit notes; the operator's default if absent. Chinese invoices are also in English.
 
   Invoices:
     type: object

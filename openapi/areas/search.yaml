@@ -827,6 +827,7 @@ schemas:
       place_classes: {type: array, items: {$ref: PlaceClass}}
       has_trains: {type: boolean, description: "False while the timetable has no trains, so nothing is on sale."}
       modes: {type: array, items: {$ref: TransportMode}, description: "The modes that the timetable uses, the most frequent first."}
+      languages: {type: array, items: {type: string, enum: [zh, en, de, fr, es]}, description: Those that the shop offers. The first is the default.}
       sample_data: {type: boolean, description: "The timetable is sample data, not an operator's."}
       fares_assumed: {type: boolean, description: See Journey.}
       demo: {type: boolean, description: Started with --demo.}

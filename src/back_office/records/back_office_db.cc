@@ -109,6 +109,20 @@ CREATE TABLE shop_pages (
   updated_at INTEGER NOT NULL) STRICT;
 )sql";
 
+constexpr auto kWordingTables = R"sql(
+CREATE TABLE shop_languages (
+  code TEXT PRIMARY KEY,
+  sort_order INTEGER NOT NULL) STRICT;
+CREATE TABLE rewordings (
+  language TEXT NOT NULL,
+  name TEXT NOT NULL,           -- the text's key
+  text TEXT NOT NULL,
+  PRIMARY KEY (language, name)) STRICT;
+CREATE TABLE wording_revision (
+  id INTEGER PRIMARY KEY CHECK (id = 1),
+  revision INTEGER NOT NULL) STRICT;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -118,7 +132,10 @@ store_definition back_office_store() {
       .loss = "order notes, cash shifts and report schedules",
       .has_personal_data = true,
       .backup = backup_phase::before_journal,
-      .migrations = {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}, {3, kShopTables}},
+      .migrations = {{1, kBackOfficeTables},
+                     {2, kExemptionAndErasureTables},
+                     {3, kShopTables},
+                     {4, kWordingTables}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"cash_shifts", "note", "'cash_shifts.note'", "id"},
@@ -129,6 +146,8 @@ store_definition back_office_store() {
       .exempt = {
           {"the cash reconciliation of a past day needs its shifts", {"cash_shifts"}},
           {"one row for each change of settings by staff", {"settings_history"}},
+          {"at most one row for each language and built-in text",
+           {"rewordings", "shop_languages", "wording_revision"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions"}},
           {"configuration",
            {"report_schedules", "settings_seen", "shop_color", "shop_images", "shop_pages"}}}};

@@ -31,7 +31,8 @@ std::int64_t wording_revision(sql::connection& db) {
 void load_wording(sql::connection& db) {
   auto wording = operator_wording{};
   auto chosen = std::vector<language>{};
-  for (auto rows = db.prepare("SELECT code FROM shop_languages ORDER BY sort_order"); rows.step();) {
+  for (auto rows = db.prepare("SELECT code FROM shop_languages ORDER BY sort_order");
+       rows.step();) {
     if (auto const known = parse_language(rows.text(0))) chosen.push_back(*known);
   }
   if (!chosen.empty()) wording.languages = std::move(chosen);
@@ -43,8 +44,9 @@ void load_wording(sql::connection& db) {
     if (auto const in = parse_language(code); in && fits_original(*in, key, text)) {
       wording.texts(*in).emplace(std::move(key), std::move(text));
     } else {
-      spdlog::warn("the rewording of {} ({}) is not used: no text has that key and its placeholders",
-                   key, code);
+      spdlog::warn(
+          "the rewording of {} ({}) is not used: no text has that key and its placeholders", key,
+          code);
     }
   }
   use_wording(std::move(wording));

@@ -25,9 +25,8 @@ std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pas
   auto out = std::vector<outbound::email_row>{
       {d.say("持票人", "Holder"), d.passenger(pass.holder) + " · " +
                                       d.words().passenger(pass.holder_type, pass.holder_category)},
-      {d.say("有效期", "Valid"),
-       d.say("{}至{}", "{} to {}", local_date(pass.first_day, d.in),
-             local_date(pass.last_day, d.in))}};
+      {d.say("有效期", "Valid"), d.say("{}至{}", "{} to {}", local_date(pass.first_day, d.in),
+                                       local_date(pass.last_day, d.in))}};
   for (auto& [label, value] : d.words().validity(pass, d.schedule)) {
     out.push_back({std::move(label), std::move(value)});
   }

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "platform/i18n/local_format.h"
 #include "platform/base/order_reference.h"
+#include "platform/i18n/local_format.h"
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
 #include "sales/journeys/offer_text.h"

@@ -70,8 +70,8 @@ std::string stop_text(draft const& d,
                       std::string const& platform) {
   auto out = d.time(end, expected);
   if (expected > end.at) {
-    out += d.say("（预计，晚点{}）", " (expected, {} late)",
-                 local_duration(expected - end.at, d.in));
+    out +=
+        d.say("（预计，晚点{}）", " (expected, {} late)", local_duration(expected - end.at, d.in));
   }
   return platform.empty() ? out : out + d.say(" · {} 站台", " · Platform {}", platform);
 }

@@ -298,9 +298,8 @@ std::string key_fact(draft const& d, letter_kind kind, leg_status const& status)
     return {};
   }
   auto const delay = std::max(status.departure_delay, status.arrival_delay);
-  return delay > seconds{0}
-             ? d.say(" · 晚点约{}", " · About {} late", local_duration(delay, d.in))
-             : d.say(" · 已恢复正点", " · On time again");
+  return delay > seconds{0} ? d.say(" · 晚点约{}", " · About {} late", local_duration(delay, d.in))
+                            : d.say(" · 已恢复正点", " · On time again");
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 
 #include "contract/service.h"
 #include "platform/http_proxy/forwarder.h"
+#include "server/cluster/followed_wording.h"
 #include "server/cluster/forwarded_routes.h"
 #include "server/cluster/journal_follower.h"
 #include "server/cluster/leader_probe.h"
@@ -90,6 +91,7 @@ struct follower::impl {
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};
   journal_follower journal{env, feed, waiter};
+  followed_wording wording{config.folder};
   leader_probe probe{peer_key_of(config.folder), [this] { return member.leader_address(); },
                      [this] { return journal.status().age; }};
   http::forwarder forwarder{{.peer_key = peer_key_of(config.folder),
@@ -228,6 +230,7 @@ void follower::stop_following() {
   }
   impl_->waiter.stop();
   impl_->probe.stop();
+  impl_->wording.stop();
   impl_->journal.stop();
   spdlog::info("stopped following at journal position {}", applied_seq());
 }

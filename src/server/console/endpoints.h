@@ -55,6 +55,7 @@ void add_setup_endpoints(endpoint_table&, worker_pool& audit_writer);
 void add_shift_endpoints(endpoint_table&);
 void add_shop_editing_endpoints(endpoint_table&);
 void add_shop_endpoints(endpoint_table&);
+void add_wording_endpoints(endpoint_table&);
 void add_single_departure_endpoints(endpoint_table&);
 
 }  // namespace chepiao::api::console

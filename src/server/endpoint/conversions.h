@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "platform/base/result.h"
+#include "platform/i18n/operator_wording.h"
 #include "platform/text/scan.h"
 #include "server/contract/values.h"
-#include "platform/i18n/operator_wording.h"
 
 // Conversions between the contract's texts and the domains' values. Refusal: invalid_field, naming
 // `field`.

@@ -24,6 +24,7 @@ class shop_store;
 class ticket_seal;
 class waiting_hall;
 class watchman;
+class wording_store;
 struct counter_services;
 namespace outbound {
 class outbox;
@@ -74,6 +75,7 @@ struct leader_services {
   reporting_store& reporting;
   chepiao::reports::report_service& reports;
   shop_store& shop;
+  wording_store& wording;
   counter_services& counter;
   job_board& jobs;
   service_failures const& failures;

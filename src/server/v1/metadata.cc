@@ -1,6 +1,8 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <memory>
+#include <string>
 #include <utility>
 
 #include "catalog/fare/passenger_types.h"
@@ -9,9 +11,15 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
 #include "catalog/timetable/service_mode.h"
+#include "contract/schemas/RewordedTexts.h"
 #include "contract/search.h"
+#include "contract/wording.h"
 #include "planning/catalog_versions/product_warnings.h"
 #include "platform/base/currency_digits.h"
+#include "platform/crypto/hash.h"
+#include "platform/i18n/operator_wording.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 #include "retail/payment/payment_counter.h"
 #include "server/common/fare_offers.h"
 #include "server/common/payment_names.h"
@@ -21,7 +29,7 @@
 #include "server/v1/endpoints.h"
 #include "server/v1/traveller_body.h"
 
-// The public settings and the stations.
+// The public settings, the reworded texts and the stations.
 
 namespace chepiao::api::v1 {
 namespace {
@@ -132,6 +140,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
       .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && facts.has_mail,
       .demo_accounts = {}};
+  out.languages = contract::list_of(current_wording()->languages, language_code);
   add_passenger_types(out, c.catalog);
   add_product_kinds(out, c.catalog, today);
   if (facts.demo) {
@@ -144,6 +153,21 @@ result<contract::Settings> get_settings(public_context const& c) {
                                                             .title_en = facts.provider_en};
   }
   return out;
+}
+
+// Caches revalidate it each time, so a change shows at the next page load.
+result<http::response> get_reworded_texts(public_context const& c) {
+  auto const in = parse_language(c.path());
+  if (!in) return refuse(refusal_code::not_found, "language");
+  auto const wording = current_wording();
+  auto out = contract::RewordedTexts{};
+  for (auto const& [key, text] : wording->texts(*in)) {
+    if (key.starts_with("shop.") || key.starts_with("names.") || key.starts_with("errors.")) {
+      out.texts.emplace_back(key, text);
+    }
+  }
+  auto const body = std::make_shared<std::string const>(contract::to_json(out));
+  return tagged_answer(c.request, '"' + to_hex(sha256_of(bytes_of(*body))) + '"', body);
 }
 
 result<contract::Stations> search_stations(public_context const& c,
@@ -180,6 +204,7 @@ result<contract::Stations> search_stations(public_context const& c,
 
 void add_metadata_endpoints(endpoint_table& table) {
   table.add<op::getSettings>(get_settings);
+  table.add<op::getTexts>(get_reworded_texts);
   table.add<op::findStations>(search_stations);
 }
 

@@ -38,8 +38,8 @@ result<contract::Me> get_me(request_context const& c) {
 
 async_result<contract::Me> change_me(request_context const& c, contract::MeChange const& body) {
   auto const start = [&](auto done) {
-    c.accounts.accounts().set_language(
-        c.caller, passenger_language(body.language), std::move(done));
+    c.accounts.accounts().set_language(c.caller, passenger_language(body.language),
+                                       std::move(done));
   };
   return async_result<void>::from(start).then(
       [&c] { return c.run_on(pool_name::readers, [&c] { return get_me(c); }); });

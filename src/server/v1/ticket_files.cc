@@ -69,8 +69,7 @@ async_result<http::response> get_order_tickets(request_context const& c,
   auto const id = TRY(order_id_in_path(c));
   auto const query = TRY(input);
   return with_own_order(c, id, pool_name::printers, [&c, query](order_view const& order) {
-    auto pdf = ticket_documents(c).tickets_pdf(std::span{&order, 1},
-                                               passenger_language(query.lang),
+    auto pdf = ticket_documents(c).tickets_pdf(std::span{&order, 1}, passenger_language(query.lang),
                                                barcode_form_named(query.format));
     return ticket_file_response(ticket_file::pdf, std::move(pdf), order_file_name(order.order));
   });
@@ -125,8 +124,7 @@ async_result<http::response> get_order_calendar(request_context const& c,
 async_result<http::response> get_booking_tickets(request_context const& c,
                                                  contract::GetBookingTicketsPdfQuery const& query) {
   return with_own_booking(c, pool_name::printers, [&c, query](found_booking const& booking) {
-    auto pdf = ticket_documents(c).tickets_pdf(booking.orders,
-                                               passenger_language(query.lang),
+    auto pdf = ticket_documents(c).tickets_pdf(booking.orders, passenger_language(query.lang),
                                                barcode_form_named(query.format));
     return ticket_file_response(ticket_file::pdf, std::move(pdf),
                                 to_text(reference_of(booking.id())));
@@ -136,8 +134,8 @@ async_result<http::response> get_booking_tickets(request_context const& c,
 result<http::response> get_booking_calendar(request_context const& c,
                                             contract::GetBookingCalendarQuery const& query) {
   auto const booking = TRY(booking_in_path(c, c.caller));
-  auto file = ticket_documents(c).calendar(
-      booking.orders, passenger_language(query.lang), c.time.now());
+  auto file =
+      ticket_documents(c).calendar(booking.orders, passenger_language(query.lang), c.time.now());
   return ticket_file_response(ticket_file::calendar, std::move(file),
                               to_text(reference_of(booking.id())));
 }

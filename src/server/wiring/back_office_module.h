@@ -4,6 +4,7 @@
 #include "back_office/records/back_office_db.h"
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/shop/shop_store.h"
+#include "back_office/shop/wording_store.h"
 #include "platform/runtime/worker_pool.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
@@ -23,6 +24,7 @@ class back_office_module final : public server_module {
 
   back_office_db records;
   shop_store shop{records};
+  wording_store wording{records};
   reporting_store reporting;
   cipher const note_cipher;
   counter_services counter;

@@ -42,6 +42,7 @@ api::leader_services leader_services_of(server& s) {
           .reporting = s.back_office.reporting,
           .reports = s.reports,
           .shop = s.back_office.shop,
+          .wording = s.back_office.wording,
           .counter = s.back_office.counter,
           .jobs = s.jobs.board(),
           .failures = s.failures,
@@ -155,6 +156,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_shift_endpoints(table);
   console::add_shop_endpoints(table);
   console::add_shop_editing_endpoints(table);
+  console::add_wording_endpoints(table);
   console::add_single_departure_endpoints(table);
 }
 

@@ -43,7 +43,7 @@ inline std::string goodwill_code(shop& world) {
 // With a draft that does not exist.
 inline std::string without_draft_captures(std::string path) {
   for (auto const capture :
-       std::to_array<std::string_view>({"{draft}", "{collection}", "{key}", "{index}"})) {
+       std::to_array<std::string_view>({"{draft}", "{collection}", "{key}", "{index}", "{language}"})) {
     if (auto const at = path.find(capture); at != std::string::npos) {
       path.replace(at, capture.size(), "0");
     }
@@ -58,7 +58,8 @@ constexpr bool is_for_staff(access who) {
 inline constexpr auto kRows = std::to_array<row>({
     {"GET", "/api/v1/settings", access::everybody},
     {"GET", "/api/v1/shop", access::everybody},
-    {"GET", "/theme.css", access::everybody},
+    {"GET", "/api/v1/texts/{language}", access::everybody, 404},
+{"GET", "/theme.css", access::everybody},
     {"GET", "/api/v1/shop/images/{name}", access::everybody, 404},
     {"GET", "/api/v1/shop/pages/{name}", access::everybody, 404},
     {"GET", "/manifest.webmanifest", access::everybody},
@@ -761,7 +762,11 @@ inline constexpr auto kRows = std::to_array<row>({
      {},
      "dispatcher finance auditor"},
     {"PATCH", "/api/v1/admin/shop/appearance", access::staff, 428, R"({"color":"#0b5cad"})"},
-    {"GET", "/api/v1/admin/shop/palette", access::staff},
+    {"PUT", "/api/v1/admin/languages", access::staff, 200, R"({"languages":["zh","en"]})"},
+{"GET", "/api/v1/admin/texts/{language}", access::staff, 404},
+{"PUT", "/api/v1/admin/texts/{language}/{key}", access::staff, 404, R"({"text":"Hi"})"},
+{"DELETE", "/api/v1/admin/texts/{language}/{key}", access::staff, 404},
+{"GET", "/api/v1/admin/shop/palette", access::staff},
     {"PUT", "/api/v1/admin/shop/pages/{name}", access::staff, 200,
      R"({"title":{"en":"Luggage"},"text":{"en":"Two bags."}})"},
     {"DELETE", "/api/v1/admin/shop/pages/{name}", access::staff, 404},

@@ -2950,6 +2950,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/languages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Choose the passengers' languages
+         * @description `GET /api/v1/settings` lists them.
+         */
+        put: operations["setLanguages"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/letters": {
         parameters: {
             query?: never;
@@ -3930,6 +3950,44 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/texts/{language}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List all texts that passengers read in a language */
+        get: operations["listTexts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/texts/{language}/{key}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Reword a text
+         * @description It takes effect at once. The text is one paragraph of plain text, with the placeholders of the original.
+         */
+        put: operations["rewordText"];
+        post?: never;
+        /** Restore the original of a text */
+        delete: operations["resetText"];
         options?: never;
         head?: never;
         patch?: never;
@@ -6767,6 +6825,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/texts/{language}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the texts that the operator has reworded
+         * @description Those of the parts `shop`, `names` and `errors`, which a shop shows.
+         */
+        get: operations["getTexts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/ticket-keys": {
         parameters: {
             query?: never;
@@ -9430,7 +9508,7 @@ export interface components {
              */
             kind: "registered" | "guest" | "api_client";
             /** @enum {string} */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
             /** @description The name of the account's first traveller. */
             name: string | null;
             /** @description In E.164 form. */
@@ -9461,7 +9539,7 @@ export interface components {
              */
             kind: "registered" | "guest" | "api_client";
             /** @enum {string} */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
             /** @description The name of the account's first traveller. */
             name: string | null;
             /** @description In E.164 form. */
@@ -9501,7 +9579,7 @@ export interface components {
              */
             kind: "registered" | "guest" | "api_client";
             /** @enum {string} */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
             /**
              * @description The field that matched.
              * @enum {string}
@@ -10875,6 +10953,11 @@ export interface components {
              * @default CN
              */
             country?: string;
+            /**
+             * @description Of a new invoice and its credit notes; the operator's default if absent. Chinese invoices are also in English.
+             * @enum {string}
+             */
+            language?: "zh" | "en" | "de" | "fr" | "es";
             /** @description As printed on the invoice. */
             name: string;
             /** @description Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter. */
@@ -11198,7 +11281,7 @@ export interface components {
              * @description The language of emails to the account.
              * @enum {string}
              */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
             /** @description Signing in asks for a code. */
             second_factor: boolean;
             /** @description Username. */
@@ -11209,7 +11292,7 @@ export interface components {
              * @description The language of emails to the account.
              * @enum {string}
              */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
         };
         Money: {
             /**
@@ -11226,11 +11309,10 @@ export interface components {
             /** @description Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is refused with the reason. */
             email: string;
             /**
-             * @description The language of emails to the account.
-             * @default zh
+             * @description The language of emails to the account; the operator's default if absent.
              * @enum {string}
              */
-            language?: "zh" | "en";
+            language?: "zh" | "en" | "de" | "fr" | "es";
             /** @description 8 to 128 characters. */
             password: string;
             /** @description Letters, digits and . _ -; compared without case. */
@@ -11393,10 +11475,10 @@ export interface components {
         NewGuest: {
             email: string;
             /**
-             * @description Of the emails; `zh` if absent.
+             * @description Of the emails; the operator's default if absent.
              * @enum {string}
              */
-            language?: "zh" | "en";
+            language?: "zh" | "en" | "de" | "fr" | "es";
         };
         NewLeg: {
             /** @description Class code, e.g. second. */
@@ -11431,7 +11513,7 @@ export interface components {
             /** @description One of `kinds`. */
             kind: string;
             /** @enum {string} */
-            language?: "zh" | "en";
+            language?: "zh" | "en" | "de" | "fr" | "es";
             name: string;
             /** @description What this kind needs: docs/guide/notifications.md. */
             settings: {
@@ -11745,7 +11827,7 @@ export interface components {
             id: string;
             kind: string;
             /** @enum {string} */
-            language: "zh" | "en";
+            language: "zh" | "en" | "de" | "fr" | "es";
             name: string;
         };
         NotificationChannels: {
@@ -11760,6 +11842,10 @@ export interface components {
                     secret: boolean;
                 }[];
             }[];
+        };
+        OfferedLanguages: {
+            /** @description Each once. The first is the default. */
+            languages: ("zh" | "en" | "de" | "fr" | "es")[];
         };
         OpenSession: {
             /** @description From where it was opened or refreshed last; may be empty. */
@@ -12111,6 +12197,15 @@ export interface components {
                 /** @description For the holder of a pass, the order's id. */
                 ticket_id: string;
             }[];
+        };
+        PassengerText: {
+            key: string;
+            original: string;
+            /** @description The operator's version. Absent if there is none. */
+            text?: string;
+        };
+        PassengerTexts: {
+            texts: components["schemas"]["PassengerText"][];
         };
         /** @description `adult`, `child`, `student`, `disabled`, or the code of one of the operator's own types. The settings list those on sale. */
         PassengerType: string | ("adult" | "child" | "student" | "disabled");
@@ -12915,6 +13010,15 @@ export interface components {
             /** Format: date-time */
             updated_at: string;
         };
+        RewordedTexts: {
+            /** @description By key. */
+            texts: {
+                [key: string]: string;
+            };
+        };
+        Rewording: {
+            text: string;
+        };
         /** @description Every list that is not empty must fit. */
         RideScope: {
             /** @description Class codes. */
@@ -13115,6 +13219,8 @@ export interface components {
             has_trains: boolean;
             /** @description Time to pay. */
             hold_seconds: number;
+            /** @description Those that the shop offers. The first is the default. */
+            languages?: ("zh" | "en" | "de" | "fr" | "es")[];
             /** @description Children under this age may travel free on a lap, one for each adult. */
             lap_age_limit: number;
             /**
@@ -20648,6 +20754,36 @@ export interface operations {
             409: components["responses"]["Conflict"];
         };
     };
+    setLanguages: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfferedLanguages"];
+            };
+        };
+        responses: {
+            /** @description The languages. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfferedLanguages"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listLetters: {
         parameters: {
             query?: {
@@ -22619,6 +22755,91 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listTexts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The texts, by key. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassengerTexts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    rewordText: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                key: string;
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Rewording"];
+            };
+        };
+        responses: {
+            /** @description The text. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassengerText"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    resetText: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                key: string;
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The original is in force. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     searchTrains: {
         parameters: {
             query?: never;
@@ -24287,8 +24508,8 @@ export interface operations {
     getBookingCalendar: {
         parameters: {
             query?: {
-                /** @description Language of the file. */
-                lang?: "zh" | "en";
+                /** @description Language of the file; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -24608,8 +24829,8 @@ export interface operations {
             query?: {
                 /** @description How the barcode is written, see docs/reference/barcode-format.md. */
                 format?: "CP1" | "U2";
-                /** @description Language of the file. */
-                lang?: "zh" | "en";
+                /** @description Language of the file; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -26478,8 +26699,8 @@ export interface operations {
     getJourneyCalendar: {
         parameters: {
             query?: {
-                /** @description Language of the page. */
-                lang?: "zh" | "en";
+                /** @description Language of the page; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -26534,8 +26755,8 @@ export interface operations {
     getPassPdf: {
         parameters: {
             query?: {
-                /** @description Language of the page. */
-                lang?: "zh" | "en";
+                /** @description Language of the page; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -26751,8 +26972,8 @@ export interface operations {
             query?: {
                 /** @description How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European railways. */
                 format?: "CP1" | "U2";
-                /** @description Language of the page. */
-                lang?: "zh" | "en";
+                /** @description Language of the page; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -26867,8 +27088,8 @@ export interface operations {
     getVoucherPdf: {
         parameters: {
             query?: {
-                /** @description Language of the page. */
-                lang?: "zh" | "en";
+                /** @description Language of the page; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
             };
             header?: never;
             path: {
@@ -27957,6 +28178,37 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTexts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RewordedTexts"];
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
         };
     };
