@@ -20,7 +20,7 @@ operations:
     route: POST /api/v1/admin/departures/{id}/cancel
     summary: Cancel a departure
     description: Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
-    permission: {zh: 停运列车, en: Cancel a departure, roles: [dispatcher]}
+    permission: {zh: 停运班次, en: Cancel a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -33,7 +33,7 @@ operations:
     route: POST /api/v1/admin/departures/{id}/shorten
     summary: Shorten a departure's route
     description: Passengers booked beyond the new ends are moved or refunded in full.
-    permission: {zh: 变更列车运行区间, en: Shorten a departure, roles: [dispatcher]}
+    permission: {zh: 变更班次运行区间, en: Shorten a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -47,7 +47,7 @@ operations:
     summary: Change a departure's formation
     description: Passengers keep their seat if it exists in the new formation. Others get another seat in the same class, with each party
       together. Anyone left without a seat is moved or refunded in full.
-    permission: {zh: 更换编组, en: Change the formation of a departure, roles: [dispatcher]}
+    permission: {zh: 更换车型, en: Change the vehicle of a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -61,7 +61,7 @@ operations:
     summary: Announce a delay
     description: Passengers are notified from 5 minutes on, and again only when the delay changes substantially. Those who will miss a
       connection are offered another train. See docs/operations/delays-and-disruptions.md.
-    permission: {zh: 发布列车晚点, en: Announce a delay, roles: [dispatcher]}
+    permission: {zh: 发布班次晚点, en: Announce a delay, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -168,7 +168,7 @@ operations:
     route: POST /api/v1/admin/departures/{id}/close
     summary: Stop selling a departure
     description: Tickets and holds stay valid.
-    permission: {zh: 暂停车次售票, en: Close sales for a departure, roles: [dispatcher]}
+    permission: {zh: 暂停班次售票, en: Close sales for a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -181,7 +181,7 @@ operations:
     route: POST /api/v1/admin/departures/{id}/open
     summary: Sell a departure again
     description: The waitlist is served first.
-    permission: {zh: 恢复车次售票, en: Reopen sales for a departure, roles: [dispatcher]}
+    permission: {zh: 恢复班次售票, en: Reopen sales for a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
@@ -193,7 +193,7 @@ operations:
   listFormations:
     route: GET /api/v1/admin/formations
     summary: List formations
-    permission: {zh: 查看编组, en: List formations, roles: [dispatcher, auditor]}
+    permission: {zh: 查看车型, en: List vehicles, roles: [dispatcher, auditor]}
     responses:
       200: {description: Those of the timetable., schema: Formations}
     errors: [Unauthenticated, Forbidden]

@@ -166,7 +166,7 @@ operations:
     route: GET /api/v1/admin/catalog/drafts/{draft}/services/{key}/fares
     summary: Get the fares between the stations of a service
     description: For one class, and the first 60 stations.
-    permission: {zh: 查看车次的票价表, en: See the fares of a service, roles: [dispatcher, finance, auditor]}
+    permission: {zh: 查看班次的票价表, en: See the fares of a service, roles: [dispatcher, finance, auditor]}
     audit: status_only
     parameters:
       - DraftId

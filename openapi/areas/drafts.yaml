@@ -331,7 +331,7 @@ operations:
   getDraftStops:
     route: GET /api/v1/admin/catalog/drafts/{draft}/services/{key}/stops
     summary: Get the stops of a service in a draft
-    permission: {zh: 查看草稿中车次的停站, en: Get the stops of a service in a draft, roles: [dispatcher, finance, auditor]}
+    permission: {zh: 查看草稿中班次的停站, en: Get the stops of a service in a draft, roles: [dispatcher, finance, auditor]}
     parameters: [DraftId, DraftKey]
     responses:
       200: {description: OK., schema: DraftStops}
@@ -340,7 +340,7 @@ operations:
   putDraftStops:
     route: PUT /api/v1/admin/catalog/drafts/{draft}/services/{key}/stops
     summary: Replace the stops of a service in a draft
-    permission: {zh: 替换草稿中车次的停站, en: Replace the stops of a service in a draft, roles: [dispatcher]}
+    permission: {zh: 替换草稿中班次的停站, en: Replace the stops of a service in a draft, roles: [dispatcher]}
     audit: with_response
     bodyLimit: 1048576
     parameters: [DraftId, DraftKey, IfMatch]

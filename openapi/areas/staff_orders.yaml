@@ -71,7 +71,7 @@ operations:
     summary: Search trains by number
     description: Up to five train numbers of the timetable in force that begin with the text, shortest first. It is a POST because the console's
       search box sends whatever is typed, which may be personal data.
-    permission: {zh: 搜索车次, en: Search trains by number, roles: [dispatcher, clerk, gate, support, finance, auditor]}
+    permission: {zh: 搜索班次, en: Search services by number, roles: [dispatcher, clerk, gate, support, finance, auditor]}
     priority: order_read
     audit: without_bodies
     pool: console

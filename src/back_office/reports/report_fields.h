@@ -21,7 +21,7 @@ inline constexpr report_field
     kProduct{"product", label, "产品", "Product"},
     kProductKind{"kind", label, "类别", "Kind"},
     kPassengerType{"passenger_type", label, "票种", "Passenger type"},
-    kTrain{"train", text, "车次", "Train"},
+    kTrain{"train", text, "班次", "Service"},
     kDate{"date", text, "开行日期", "Date"},
     kDeparture{"departure_id", text, "班次编号", "Departure ID"},
 

@@ -43,7 +43,7 @@ inline constexpr auto kGeneralSettings = std::to_array<general_setting>({
      {"Time zone", "时区"},
      {"The zone of timetables, selling days and accounts. Services keep their local times, so a "
       "change moves their departures.",
-      "时刻表、售票日和账务所用的时区。车次的当地时刻保持不变，因此更改时区会改变实际发车时间。"}},
+      "时刻表、售票日和账务所用的时区。班次的当地时刻保持不变，因此更改时区会改变实际发车时间。"}},
     {"seller-name",
      kInvoiceGroup,
      "text",

@@ -89,7 +89,7 @@ std::optional<gtfs_price> read_gtfs_price(gtfs_table& table,
       codes.push_back(each.code);
     }
     table.reject("unknown_class",
-                 fmt::format("no train has the fare map's class \"{}\"{}", use->place_class,
+                 fmt::format("no service has the fare map's class \"{}\"{}", use->place_class,
                              did_you_mean(use->place_class, codes)));
     return std::nullopt;
   }

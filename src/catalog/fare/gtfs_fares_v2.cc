@@ -102,7 +102,7 @@ class v2_reader {
       return std::nullopt;
     }
     if (!job_.known.stations[*at]) {
-      t.ignore("stop_not_served", t.problem(stop, "has no trains"));
+      t.ignore("stop_not_served", t.problem(stop, "has no services"));
     }
     return job_.known.stations[*at];
   }

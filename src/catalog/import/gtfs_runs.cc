@@ -84,7 +84,7 @@ void gtfs_runs::add_trips() {
   }
   if (headsign_numbers_ > 0) {
     report_.note({trips_file_, 0, "number_from_headsign",
-                  fmt::format("{} trips have no trip_short_name and take their train number from "
+                  fmt::format("{} trips have no trip_short_name and take their service number from "
                               "trip_headsign",
                               headsign_numbers_)});
   }

@@ -19,8 +19,7 @@ std::optional<seconds> least_of(side_table const& rows) {
   }
   auto const minutes = parse_whole(rows["minutes"]);
   if (!minutes || *minutes < 0 || *minutes > kMinutesMax) {
-    rows.fail(
-        "minutes must be a whole number up to 1440, or - where changing trains is not possible");
+    rows.fail("minutes must be a whole number up to 1440, or - where changing is not possible");
   }
   return std::chrono::minutes{*minutes};
 }

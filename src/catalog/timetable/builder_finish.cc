@@ -258,7 +258,7 @@ void timetable_builder::assign_ids(std::span<merged_run> runs,
   }
   if (renamed > 0) {
     report.note({"", 0, "trains_recognised",
-                 fmt::format("{} trains have a new key and keep their sold seats", renamed)});
+                 fmt::format("{} services have a new key and keep their sold seats", renamed)});
   }
 }
 

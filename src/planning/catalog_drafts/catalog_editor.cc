@@ -125,7 +125,7 @@ draft_result<place_class_id> catalog_editor::id_of_class(std::string_view code) 
 
 draft_result<formation> catalog_editor::build_formation(std::string const& name) {
   if (!parsed_formations().has(name)) {
-    return reject_field("formation", "formation " + name + " is not defined", "没有编组 " + name);
+    return reject_field("formation", "vehicle " + name + " is not defined", "没有车型 " + name);
   }
   // In the order of their definitions, as an import numbers them.
   for (auto const& code : parsed_formations().classes_of(name)) {

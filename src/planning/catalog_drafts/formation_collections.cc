@@ -145,8 +145,8 @@ class coach_layout_collection final : public formation_file_collection {
     for (auto const& name : view.keys(formations, {})) {
       if (std::ranges::none_of(view.find(formations, name)->at("coaches").as_array(), has_places)) {
         return in.fail("blocks",
-                       fmt::format("must not be empty: formation {} would have no places", name[0]),
-                       fmt::format("不能为空，否则编组 {} 将没有席位", name[0]));
+                       fmt::format("must not be empty: vehicle {} would have no places", name[0]),
+                       fmt::format("不能为空，否则车型 {} 将没有席位", name[0]));
       }
     }
     return {};
@@ -177,15 +177,15 @@ class formation_collection final : public formation_file_collection {
       auto number = plain_code(TRY(coach.text("number", 16)));
       number = number.empty() ? default_number(coaches.size()) : number;
       if (!numbers.insert(number).second) {
-        return coach.fail("number", "is that of an earlier coach", "与前面的车厢重复");
+        return coach.fail("number", "is that of an earlier unit", "与前面的单元重复");
       }
       auto const type = TRY(coach.required_text("type"));
       has_places = has_places || may_have_places(view, type);
       coaches.emplace_back(boost::json::object{{"number", number}, {"type", type}});
     }
     if (!has_places) {
-      return in.fail("coaches", "must include a coach with seats or berths",
-                     "至少应有一节车厢设有席位");
+      return in.fail("coaches", "must include a unit with seats or berths",
+                     "至少应有一个单元设有席位");
     }
     return boost::json::object{{"coaches", std::move(coaches)}};
   }

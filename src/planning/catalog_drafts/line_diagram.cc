@@ -80,14 +80,14 @@ draft_result<line_section> reference_section(timetable const& t, diagram_line co
     auto const key = parse_key(line.service, 1).value_or(entity_key(1));
     auto const run = std::ranges::find(t.services, key[0], &service::key);
     if (run == t.services.end() || run->calls.empty()) {
-      return reject_field("service", "Service not found", "没有这个车次");
+      return reject_field("service", "Service not found", "没有这个班次");
     }
     return line_section{&*run, run->calls};
   }
   auto const from = TRY(diagram_end(t, "from", line.from));
   auto const all = sections_between(t, from, TRY(diagram_end(t, "to", line.to)));
   if (all.empty()) {
-    return reject_field("to", "No service calls at both stations", "没有同时经停这两个车站的车次");
+    return reject_field("to", "No service calls at both stations", "没有同时经停这两个车站的班次");
   }
   auto shortest = std::numeric_limits<std::int64_t>::max();
   for (auto const& each : all) {

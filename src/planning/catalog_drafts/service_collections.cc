@@ -318,7 +318,7 @@ class service_collection final : public collection {
     auto numbers = TRY(in.texts("numbers", 1, 100));
     std::ranges::transform(numbers, numbers.begin(), plain_code);
     if (std::set(numbers.begin(), numbers.end()).size() != numbers.size()) {
-      return in.fail("numbers", "has a number twice", "中有重复的车次");
+      return in.fail("numbers", "has a number twice", "中有重复的班次");
     }
     if (in.has("calendar") == in.has("days")) {
       return in.fail("days", "or calendar is required, but not both",

@@ -281,9 +281,9 @@ class catalog_comparer {
     auto const train = train_title(run.numbers);
     auto const& coaches = after_.formation_of(run);
     add_change(out,
-               fmt::format("{} would be sold with the assumed formation {} of {} seats", train,
+               fmt::format("{} would be sold with the assumed vehicle {} of {} seats", train,
                            coaches.name, coaches.seat_count()),
-               fmt::format("{} 将按推测的编组 {}（{} 个座位）售票", train, coaches.name,
+               fmt::format("{} 将按推测的车型 {}（{} 个座位）售票", train, coaches.name,
                            coaches.seat_count()));
   }
 
@@ -299,8 +299,8 @@ class catalog_comparer {
     for (auto const& each : before_.formations) {
       if (!used.contains(each.name) && !usual.has(each.name) &&
           !after_.formation_called(each.name)) {
-        add_change(out, fmt::format("The formation {} would be deleted", each.name),
-                   fmt::format("编组 {} 将被删除", each.name));
+        add_change(out, fmt::format("The vehicle {} would be deleted", each.name),
+                   fmt::format("车型 {} 将被删除", each.name));
       }
     }
   }

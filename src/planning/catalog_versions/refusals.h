@@ -17,7 +17,7 @@ inline constexpr auto kCatalogVersions = std::to_array<refusal_row>({
      "该导入会使票价、售票日期或座位减少，或使车站、车票变动过大；请核对后确认接受",
      "The import would lose fares, days on sale or seats, or move a station or a ticket too far. "
      "Check the changes, and accept them if they are meant"},
-    {"departure_exists", 409, "已有同一车次在该时刻发车，请换一个车次或时刻",
+    {"departure_exists", 409, "已有同一班次在该时刻发车，请换一个班次或时刻",
      "A departure with this number leaves at that time already. Choose another number or time"},
 });
 

@@ -14,7 +14,7 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
     {"quote_invalid", 422, "报价无效，请重新确认",
      "This quote does not match the request. Check the price and confirm again"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
-    {"other_departure", 409, "这不是本次列车的车票", "This ticket is for a different train"},
+    {"other_departure", 409, "这不是本班次的车票", "This ticket is for a different departure"},
     {"pass_not_reserved", 409, "该通票未预订本班次的座位",
      "This pass has no seat reserved on this departure"},
     {"conflicting_headers", 400, "该请求头只能有一个值，但请求中出现了不同的值",

@@ -90,7 +90,7 @@ std::function<std::string()> logged(char const* name, std::function<std::string(
 std::vector<job> daily_jobs(daily_work with) {
   auto out = std::vector<job>{};
   out.push_back({.name = "new-day",
-                 .text_zh = "检查新起售日期的车次",
+                 .text_zh = "检查新起售日期的班次",
                  .text_en = "Checks the departures of the day that goes on sale",
                  .at = std::chrono::minutes{5},
                  .work = logged("new-day", [with] { return look_at_new_day(with); })});

@@ -56,7 +56,7 @@ draft_result<place_class_id> matrix_class(timetable const& schedule,
   }
   auto const id = class_for_code(schedule, TRY(query.text("class")));
   if (!id || schedule.seats_of(run, *id) == nullptr) {
-    return query.fail("class", "must be a class of this service", "应为该车次设有的席别");
+    return query.fail("class", "must be a class of this service", "应为该班次设有的席别");
   }
   return *id;
 }

@@ -1,4 +1,4 @@
-import { TrainFront } from 'lucide-vue-next'
+import { CalendarClock } from 'lucide-vue-next'
 import type { ConsoleModule } from '@/console/module'
 
 export default {
@@ -6,5 +6,5 @@ export default {
     { path: '/departures', component: () => import('./DepartureBoard.vue'), meta: { title: 'c.departures.title', needs: 'listDepartures' } },
     { path: '/departures/:id', component: () => import('./DeparturePage.vue'), props: true, meta: { title: 'c.departures.one', needs: 'getDepartureChart' } },
   ],
-  nav: [{ group: 'operations', path: '/departures', icon: TrainFront, order: 10 }],
+  nav: [{ group: 'operations', path: '/departures', icon: CalendarClock, order: 10 }],
 } satisfies ConsoleModule

@@ -13,6 +13,6 @@ export default {
   measures: { challenged: '需先完成验证', delayed: '延迟受理', refused: '暂不受理', slow_lane: '最后受理' },
   reasons: {
     challenge_failed: '验证多次失败', even_pace: '请求间隔过于规律', hasty_order: '未浏览即下单', instant_order: '登录后瞬间下单',
-    limit_reached: '请求过于频繁', new_account: '刚刚注册', seats_gathered: '与他人集中囤占同一车次', seats_returned: '反复占座后放弃',
+    limit_reached: '请求过于频繁', new_account: '刚刚注册', seats_gathered: '与他人集中囤占同一班次', seats_returned: '反复占座后放弃',
   },
 }

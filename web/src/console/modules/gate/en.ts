@@ -28,7 +28,7 @@ export default {
   asListed: 'By the offline list of {time}. If the seat was reserved later, scan its ticket.',
   scannedHere: 'Scanned on this device, {time}',
   notListed: 'Genuine, but not on the list of {time}: bought later, or refunded or changed.',
-  noList: 'Genuine, but its departure’s list is not on this device. Check the date and train.',
+  noList: 'Genuine, but its departure’s list is not on this device. Check the date and service.',
   admitAnyway: 'Admit anyway',
   camera: {
     start: 'Scan with camera',
@@ -42,7 +42,7 @@ export default {
   allDepartures: 'Tickets for all departures',
   acceptAll: 'Accept all departures',
   choose: 'Choose a departure',
-  train: 'Train',
+  train: 'Service',
   date: 'Date',
   dateHint: 'Empty: today and tomorrow',
   moreDepartures: 'Only the first {count} departures are shown.',

@@ -41,12 +41,12 @@ export default {
   },
   global: {
     label: 'Search the console',
-    placeholder: 'Search orders, customers, trains, pages',
+    placeholder: 'Search orders, customers, services, pages',
     hint: 'Enter names, documents, emails and phone numbers in full, or scan a ticket.',
     searching: 'Searching…',
     none: 'No results',
     more: 'Show more orders',
-    groups: { orders: 'Orders', customers: 'Customers', trains: 'Trains', pages: 'Pages' },
+    groups: { orders: 'Orders', customers: 'Customers', trains: 'Services', pages: 'Pages' },
   },
   summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Extras changed from' },
   tickets: {

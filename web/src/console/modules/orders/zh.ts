@@ -39,12 +39,12 @@ export default {
   },
   global: {
     label: '全局搜索',
-    placeholder: '搜索订单、客户、车次或页面',
+    placeholder: '搜索订单、客户、班次或页面',
     hint: '姓名、证件号、邮箱和手机号须完整输入。也可直接扫描车票。',
     searching: '正在搜索…',
     none: '没有找到结果',
     more: '查看更多订单',
-    groups: { orders: '订单', customers: '客户', trains: '车次', pages: '页面' },
+    groups: { orders: '订单', customers: '客户', trains: '班次', pages: '页面' },
   },
   summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自', replacesExtras: '附加服务变更自' },
   tickets: {
@@ -109,7 +109,7 @@ export default {
     sum: '退还购票人 {amount}',
     done: '退票成功',
     reasons: {
-      delay_compensation: '晚点补偿', disruption: '运行受阻', connection_broken: '换乘中断', stop_not_served: '列车未停靠该站',
+      delay_compensation: '晚点补偿', disruption: '运行受阻', connection_broken: '换乘中断', stop_not_served: '班次未停靠该站',
       equipment_failure: '车辆设备故障', technical_failure: '技术故障', strike: '罢工', payment_failure: '支付故障',
       sales_staff_error: '售票差错', medical_condition: '健康原因', inability_to_travel: '无法出行', death: '乘车人去世',
       ticket_not_used: '车票未使用', other: '其他',

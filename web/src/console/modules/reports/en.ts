@@ -31,7 +31,7 @@ export default {
     lastWeek: 'Last week', thisMonth: 'This month', lastMonth: 'Last month', thisYear: 'This year', custom: 'Custom',
   },
   groupBy: 'Group by',
-  groupings: { period: 'Time', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', train: 'Train', pair: 'Stations', departure: 'Departure', product: 'Product', passenger_type: 'Passenger type' },
+  groupings: { period: 'Time', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', train: 'Service', pair: 'Stations', departure: 'Departure', product: 'Product', passenger_type: 'Passenger type' },
   period: 'Period',
   periods: { day: 'Day', week: 'Week', month: 'Month' },
   currency: 'Currency',
@@ -44,7 +44,7 @@ export default {
   formats: { xlsx: 'Excel (XLSX)', csv: 'CSV', pdf: 'PDF' },
   frequencies: { daily: 'Daily', weekly: 'Weekly', monthly: 'Monthly' },
   fields: {
-    from: 'Date', date: 'Date', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', origin: 'Origin', destination: 'Destination', train: 'Train',
+    from: 'Date', date: 'Date', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', origin: 'Origin', destination: 'Destination', train: 'Service',
     tickets: 'Net tickets', orders: 'Orders', sold_tickets: 'Tickets sold', refunded_tickets: 'Tickets refunded', changed_tickets: 'Tickets changed',
     net_change_tickets: 'Net from changes',
     gross: 'Gross sales', change_difference: 'Change difference', refunded: 'Refunded', refund_fees: 'Refund fees', change_fees: 'Change fees', fees: 'Fees',

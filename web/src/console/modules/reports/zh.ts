@@ -5,7 +5,7 @@ export default {
     'segment-load': '客座率', 'unmet-demand': '未满足需求', 'tax': '税额', 'products': '产品销售', 'vouchers': '代金券余额',
   },
   about: {
-    'sales': '净售票数 = 售出票数 − 退票数 + 改签净增票数。改签净增票数是改签出票数减去收回的原票数，例如一程改为两程，或停运退票后改乘其他车次。票款收入与账目一致，不含手续费。退票和改签计入办理当天。',
+    'sales': '净售票数 = 售出票数 − 退票数 + 改签净增票数。改签净增票数是改签出票数减去收回的原票数，例如一程改为两程，或停运退票后改乘其他班次。票款收入与账目一致，不含手续费。退票和改签计入办理当天。',
     'revenue': '票款收入 = 销售额 + 改签差价 − 退款额 − 退票费。总收入 = 票款收入 + 手续费。拒付及外部退款单独列出，未从中扣除。',
     'refunds': '退票和改签计入办理当天。行程受阻期间旅客办理的免费退票，计入“停运或调整”。超时付款是订单结束后才到账、须全额退回的款项。',
     'channels': '改签和退票计入原订单的渠道和支付方式。',
@@ -29,7 +29,7 @@ export default {
     lastWeek: '上周', thisMonth: '本月', lastMonth: '上月', thisYear: '今年', custom: '自定义',
   },
   groupBy: '分组',
-  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '车次', pair: '起讫站', departure: '班次', product: '产品', passenger_type: '票种' },
+  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', pair: '起讫站', departure: '班次', product: '产品', passenger_type: '票种' },
   period: '周期',
   periods: { day: '按日', week: '按周', month: '按月' },
   currency: '币种',
@@ -42,7 +42,7 @@ export default {
   formats: { xlsx: 'Excel (XLSX)', csv: 'CSV', pdf: 'PDF' },
   frequencies: { daily: '每天', weekly: '每周', monthly: '每月' },
   fields: {
-    from: '日期', date: '开行日期', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', origin: '出发站', destination: '到达站', train: '车次',
+    from: '日期', date: '开行日期', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', origin: '出发站', destination: '到达站', train: '班次',
     tickets: '净售票数', orders: '订单数', sold_tickets: '售出票数', refunded_tickets: '退票数', changed_tickets: '改签票数', net_change_tickets: '改签净增票数',
     gross: '销售额', change_difference: '改签差价', refunded: '退款额', refund_fees: '退票费', change_fees: '改签费', fees: '手续费',
     revenue: '票款收入', income: '总收入', reversals: '拒付及外部退款', late_payments: '超时付款',

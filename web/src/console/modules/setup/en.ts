@@ -35,8 +35,8 @@ export default {
     names: { coach: 'Coach', rail: 'Rail', 'china-railway': 'China Railway' },
     hints: {
       coach: 'Adult and child fares, with free refunds and changes until departure',
-      rail: 'The same rules, with trains and first and second class',
-      'china-railway': 'The trains, real-name rules, purchase limits and fees of 12306',
+      rail: 'The same rules, with first and second class',
+      'china-railway': 'The vehicles, real-name rules, purchase limits and fees of 12306',
     },
     later: 'You can change each rule later.',
   },

@@ -33,10 +33,10 @@ export default {
     statuses: { failed: 'Failed', waiting: 'Queued', sent: 'Sent' },
     kinds: {
       confirm_email: 'Address confirmation', recover_password: 'Password reset', password_changed: 'Password changed', new_sign_in: 'New sign-in',
-      order_ticketed: 'Tickets issued', order_refunded: 'Refund', order_moved: 'Moved to another train', money_returned: 'Late payment returned',
+      order_ticketed: 'Tickets issued', order_refunded: 'Refund', order_moved: 'Moved to another departure', money_returned: 'Late payment returned',
       seats_found: 'Waitlist: seats found', waitlist_ended: 'Waitlist: ended without seats', seats_held: 'Watch job: seats held',
       seats_seen: 'Watch job: seats available', waitlist_joined: 'Watch job: deposit due', watch_stopped: 'Watch job: stopped',
-      train_cancelled: 'Train cancelled', schedule_changed: 'Schedule change', train_delayed: 'Delay', platform_changed: 'Platform change',
+      train_cancelled: 'Departure cancelled', schedule_changed: 'Schedule change', train_delayed: 'Delay', platform_changed: 'Platform change',
       connection_missed: 'Missed connection', report: 'Report', agency_notice: 'Agency notification', order_link: 'Booking link',
       not_running: 'Cancelled or not stopping', running_again: 'Running again',
     },
