@@ -116,6 +116,12 @@ parameters:
     required: false
     description: With `booking`, the answer covers all orders of this order's booking.
     schema: {type: string, enum: [order, booking], default: order}
+  TenderScope:
+    name: tenders
+    in: query
+    required: false
+    description: With `all`, cards and other tenders are listed or paid out too.
+    schema: {type: string, enum: [cash, all], default: cash}
   BookingReference:
     name: reference
     in: path
@@ -230,7 +236,7 @@ parameters:
     name: method
     in: query
     required: false
-    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`.
+    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`.
     schema: {type: string}
   ReportClass:
     name: class

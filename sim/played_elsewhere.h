@@ -42,6 +42,8 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          issue_voucher,
                                          void_voucher,
                                          change_extras,
+ void_sale,
+ return_fee,
                                          follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,
@@ -70,6 +72,8 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           voucher_redeemed,
                                           voucher_adjusted,
                                           discount_returned,
+ sale_voided,
+ fee_returned,
                                           promo_code_defined>;
 
 }  // namespace chepiao::sim

@@ -169,7 +169,8 @@ chepiao_library(back_office/order_notes
 chepiao_library(back_office/reports
   PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents
     sales/live_catalog back_office/reporting
-  PRIVATE identity/accounts planning/catalog_versions back_office/order_notes back_office/departure_board)
+  PRIVATE identity/accounts planning/catalog_versions back_office/order_notes back_office/departure_board
+    back_office/counter)
 
 chepiao_domain(agency USES identity)
 chepiao_library(agency/dispatch

@@ -192,6 +192,7 @@ operations:
     parameters:
       - BookingReference
       - IdempotencyKey
+      - TenderScope
       - &payOut
         name: pay_out
         in: query
@@ -229,7 +230,7 @@ operations:
     audit: status_only
     pool: counter
     queryName: PayOutQuery
-    parameters: [BookingReference, IdempotencyKey, Admission, *payOut]
+    parameters: [BookingReference, IdempotencyKey, Admission, TenderScope, *payOut]
     body: BookingChange
     responses:
       201: {description: "The new order, and the cash to hand over.", headers: *decided, schema: CounterResult}

@@ -37,7 +37,7 @@ schemas:
 
   DocumentType:
     type: string
-    enum: [resident_id, passport, hk_macau_permit, taiwan_permit, foreigner_residence]
+    enum: [resident_id, passport, hk_macau_permit, taiwan_permit, foreigner_residence, national_id]
 
   PassengerType:
     type: string
@@ -408,6 +408,12 @@ schemas:
             shift_closed,
             cash_not_up_to_date,
             not_counter_order,
+            unknown_tender,
+            not_own_sale,
+            tenders_mismatch,
+            not_voidable,
+            void_too_late,
+            fee_not_returnable,
             unknown_note,
             too_many_notes,
             no_valid_tickets,

@@ -102,6 +102,55 @@ operations:
         schema: Order
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
+  voidSale:
+    route: POST /api/v1/admin/counter/orders/{id}/void
+    summary: Void a sale just made
+    description: "Everything goes back at once and without a fee: each tender, vouchers and the use of a promo code. Refusals: `not_own_sale`
+      unless the caller took the payment in their open shift, `void_too_late` after the setting `void-minutes`, and `not_voidable`."
+    permission: {zh: 作废本人刚售出的订单, en: Void one's own recent sale, roles: [clerk]}
+    priority: money
+    audit: status_only
+    parameters: [OrderId, IdempotencyKey]
+    body: {required: false, schema: Empty}
+    responses:
+      200: {description: "The order, REFUNDED, and what to hand back.", schema: CounterResult}
+    errors: *errors
+
+  returnFee:
+    route: POST /api/v1/admin/counter/orders/{id}/fee-returns
+    summary: Give back a kept fee as goodwill
+    description: "It goes back the way the order was paid; counter payments become due, for `payouts`. More than the order's `returnable_fees`
+      is refused as `fee_not_returnable`, and the caller's own order as `own_order`."
+    permission: {zh: 退还手续费, en: Give back a fee, roles: [support, finance]}
+    priority: money
+    audit: status_only
+    parameters: [OrderId, IdempotencyKey]
+    body: FeeReturn
+    responses:
+      200: {description: "The order, and what is due at the counter.", schema: CounterResult}
+    errors: *errors
+
+  listTenders:
+    route: GET /api/v1/admin/counter/tenders
+    summary: List the tenders that staff accept
+    permission: {zh: 查看收款方式, en: List tenders, roles: [clerk, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    responses:
+      200: {description: "The tenders, cash first.", schema: CounterTerms}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  setTenders:
+    route: PUT /api/v1/admin/counter/tenders
+    summary: Replace the tenders that staff accept beside cash
+    description: A tender that is left out can still be refunded, and stays in shifts and reports.
+    permission: {zh: 设置收款方式, en: Edit tenders, roles: [finance]}
+    audit: with_response
+    body: NewTenders
+    responses:
+      200: {description: "The tenders, cash first.", schema: CounterTerms}
+    errors: *errors
+
   quoteAnyRefund:
     route: POST /api/v1/admin/counter/orders/{id}/refund-quotes
     summary: Quote a refund of any order
@@ -128,6 +177,7 @@ operations:
     parameters:
       - OrderId
       - IdempotencyKey
+      - TenderScope
       - name: pay_out
         in: query
         required: false
@@ -175,6 +225,7 @@ operations:
       - OrderId
       - IdempotencyKey
       - Admission
+      - TenderScope
       - name: pay_out
         in: query
         required: false
@@ -219,6 +270,7 @@ operations:
     parameters:
       - OrderId
       - IdempotencyKey
+      - TenderScope
       - name: pay_out
         in: query
         required: false
@@ -235,10 +287,10 @@ operations:
     description: "Settles every payout of a cash payment for any order of this order's booking. Each is paid once: the same key gets the
       same amount again, and another key gets 0. Refused for the caller's own order: `own_order`. Needs a shift that the caller opened:
       `shift_required`."
-    permission: {zh: 退还现金, en: Pay out cash that is due back, roles: [clerk]}
+    permission: {zh: 窗口退款, en: Pay out money that is due back, roles: [clerk]}
     priority: money
     audit: status_only
-    parameters: [OrderId, IdempotencyKey]
+    parameters: [OrderId, IdempotencyKey, TenderScope]
     body: {required: false, schema: Empty}
     responses:
       200: {description: "The order, and the cash to hand over.", schema: CounterResult}
@@ -250,7 +302,7 @@ operations:
     permission: {zh: 查看订单的现金收支, en: See the cash of an order, roles: [clerk, support, finance, auditor]}
     priority: order_read
     audit: status_only
-    parameters: [OrderId, OrderScope]
+    parameters: [OrderId, OrderScope, TenderScope]
     responses:
       200: {description: The cash of the order., schema: OrderCash}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
@@ -442,6 +494,7 @@ operations:
     audit: status_only
     parameters:
       - ShiftId
+      - TenderScope
       - name: limit
         in: query
         required: false
@@ -503,12 +556,103 @@ operations:
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
 
 schemas:
+  Tender:
+    type: object
+    description: A way to pay staff.
+    required: [code, name, name_en]
+    properties:
+      code: {type: string, description: "`cash`, `card` or one of the operator's."}
+      name: {type: string}
+      name_en: {type: string}
+
+  CounterTerms:
+    type: object
+    required: [tenders, names_required, void_minutes]
+    properties:
+      tenders: {type: array, items: {$ref: Tender}}
+      names_required: {type: boolean, description: The setting `counter-names`.}
+      void_minutes: {type: integer, description: The setting `void-minutes`.}
+
+  NewTenders:
+    type: object
+    required: [tenders]
+    properties:
+      tenders:
+        type: array
+        maxItems: 11
+        items:
+          type: object
+          required: [code]
+          properties:
+            code: {type: string, maxLength: 32, pattern: "^[a-z0-9_]+$"}
+            name: {type: string, maxLength: 40, description: "Left out for `card`, and required for any other."}
+          additionalProperties: false
+    additionalProperties: false
+
+  TenderShare:
+    type: object
+    required: [code, amount]
+    properties:
+      code: {type: string, maxLength: 32}
+      amount: {type: integer, format: int64, minimum: -1000000000000, maximum: 1000000000000, description: In minor units. Only a count may be negative.}
+    additionalProperties: false
+
+  TenderAmount:
+    type: object
+    required: [tender, amount]
+    properties:
+      tender: {$ref: Tender}
+      amount: {$ref: Money}
+
+  CounterPayment:
+    type: object
+    required: [method]
+    properties:
+      method: {$ref: PaymentMethod, x-unchecked: [enum], x-max-bytes: 64}
+      device: {type: string, enum: [computer, phone], description: Refused.}
+      tenders:
+        type: array
+        items: {$ref: TenderShare}
+        minItems: 1
+        maxItems: 12
+        description: "They add up to the order's `due`, or are refused as `tenders_mismatch`. Left out: cash."
+    additionalProperties: false
+
+  FeeReturn:
+    type: object
+    required: [reason]
+    properties:
+      reason: {type: string, maxLength: 64, description: One of the reasons of `Waiver`.}
+      amount: {type: integer, format: int64, minimum: 1, maximum: 1000000000000, description: "In minor units. Left out: all that can be given back."}
+    additionalProperties: false
+
+  ShiftTender:
+    type: object
+    description: A tender other than cash. The fields mean what they do in `Shift`, without a float.
+    required: [tender, movements, taken, paid_out, expected, counted, difference]
+    properties:
+      tender: {$ref: Tender}
+      movements: {type: integer}
+      taken: {oneOf: [{$ref: Money}, {type: "null"}]}
+      paid_out: {oneOf: [{$ref: Money}, {type: "null"}]}
+      expected: {oneOf: [{$ref: Money}, {type: "null"}]}
+      counted: {oneOf: [{$ref: Money}, {type: "null"}]}
+      difference: {oneOf: [{$ref: Money}, {type: "null"}]}
+
+  ShiftDifference:
+    type: object
+    required: [shift_id, clerk, difference]
+    properties:
+      shift_id: {type: string}
+      clerk: {$ref: CashHandler}
+      difference: {$ref: Money}
+
   NewCounterOrder:
     type: object
     required: [legs, passengers]
     properties:
       legs: {type: array, items: {$ref: NewLeg}, minItems: 1, x-unchecked: [type], description: In order of travel.}
-      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, x-unchecked: [type]}
+      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, x-unchecked: [type], description: "Where the setting `counter-names` is optional, `name` may be empty."}
       email: {type: string, x-unchecked: [type], description: Receives the emails about the order.}
       phone: {type: string, x-unchecked: [type]}
       language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
@@ -529,29 +673,32 @@ schemas:
 
   CounterResult:
     type: object
-    required: [order, cash_paid_out, cash_due]
+    required: [order, cash_paid_out, cash_due, tenders_paid_out, tenders_due]
     properties:
       order: {$ref: Order}
       cash_paid_out:
         $ref: Money
         description: "What this request paid out: hand it to the buyer. A repeated request names the same amount, and pays nothing more."
       cash_due: {$ref: Money, description: Cash that is still due back.}
+      tenders_paid_out: {type: array, items: {$ref: TenderAmount}, description: "As `cash_paid_out`, for the other tenders."}
+      tenders_due: {type: array, items: {$ref: TenderAmount}}
 
   CashMovement:
     type: object
-    required: [movement_id, at, kind, amount, order_id, reference]
+    required: [movement_id, at, kind, amount, order_id, reference, tender]
     properties:
       movement_id: {type: string}
       at: {type: string, format: date-time}
       kind:
         type: string
-        enum: [payment, payout, manual_refund, balance]
+        enum: [payment, payout, manual_refund, balance, void]
         description: "`manual_refund`: a provider's payment that was refunded by hand. `balance`: a change of an account's balance."
       amount:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: Negative if it was paid out. Null in an open shift's list, unless the caller has `listShifts`.
       order_id: {type: [string, "null"]}
       reference: {type: [string, "null"], description: Of the order.}
+      tender: {$ref: Tender}
 
   CashMovements:
     type: object
@@ -565,11 +712,22 @@ schemas:
 
   OrderCash:
     type: object
-    required: [taken, paid_out, due, movements, up_to_date]
+    required: [taken, paid_out, due, tenders_due, returnable_fees, voidable_until, movements, up_to_date]
     properties:
       taken: {$ref: Money}
       paid_out: {$ref: Money}
       due: {$ref: Money, description: "Due back in cash, for the whole booking."}
+      tenders_due: {type: array, items: {$ref: TenderAmount}, description: The same for the other tenders.}
+      returnable_fees:
+        type: array
+        description: What goodwill can give back, by order.
+        items:
+          type: object
+          required: [order_id, amount]
+          properties:
+            order_id: {type: string}
+            amount: {$ref: Money}
+      voidable_until: {type: [string, "null"], format: date-time, description: Null unless the caller may void the sale.}
       movements: {type: array, items: {$ref: CashMovement}}
       up_to_date:
         type: boolean
@@ -606,6 +764,11 @@ schemas:
         maximum: 1000000000000
         description: The cash in the drawer, float included, in minor units.
       note: {type: string, maxLength: 500, x-empty: allowed}
+      tenders:
+        type: array
+        items: {$ref: TenderShare}
+        maxItems: 64
+        description: The totals of the other tenders, less refunds. One that is left out stays uncounted.
     additionalProperties: false
 
   Shift:
@@ -627,7 +790,9 @@ schemas:
         counted,
         difference,
         note,
-        automatic
+        automatic,
+        tenders,
+        voids
       ]
     properties:
       shift_id: {type: string}
@@ -658,6 +823,8 @@ schemas:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: "`counted` less `expected`: negative if cash is missing."
       note: {type: string}
+      tenders: {type: array, items: {$ref: ShiftTender}, description: The other tenders that moved or were counted. The fields above are of cash alone.}
+      voids: {type: integer, description: How many sales were voided.}
 
   Shifts:
     type: object
@@ -668,7 +835,7 @@ schemas:
 
   CashDay:
     type: object
-    required: [day, closed, ledger, in_shifts, outside_shifts, outside_by_staff, agency_fares, shortage, surplus, differences]
+    required: [day, closed, ledger, in_shifts, outside_shifts, outside_by_staff, agency_fares, shortage, surplus, differences, tenders]
     properties:
       day: {type: string, format: date}
       closed: {type: boolean, description: Whether the day's ledger is closed.}
@@ -691,16 +858,18 @@ schemas:
             amount: {$ref: Money}
       shortage: {$ref: Money, description: The cash that was missing in the shifts closed on this day.}
       surplus: {$ref: Money, description: The cash that they had over.}
-      differences:
+      differences: {type: array, items: {$ref: ShiftDifference}, description: Those shifts.}
+      tenders:
         type: array
-        description: Those shifts.
+        description: The tenders other than cash. Together they are the change of the ledger's account `counter_tenders`.
         items:
           type: object
-          required: [shift_id, clerk, difference]
+          required: [tender, in_shifts, outside_shifts, differences]
           properties:
-            shift_id: {type: string}
-            clerk: {$ref: CashHandler}
-            difference: {$ref: Money}
+            tender: {$ref: Tender}
+            in_shifts: {$ref: Money}
+            outside_shifts: {$ref: Money}
+            differences: {type: array, items: {$ref: ShiftDifference}}
 
   CashReconciliation:
     type: object

@@ -8,11 +8,11 @@ operations:
     route: POST /api/v1/admin/orders/{id}/payments
     summary: Take payment for an order at a counter
     description: "`method` is `counter`, and `device` is refused. Not for the clerk's own orders. A clerk without an open shift gets an automatic one."
-    permission: {zh: 窗口收款, en: Take cash for an order, roles: [clerk]}
+    permission: {zh: 窗口收款, en: Take payment for an order, roles: [clerk]}
     audit: status_only
     pool: counter
     parameters: [OrderId, IdempotencyKey]
-    body: NewPayment
+    body: CounterPayment
     responses:
       200:
         description: The order, paid.
@@ -61,7 +61,7 @@ operations:
   listPayouts:
     route: GET /api/v1/admin/payouts
     summary: List refunds that are due
-    description: Refunds are retried automatically until the provider accepts them; cash refunds wait for staff. A page may be empty although
+    description: Refunds are retried automatically until the provider accepts them; counter refunds wait for staff. A page may be empty although
       another follows.
     permission: {zh: 查看待退款项, en: List refunds due and disputes, roles: [support, finance, auditor]}
     parameters:
@@ -175,7 +175,7 @@ schemas:
                 properties:
                   account:
                     type: string
-                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill]
+                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill, counter_tenders]
                   balance: {$ref: Money}
                   change: {$ref: Money}
       next_cursor: {type: [string, "null"]}
@@ -191,7 +191,8 @@ schemas:
       since: {type: string, format: date-time}
       provider_state:
         oneOf: [{type: string, enum: [unknown, under_way, refused]}, {type: "null"}]
-        description: "By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null for cash."
+        description: "By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null at the counter."
+      tender: {$ref: Tender, description: Of a counter payment that was not in cash.}
       trouble:
         type: [object, "null"]
         description: Why it has not been paid out.

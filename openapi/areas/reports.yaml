@@ -385,6 +385,42 @@ operations:
           application/pdf: {schema: {type: string, format: binary}}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
+  getTendersReport:
+    route: GET /api/v1/admin/reports/tenders
+    summary: Report what staff took and paid out, by tender
+    description: "`totals` has taken, voided, paid_out and takings. Each request is written to the audit log."
+    permission: {zh: 查看收款方式报表, en: See the tenders report, roles: [finance, auditor]}
+    audit: status_only
+    queryName: ReportQuery
+    parameters:
+      - ReportFrom
+      - ReportUntil
+      - ReportPeriod
+      - ReportCurrency
+      - name: by
+        in: query
+        required: false
+        description: What a row stands for.
+        schema: {type: string, enum: [tender, period], default: tender, x-unchecked: [enum, default], x-empty: absent}
+      - name: sort
+        in: query
+        required: false
+        description: Any of `columns`. A leading `-` sorts descending.
+        schema: {type: string}
+      - ReportCursor
+      - ReportLimit
+      - ReportFormat
+      - ReportLanguage
+    responses:
+      200:
+        description: The report.
+        schema: Report
+        content:
+          text/csv: {schema: {type: string, format: binary}}
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
+          application/pdf: {schema: {type: string, format: binary}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
   listReportSchedules:
     route: GET /api/v1/admin/report-schedules
     summary: List the reports that are mailed regularly
@@ -433,7 +469,7 @@ operations:
 schemas:
   ReportName:
     type: string
-    enum: [sales, revenue, refunds, segment-load, origin-destination, channels, unmet-demand, tax, products, vouchers]
+    enum: [sales, revenue, refunds, segment-load, origin-destination, channels, unmet-demand, tax, products, vouchers, tenders]
 
   ReportLabel:
     type: object
@@ -458,6 +494,7 @@ schemas:
       product: {$ref: ReportLabel}
       kind: {$ref: ReportLabel, description: "`fare`, `extra`, `pass`, `pass_ride` or `gift_card`."}
       passenger_type: {$ref: ReportLabel}
+      tender: {$ref: ReportLabel}
       origin: {oneOf: [{$ref: ReportLabel}, {type: "null"}]}
       destination: {oneOf: [{$ref: ReportLabel}, {type: "null"}]}
       train: {type: string}
@@ -496,7 +533,10 @@ schemas:
       credited: {$ref: Money, description: Refunds given as credit.}
       returned: {$ref: Money, description: What went back to the vouchers that had paid it.}
       redeemed: {$ref: Money, description: What vouchers paid.}
-      voided: {$ref: Money, description: Balances that staff voided.}
+      voided: {$ref: Money, description: Voucher balances or counter payments that staff voided.}
+      taken: {$ref: Money, description: What staff took.}
+      paid_out: {$ref: Money, description: "What they paid out, without voids."}
+      takings: {$ref: Money, description: taken - voided - paid_out.}
       outstanding: {$ref: Money, description: "What all vouchers are worth at the end of `until`: the balance of the ledger account `vouchers`."}
       tax_permille: {type: integer, description: The tax rate in thousandths.}
       net: {$ref: Money, description: Income without tax.}
@@ -526,7 +566,7 @@ schemas:
       from: {type: string, format: date}
       until: {type: string, format: date}
       period: {type: string, enum: [day, week, month]}
-      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure, product, passenger_type]}
+      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure, product, passenger_type, tender]}
       up_to_date:
         type: boolean
         description: "False while the sums are catching up with the journal: recent sales may be missing."

@@ -346,6 +346,8 @@ schemas:
             card_refunded,
             voucher_redeemed,
             discount_returned,
+            voided,
+            fee_returned,
             extras_requested,
             extras_changed,
             extras_completed
@@ -369,7 +371,7 @@ schemas:
       cause: {type: string, enum: [waived, disruption]}
       reason:
         type: string
-        description: Why the fee was waived.
+        description: Why the fee was waived or given back.
         enum:
           [
             connection_broken,

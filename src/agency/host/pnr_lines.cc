@@ -139,6 +139,7 @@ std::string_view letters_of(document_type type) {
     case document_type::hk_macau_permit:
     case document_type::taiwan_permit:
     case document_type::foreigner_residence:
+    case document_type::national_id:
     case document_type::none:
       return "ID";
   }

@@ -12,7 +12,8 @@ namespace {
 constexpr auto kReferencePrefix = std::string_view{"counter:"};
 constexpr auto kOrderIdChars = std::size_t{32};
 constexpr auto kSelectMovements =
-    "SELECT position, at, staff, kind, amount, reference, currency, order_id FROM cash_movements ";
+    "SELECT position, at, staff, kind, amount, reference, currency, order_id, tender, name "
+    "FROM cash_movements CROSS JOIN cash_tenders USING (tender) ";
 
 std::vector<cash_movement> read_movements(sql::statement& rows) {
   auto out = std::vector<cash_movement>{};
@@ -21,6 +22,7 @@ std::vector<cash_movement> read_movements(sql::statement& rows) {
     read_row(rows, one.position, one.at, one.staff, one.kind, one.amount, one.reference);
     one.money = currency_in_column(rows, 6);
     one.order = parse_order_id(rows.text(7));
+    one.tender = {std::string{rows.text(8)}, std::string{rows.text(9)}};
   }
   return out;
 }
@@ -39,6 +41,8 @@ std::string_view name_of(cash_kind kind) {
       return "balance";
     case cash_kind::agency_fare:
       return "agency_fare";
+    case cash_kind::voided:
+      return "void";
   }
   std::unreachable();
 }
@@ -46,23 +50,30 @@ std::string_view name_of(cash_kind kind) {
 cash_sums::cash_sums(sql::connection& reporting)
     : last_{reporting.prepare(
           "SELECT total_taken, total_paid_out, total_movements FROM cash_movements "
-          "WHERE staff = ? AND currency = ? AND position <= ? ORDER BY position DESC LIMIT 1")} {}
+          "WHERE staff = ? AND currency = ? AND tender = ? AND position <= ? "
+          "ORDER BY position DESC LIMIT 1")} {}
 
-cash_totals cash_sums::through(account_id staff, currency money, cash_position position) {
+cash_totals cash_sums::through(account_id staff,
+                               currency money,
+                               cash_position position,
+                               std::string_view tender) {
   auto out = cash_totals{};
-  if (fill(last_, staff, money, position).step()) {
+  if (fill(last_, staff, money, tender, position).step()) {
     read_row(last_, out.taken, out.paid_out, out.movements);
   }
   last_.reset();
   return out;
 }
 
-cash_totals cash_sums::within(account_id staff, currency money, cash_range range) {
+cash_totals cash_sums::within(account_id staff,
+                              currency money,
+                              cash_range range,
+                              std::string_view tender) {
   if (range.through <= range.after) {
     return {};
   }
-  auto const before = through(staff, money, range.after);
-  auto const after = through(staff, money, range.through);
+  auto const before = through(staff, money, range.after, tender);
+  auto const after = through(staff, money, range.through, tender);
   return {.taken = after.taken - before.taken,
           .paid_out = after.paid_out - before.paid_out,
           .movements = after.movements - before.movements};
@@ -72,11 +83,12 @@ std::vector<cash_movement> cash_movements_of(sql::connection& reporting,
                                              account_id staff,
                                              currency money,
                                              cash_range range,
-                                             std::size_t limit) {
-  auto rows =
-      reporting.prepare(fmt::format("{}WHERE staff = ? AND currency = ? AND position > ? "
-                                    "AND position <= ? ORDER BY position DESC LIMIT ?",
-                                    kSelectMovements));
+                                             std::size_t limit,
+                                             tender_scope scope) {
+  auto rows = reporting.prepare(
+      fmt::format("{}WHERE staff = ? AND currency = ? AND position > ? "
+                  "AND position <= ? {}ORDER BY position DESC LIMIT ?",
+                  kSelectMovements, scope == tender_scope::cash ? "AND tender = '' " : ""));
   return read_movements(fill(rows, staff, money, range.after, range.through, limit));
 }
 
@@ -84,6 +96,29 @@ std::vector<cash_movement> cash_movements_of(sql::connection& reporting, order_i
   auto rows =
       reporting.prepare(fmt::format("{}WHERE order_id = ? ORDER BY position", kSelectMovements));
   return read_movements(fill(rows, to_text(order)));
+}
+
+std::vector<counter_tender> tenders_taken(sql::connection& reporting) {
+  auto out = std::vector<counter_tender>{};
+  auto rows =
+      reporting.prepare("SELECT tender, name FROM cash_tenders WHERE tender <> '' ORDER BY 1");
+  while (rows.step()) {
+    auto& one = out.emplace_back();
+    read_row(rows, one.code, one.name);
+  }
+  return out;
+}
+
+counter_tender tender_taken_as(sql::connection& reporting, std::string const& code) {
+  auto row = reporting.prepare("SELECT name FROM cash_tenders WHERE tender = ?");
+  return {.code = code, .name = std::string{fill(row, code).step() ? row.text(0) : ""}};
+}
+
+std::int64_t count_voided_sales(sql::connection& reporting, account_id staff, cash_range range) {
+  auto row = reporting.prepare(
+      "SELECT count(*) FROM cash_voids WHERE staff = ? AND position > ? AND position <= ?");
+  fill(row, staff, range.after, range.through).step();
+  return row.integer(0);
 }
 
 std::optional<bool> is_drawer_payment(sql::connection& reporting, payment_id payment) {

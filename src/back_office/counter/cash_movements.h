@@ -12,8 +12,10 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/db/sql.h"
+#include "sales/event/tender.h"
 
-// The movements of the ledger's `counter` account, and queries of them in the reporting store.
+// The movements of the ledger's accounts `counter` and `counter_tenders`, and queries of them in
+// the reporting store.
 
 namespace chepiao {
 
@@ -35,10 +37,11 @@ struct cash_range {
 // Stored by number.
 enum class cash_kind : std::uint8_t {
   payment,        // taken for an order
-  payout,         // a cash payment went back
+  payout,         // a counter payment went back
   manual_refund,  // a provider's payment went back by hand
   balance,        // paid in for an account, or out
   agency_fare,    // prepaid for an agency's task, or credited back to its funds
+  voided,         // a payment went back because its sale was voided
 };
 // The `staff` of agency fares. The ledger has them as cash, but they pass through no drawer.
 constexpr auto kAgencyFunds = account_id{};
@@ -53,6 +56,7 @@ struct cash_movement {
   minor_units amount{};  // negative: paid out
   std::optional<order_id> order;
   std::string reference;  // of a payout made at the counter, else empty
+  counter_tender tender{};
 };
 
 struct cash_totals {
@@ -63,24 +67,37 @@ struct cash_totals {
   minor_units net() const { return taken - paid_out; }
 };
 
-// Sums of one staff member's movements. Each is two index lookups, whatever the range holds.
+// Sums of one staff member's movements of one tender, by default cash. Each is two index lookups,
+// whatever the range holds.
 class cash_sums {
  public:
   explicit cash_sums(sql::connection& reporting);
-  cash_totals through(account_id staff, currency, cash_position);
-  cash_totals within(account_id staff, currency, cash_range);
+  cash_totals through(account_id staff, currency, cash_position, std::string_view tender = "");
+  cash_totals within(account_id staff, currency, cash_range, std::string_view tender = "");
 
  private:
   sql::statement last_;
 };
 
+enum class tender_scope : std::uint8_t { cash, all };
+
+// Every tender but cash that was ever taken, under its latest name.
+std::vector<counter_tender> tenders_taken(sql::connection& reporting);
+counter_tender tender_taken_as(sql::connection& reporting, std::string const& code);
+
+std::int64_t count_voided_sales(sql::connection& reporting, account_id staff, cash_range);
+
 // Newest first.
-std::vector<cash_movement> cash_movements_of(
-    sql::connection& reporting, account_id staff, currency, cash_range, std::size_t limit);
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting,
+                                             account_id staff,
+                                             currency,
+                                             cash_range,
+                                             std::size_t limit,
+                                             tender_scope = tender_scope::all);
 // Oldest first.
 std::vector<cash_movement> cash_movements_of(sql::connection& reporting, order_id);
 
-// Whether a payment by the method `counter` was real cash. Nothing if it is not folded yet.
+// Whether a payment by the method `counter` was taken by a clerk. Nothing if it is not folded yet.
 std::optional<bool> is_drawer_payment(sql::connection& reporting, payment_id);
 
 // The journaled reference of a payout at the counter. It names the order that was being handled,

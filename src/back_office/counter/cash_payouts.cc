@@ -11,17 +11,12 @@
 namespace chepiao {
 namespace {
 
-result<minor_units> paid_under(reporting_store& reporting,
-                               order_id order,
-                               std::string const& reference) {
+result<std::vector<cash_movement>> paid_under(reporting_store& reporting,
+                                              order_id order,
+                                              std::string const& reference) {
   if (!reporting.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
-  auto paid = minor_units{};
-  for (auto const& each :
-       reporting.read([&](sql::connection& db) { return cash_movements_of(db, order); })) {
-    if (each.reference == reference) {
-      paid = paid - each.amount;
-    }
-  }
+  auto paid = reporting.read([&](sql::connection& db) { return cash_movements_of(db, order); });
+  std::erase_if(paid, [&](cash_movement const& each) { return each.reference != reference; });
   return paid;
 }
 
@@ -45,13 +40,15 @@ result<std::vector<payout_view>> keep_drawer_payouts(reporting_store& reporting,
 
 }  // namespace
 
-result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> orders) const {
+result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> orders,
+                                                   tender_scope scope) const {
   auto out = std::vector<payout_view>{};
   for (auto from = std::optional{payment_id{}}; from;) {
     auto page = TRY(await_result<money_under_way>(
         [&](auto done) { sales_.find_money(*from, pipeline::kMoneyAtOnce, std::move(done)); }));
     for (auto& each : page.due) {
       if (each.method == payment_method::counter &&
+          (scope == tender_scope::all || each.reference.empty()) &&
           std::ranges::find(orders, each.order) != orders.end()) {
         out.push_back(std::move(each));
       }
@@ -61,19 +58,19 @@ result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> ord
   return keep_drawer_payouts(reporting_, std::move(out));
 }
 
-result<minor_units> cash_payouts::pay_out(cash_payout_request const& request) {
+result<std::vector<cash_movement>> cash_payouts::pay_out(cash_payout_request const& request) {
   // While the store is rebuilt, refunds without cash go on, and the others wait side by side.
-  if (!request.may_be_repeat && TRY(due(request.orders)).empty()) {
-    return minor_units{};
+  if (!request.may_be_repeat && TRY(due(request.orders, request.scope)).empty()) {
+    return std::vector<cash_movement>{};
   }
   if (!reporting_.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
 
   auto const lock = std::lock_guard{mutex_};
   auto const order = request.orders.front();
   auto const reference = counter_payout_reference(order, request.identity);
-  auto const payouts = TRY(due(request.orders));
-  auto const earlier = TRY(paid_under(reporting_, order, reference));
-  if (earlier > minor_units{} || payouts.empty()) {
+  auto const payouts = TRY(due(request.orders, request.scope));
+  auto earlier = TRY(paid_under(reporting_, order, reference));
+  if (!earlier.empty() || payouts.empty()) {
     return earlier;
   }
   if (!request.has_drawer) return refuse(refusal_code::shift_required);

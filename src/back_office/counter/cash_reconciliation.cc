@@ -52,6 +52,49 @@ std::vector<bounded_day> bounded_days(sql::connection& db,
   return out;
 }
 
+// The net amount, and the number of movements.
+std::pair<minor_units, std::int64_t> moved_in_shifts(bounded_day const& day,
+                                                     cash_sums& sums,
+                                                     account_id staff,
+                                                     std::vector<cash_range> const& shifts,
+                                                     std::string_view tender) {
+  auto net = minor_units{};
+  auto movements = std::int64_t{0};
+  for (auto const& shift : shifts) {
+    auto const part = sums.within(
+        staff, day.figures.money,
+        {std::max(shift.after, day.range.after), std::min(shift.through, day.range.through)},
+        tender);
+    net += part.net();
+    movements += part.movements;
+  }
+  return {net, movements};
+}
+
+cash_day::other_tender& tender_of_day(cash_day& day, counter_tender const& tender) {
+  auto const found = std::ranges::find_if(
+      day.tenders, [&](auto const& each) { return each.tender.code == tender.code; });
+  return found != day.tenders.end()
+             ? *found
+             : day.tenders.emplace_back(cash_day::other_tender{.tender = tender});
+}
+
+void add_staff_tenders(bounded_day& day,
+                       cash_sums& sums,
+                       account_id staff,
+                       std::vector<cash_range> const& shifts,
+                       std::vector<counter_tender> const& tenders) {
+  for (auto const& tender : tenders) {
+    auto const all = sums.within(staff, day.figures.money, day.range, tender.code);
+    if (all.movements > 0) {
+      auto const inside = moved_in_shifts(day, sums, staff, shifts, tender.code).first;
+      auto& figures = tender_of_day(day.figures, tender);
+      figures.in_shifts += inside;
+      figures.outside_shifts += all.net() - inside;
+    }
+  }
+}
+
 // Returns the number of the staff member's movements on that day.
 std::int64_t add_staff_cash(bounded_day& day,
                             cash_sums& sums,
@@ -59,15 +102,7 @@ std::int64_t add_staff_cash(bounded_day& day,
                             std::vector<cash_range> const& shifts) {
   auto& figures = day.figures;
   auto const all = sums.within(staff, figures.money, day.range);
-  auto inside = minor_units{};
-  auto movements_inside = std::int64_t{0};
-  for (auto const& shift : shifts) {
-    auto const part = sums.within(
-        staff, figures.money,
-        {std::max(shift.after, day.range.after), std::min(shift.through, day.range.through)});
-    inside += part.net();
-    movements_inside += part.movements;
-  }
+  auto const [inside, movements_inside] = moved_in_shifts(day, sums, staff, shifts, "");
   figures.in_shifts += inside;
   if (staff == kAgencyFunds) {
     figures.agency_fares = all.net();
@@ -83,6 +118,28 @@ std::int64_t add_staff_cash(bounded_day& day,
 
 }  // namespace
 
+std::vector<shift_tender> tenders_of_shift(sql::connection& reporting, cash_shift const& shift) {
+  auto sums = cash_sums{reporting};
+  auto out = std::vector<shift_tender>{};
+  for (auto const& each : tenders_taken(reporting)) {
+    if (auto const totals = sums.within(shift.clerk, shift.money, shift.range(), each.code);
+        totals.movements > 0) {
+      out.push_back({.tender = each, .totals = totals, .counted = {}});
+    }
+  }
+  if (!shift.closed) return out;
+  for (auto const& counted : shift.closed->tenders) {
+    auto const found = std::ranges::find_if(
+        out, [&](auto const& each) { return each.tender.code == counted.tender.code; });
+    if (found != out.end()) {
+      found->counted = counted.amount;
+    } else if (counted.amount != minor_units{}) {
+      out.push_back({.tender = counted.tender, .totals = {}, .counted = counted.amount});
+    }
+  }
+  return out;
+}
+
 std::vector<cash_day> reconcile_cash(sql::connection& reporting,
                                      cash_shifts const& shifts,
                                      service_day from,
@@ -90,6 +147,7 @@ std::vector<cash_day> reconcile_cash(sql::connection& reporting,
                                      std::function<service_day(instant)> const& day_of) {
   auto out = std::vector<cash_day>{};
   auto sums = cash_sums{reporting};
+  auto const tenders = tenders_taken(reporting);
   for (auto const& [money, staff] : staff_by_currency(reporting)) {
     auto days = bounded_days(reporting, money, day_of);
     std::erase_if(
@@ -108,8 +166,9 @@ std::vector<cash_day> reconcile_cash(sql::connection& reporting,
       auto movements = std::int64_t{0};
       for (auto const each : staff) {
         movements += add_staff_cash(day, sums, each, ranges[each]);
+        add_staff_tenders(day, sums, each, ranges[each], tenders);
       }
-      if (movements > 0 || day.figures.ledger != minor_units{}) {
+      if (movements > 0 || !day.figures.tenders.empty() || day.figures.ledger != minor_units{}) {
         out.push_back(std::move(day.figures));
       }
     }
@@ -127,7 +186,11 @@ void add_miscounts(std::vector<cash_day>& days,
     auto const& closing = shift.closed.value();
     auto const difference = closing.counted - shift.opening_float -
                             sums.within(shift.clerk, shift.money, shift.range()).net();
-    if (difference == minor_units{}) {
+    auto others = tenders_of_shift(reporting, shift);
+    std::erase_if(others, [](shift_tender const& each) {
+      return each.difference().value_or(minor_units{}) == minor_units{};
+    });
+    if (difference == minor_units{} && others.empty()) {
       continue;
     }
     auto const day = day_of(closing.at);
@@ -140,7 +203,15 @@ void add_miscounts(std::vector<cash_day>& days,
       found->money = shift.money;
       found->is_closed = fill(later, day.days).step();
     }
-    found->miscounts.push_back({.shift = shift.id, .clerk = shift.clerk, .difference = difference});
+    if (difference != minor_units{}) {
+      found->miscounts.push_back(
+          {.shift = shift.id, .clerk = shift.clerk, .difference = difference});
+    }
+    for (auto const& each : others) {
+      tender_of_day(*found, each.tender)
+          .miscounts.push_back(
+              {.shift = shift.id, .clerk = shift.clerk, .difference = each.difference().value()});
+    }
   }
   std::ranges::stable_sort(days, std::greater{}, &cash_day::day);
 }

@@ -1,6 +1,7 @@
 #include "back_office/counter/cash_shifts.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -31,6 +32,23 @@ std::string decrypted_note(cipher const& notes, std::span<std::byte const> blob,
   }
 }
 
+void add_tender_counts(sql::connection& db, std::vector<cash_shift>& shifts) {
+  auto closings = std::map<std::int64_t, cash_shift::closing*>{};
+  for (auto& each : shifts) {
+    if (each.closed) closings.emplace(each.id, &*each.closed);
+  }
+  if (closings.empty()) return;
+  auto rows = db.prepare(
+      "SELECT code, name, counted, shift FROM shift_counts WHERE shift BETWEEN ? AND ? ORDER BY "
+      "shift, code");
+  for (fill(rows, closings.begin()->first, closings.rbegin()->first); rows.step();) {
+    if (auto const found = closings.find(rows.integer(3)); found != closings.end()) {
+      auto& one = found->second->tenders.emplace_back();
+      read_row(rows, one.tender.code, one.tender.name, one.amount);
+    }
+  }
+}
+
 std::optional<cash_shift> first_shift(std::vector<cash_shift> found) {
   return found.empty() ? std::nullopt : std::optional{std::move(found.front())};
 }
@@ -48,7 +66,7 @@ std::int64_t insert_shift(sql::connection& db, cash_shift const& shift, std::str
 
 }  // namespace
 
-std::vector<cash_shift> cash_shifts::read(sql::statement& rows) const {
+std::vector<cash_shift> cash_shifts::read(sql::connection& db, sql::statement& rows) const {
   auto out = std::vector<cash_shift>{};
   while (rows.step()) {
     auto& one = out.emplace_back();
@@ -63,12 +81,13 @@ std::vector<cash_shift> cash_shifts::read(sql::statement& rows) const {
                                        .note = decrypted_note(notes_, rows.blob(10), one.id)};
     }
   }
+  add_tender_counts(db, out);
   return out;
 }
 
 std::optional<cash_shift> cash_shifts::find(sql::connection& db, std::int64_t id) const {
   auto rows = db.prepare(fmt::format("{}WHERE id = ?", kSelectShifts));
-  return first_shift(read(fill(rows, id)));
+  return first_shift(read(db, fill(rows, id)));
 }
 
 std::optional<cash_shift> cash_shifts::find(std::int64_t id) const {
@@ -78,7 +97,7 @@ std::optional<cash_shift> cash_shifts::find(std::int64_t id) const {
 result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view key) {
   return db_.write([&](sql::connection& db) -> result<cash_shift> {
     auto same_key = db.prepare(fmt::format("{}WHERE clerk = ? AND open_key = ?", kSelectShifts));
-    if (auto earlier = first_shift(read(fill(same_key, shift.clerk, key)))) {
+    if (auto earlier = first_shift(read(db, fill(same_key, shift.clerk, key)))) {
       if (earlier->opening_float != shift.opening_float) {
         return refuse(refusal_code::idempotency_key_reused);
       }
@@ -116,7 +135,7 @@ void cash_shifts::ensure_open(cash_shift const& shift) {
 
 std::optional<cash_shift> cash_shifts::latest_of(sql::connection& db, account_id clerk) const {
   auto rows = db.prepare(fmt::format("{}WHERE clerk = ? ORDER BY id DESC LIMIT 1", kSelectShifts));
-  return first_shift(read(fill(rows, clerk)));
+  return first_shift(read(db, fill(rows, clerk)));
 }
 
 std::optional<cash_shift> cash_shifts::open_shift_of(account_id clerk) const {
@@ -128,7 +147,7 @@ std::vector<cash_shift> cash_shifts::closed_between(instant from, instant before
   return db_.read([&](sql::connection& db) {
     auto rows = db.prepare(
         fmt::format("{}WHERE closed_at >= ? AND closed_at < ? ORDER BY id", kSelectShifts));
-    return read(fill(rows, from, before));
+    return read(db, fill(rows, from, before));
   });
 }
 
@@ -143,7 +162,8 @@ result<cash_shift> cash_shifts::close(std::int64_t id,
       if (earlier->by != closing.by || !fill(same_key, id, key).step()) {
         return refuse(refusal_code::shift_closed);
       }
-      if (earlier->counted != closing.counted || earlier->note != closing.note) {
+      if (earlier->counted != closing.counted || earlier->note != closing.note ||
+          !std::ranges::is_permutation(earlier->tenders, closing.tenders)) {
         return refuse(refusal_code::idempotency_key_reused);
       }
       return *std::move(shift);
@@ -153,6 +173,10 @@ result<cash_shift> cash_shifts::close(std::int64_t id,
              "UPDATE cash_shifts SET closed_at = ?, closed_seq = ?, closed_by = ?, counted = ?, "
              "note = ?, close_key = ? WHERE id = ?",
              closing.at, closing.seq, closing.by, closing.counted, note, key, id);
+    for (auto const& each : closing.tenders) {
+      run_once(db, "INSERT INTO shift_counts VALUES (?,?,?,?)", id, each.tender.code,
+               each.tender.name, each.amount);
+    }
     shift->closed = closing;
     return *std::move(shift);
   });
@@ -170,7 +194,7 @@ std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
   sql += q.oldest_first ? " ORDER BY id LIMIT ?5" : " ORDER BY id DESC LIMIT ?5";
   return db_.read([&](sql::connection& db) {
     auto rows = db.prepare(sql);
-    return read(fill(rows, q.opened_from, q.opened_before, q.clerk, q.after, q.limit));
+    return read(db, fill(rows, q.opened_from, q.opened_before, q.clerk, q.after, q.limit));
   });
 }
 
@@ -179,7 +203,7 @@ std::vector<cash_shift> cash_shifts::overlapping(cash_range range) const {
   return db_.read([&](sql::connection& db) {
     auto rows = db.prepare(fmt::format(
         "{}WHERE opened_seq <= ? AND (closed_seq IS NULL OR closed_seq >= ?)", kSelectShifts));
-    return read(fill(rows, range.through / kPositionsPerRow, range.after / kPositionsPerRow));
+    return read(db, fill(rows, range.through / kPositionsPerRow, range.after / kPositionsPerRow));
   });
 }
 

@@ -24,6 +24,7 @@ struct cash_shift {
     account_id by{};
     minor_units counted{};
     std::string note;
+    std::vector<tender_share> tenders{};  // the counts of those other than cash
   };
 
   std::int64_t id = 0;
@@ -78,7 +79,7 @@ class cash_shifts {
   void limit_to(std::uint64_t journal_end);
 
  private:
-  std::vector<cash_shift> read(sql::statement&) const;
+  std::vector<cash_shift> read(sql::connection&, sql::statement&) const;
   std::optional<cash_shift> find(sql::connection&, std::int64_t id) const;
   std::optional<cash_shift> latest_of(sql::connection&, account_id clerk) const;
 

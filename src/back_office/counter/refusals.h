@@ -10,11 +10,15 @@ inline constexpr auto kCounter = std::to_array<refusal_row>({
     {"shift_already_open", 409, "您的上一班还未结账，请先结账",
      "You already have an open shift. Close it first"},
     {"shift_closed", 409, "这一班已经结账", "This shift is already closed"},
-    {"shift_required", 409, "请先开班，再退还现金", "Open a shift before you pay out cash"},
+    {"shift_required", 409, "请先开班，再办理退款", "Open a shift before you pay out money"},
     {"cash_not_up_to_date", 503, "现金记录尚未更新完毕，请稍后重试",
      "Cash records are still being updated. Please try again in a moment"},
     {"not_counter_order", 409, "只能取消窗口订单或未支付的改签订单",
      "Only a counter sale or an unpaid change can be cancelled here"},
+    {"unknown_tender", 422, "没有此收款方式，请刷新后重新选择",
+     "This tender is not accepted. Reload and choose another"},
+    {"not_own_sale", 409, "只能作废本人在当前班内售出的订单，请改为办理退票",
+     "You can void only a sale that you made in your open shift. Refund it instead"},
 });
 
 inline constexpr auto unknown_shift = refusal_id{kCounter, "unknown_shift"};
@@ -23,5 +27,7 @@ inline constexpr auto shift_closed = refusal_id{kCounter, "shift_closed"};
 inline constexpr auto shift_required = refusal_id{kCounter, "shift_required"};
 inline constexpr auto cash_not_up_to_date = refusal_id{kCounter, "cash_not_up_to_date"};
 inline constexpr auto not_counter_order = refusal_id{kCounter, "not_counter_order"};
+inline constexpr auto unknown_tender = refusal_id{kCounter, "unknown_tender"};
+inline constexpr auto not_own_sale = refusal_id{kCounter, "not_own_sale"};
 
 }  // namespace chepiao::refusal_code

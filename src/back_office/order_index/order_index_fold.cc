@@ -76,6 +76,7 @@ class order_indexer final : public reporting_fold {
     seq_ = seq;
     cashier_ = {};
     is_prepaid_ = false;
+    is_void_ = false;
     for (auto const& each : r.events) {
       std::visit([this](auto const& e) { on(e); }, each);
     }
@@ -131,6 +132,15 @@ class order_indexer final : public reporting_fold {
 
   void on(discount_returned const& e) {
     log(e.order, {.kind = timeline_kind::discount_returned, .amount = e.amount});
+  }
+
+  void on(sale_voided const&) { is_void_ = true; }
+
+  void on(fee_returned const& e) {
+    log(e.order, {.kind = timeline_kind::fee_returned,
+                  .amount = e.amount,
+                  .staff = e.staff,
+                  .reason = e.reason});
   }
 
   void on(voucher_redeemed const& e) {
@@ -311,6 +321,9 @@ class order_indexer final : public reporting_fold {
   }
 
   void log(order_index_row& row, timeline_entry entry) {
+    if (is_void_ && entry.cause == refund_cause::waived) {
+      entry = {.kind = timeline_kind::voided, .amount = entry.amount, .staff = entry.staff};
+    }
     entry.at = now_;
     entry.seq = seq_;
     rows_.append(row, entry);
@@ -372,6 +385,7 @@ class order_indexer final : public reporting_fold {
   std::uint64_t seq_ = 0;
   account_id cashier_{};
   bool is_prepaid_ = false;
+  bool is_void_ = false;
 };
 
 }  // namespace

@@ -44,6 +44,8 @@ std::string_view name_of(timeline_kind kind) {
                                                            "extras_changed",
                                                            "extras_completed",
                                                            "discount_returned",
+                                                           "voided",
+                                                           "fee_returned",
                                                            "check_in_undone"});
   static_assert(kNames.size() == std::to_underlying(timeline_kind::check_in_undone) + 1U);
   return kNames.at(std::to_underlying(kind));

@@ -47,6 +47,8 @@ enum class timeline_kind : std::uint8_t {
   extras_changed,
   extras_completed,
   discount_returned,
+  voided,
+  fee_returned,
   check_in_undone,
 };
 

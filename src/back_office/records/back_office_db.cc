@@ -123,6 +123,19 @@ CREATE TABLE wording_revision (
   revision INTEGER NOT NULL) STRICT;
 )sql";
 
+constexpr auto kTenderTables = R"sql(
+CREATE TABLE counter_tenders (
+  code TEXT PRIMARY KEY,        -- empty: cash
+  name TEXT NOT NULL,
+  sort_order INTEGER NOT NULL) STRICT;
+CREATE TABLE shift_counts (
+  shift INTEGER NOT NULL,
+  code TEXT NOT NULL,           -- of a tender other than cash
+  name TEXT NOT NULL,
+  counted INTEGER NOT NULL,
+  PRIMARY KEY (shift, code)) STRICT;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -135,6 +148,7 @@ store_definition back_office_store() {
       .migrations = {{1, kBackOfficeTables},
                      {2, kExemptionAndErasureTables},
                      {3, kShopTables},
+                     {4, kTenderTables},
                      {4, kWordingTables}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
@@ -143,14 +157,15 @@ store_definition back_office_store() {
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
       .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"},
       .expiring = {"order_notes", "order_resends", "staff_commands"},
-      .exempt = {
-          {"the cash reconciliation of a past day needs its shifts", {"cash_shifts"}},
-          {"one row for each change of settings by staff", {"settings_history"}},
-          {"at most one row for each language and built-in text",
-           {"rewordings", "shop_languages", "wording_revision"}},
-          {"deleted when they end", {"pending_erasures", "risk_exemptions"}},
-          {"configuration",
-           {"report_schedules", "settings_seen", "shop_color", "shop_images", "shop_pages"}}}};
+      .exempt = {{"the cash reconciliation of a past day needs its shifts",
+                  {"cash_shifts", "shift_counts"}},
+                 {"one row for each change of settings by staff", {"settings_history"}},
+                 {"at most one row for each language and built-in text",
+                  {"rewordings", "shop_languages", "wording_revision"}},
+                 {"deleted when they end", {"pending_erasures", "risk_exemptions"}},
+                 {"configuration",
+                  {"counter_tenders", "report_schedules", "settings_seen", "shop_color",
+                   "shop_images", "shop_pages"}}}};
 }
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)

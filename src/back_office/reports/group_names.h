@@ -31,15 +31,21 @@ inline constexpr auto kMethodNames = std::to_array<group_name>({
     {"balance", "余额", "Balance"},
     {"voucher", "代金券", "Voucher"},
     {"agency_prepaid", "代理预存款", "Agency prepayment"},
+    {"counter_tenders", "窗口刷卡及其他", "Card and other tenders"},
 });
 // Of the reports only. The journal records a fare that an agency's funds paid as cash.
-constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 1);
+constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 2);
+// Likewise: a counter sale of which cash paid less than half.
+constexpr auto kCounterTenders = static_cast<payment_method>(kMethodNames.size() - 1);
 static_assert(kAgencyPrepaid > payment_method::voucher);
 
 inline constexpr auto kCauseNames = std::to_array<group_name>({
     {"requested", "旅客申请", "Passenger's request"},
     {"waived", "免收退票费", "Fee waived"},
     {"disruption", "停运或调整", "Disruption"},
+    {"voided", "作废", "Voided sale"},
 });
+// Of the reports only. The journal records the refund of a void as waived.
+constexpr auto kVoidedSale = static_cast<refund_cause>(kCauseNames.size() - 1);
 
 }  // namespace chepiao::reports

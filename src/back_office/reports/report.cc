@@ -28,6 +28,8 @@ std::span<report_definition const> report_definitions() {
       {report_kind::products, "products", "getProductsReport", "产品报表", "Products",
        {product, passenger_type}},
       {report_kind::vouchers, "vouchers", "getVouchersReport", "代金券报表", "Vouchers", {period}},
+      {report_kind::tenders, "tenders", "getTendersReport", "收款方式报表", "Payments by tender",
+       {tender, period}},
   };
   // clang-format on
   return definitions;

@@ -31,6 +31,7 @@ enum class report_kind : std::uint8_t {
   tax,
   products,
   vouchers,
+  tenders,
 };
 
 // What a row of a report stands for.
@@ -45,6 +46,7 @@ enum class grouping : std::uint8_t {
   departure,
   product,
   passenger_type,
+  tender,
 };
 
 struct report_definition {

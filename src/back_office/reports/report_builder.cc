@@ -26,6 +26,8 @@ build_function builder_of(report_request const& request) {
       return build_products;
     case report_kind::vouchers:
       return build_vouchers;
+    case report_kind::tenders:
+      return build_tenders;
     default:
       return request.by == grouping::train || request.by == grouping::pair ? build_sales_ranking
                                                                            : build_amounts;

@@ -33,6 +33,7 @@ result<void> build_unmet_demand(report_sources const&, report_request const&, re
 result<void> build_load(report_sources const&, report_request const&, report& out);
 result<void> build_tax(report_sources const&, report_request const&, report& out);
 result<void> build_products(report_sources const&, report_request const&, report& out);
+result<void> build_tenders(report_sources const&, report_request const&, report& out);
 result<void> build_vouchers(report_sources const&, report_request const&, report& out);
 
 // The totals and the series of build_amounts().

@@ -51,6 +51,8 @@ class sales_sums final : public reporting_fold {
   void apply(std::uint64_t, record const& entry) override {
     now_ = {entry.at, catalog_.current()->schedule().today(entry.at)};
     has_captured_ = false;
+    is_void_ = false;
+    not_in_cash_ = {};
     gives_up_disrupted_ = false;
     for (auto const& each : entry.events) {
       std::visit([this](auto const& e) { on(e); }, each);
@@ -133,6 +135,7 @@ class sales_sums final : public reporting_fold {
   // The payment of an agency's task is named after its payer: see agency/service/task_fares.cc.
   void on(payment_begun const& e) {
     payments_.apply(e, now_);
+    not_in_cash_ += e.tender.is_cash() ? minor_units{} : e.amount;
     if (e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff)) {
       if (auto* const order = orders_.find(e.order)) {
         order->method = kAgencyPrepaid;
@@ -144,6 +147,9 @@ class sales_sums final : public reporting_fold {
     has_captured_ = true;
     if (auto* const order = orders_.find(e.order)) {
       order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.shown_method();
+      if (order->method == payment_method::counter && not_in_cash_ > e.amount - not_in_cash_) {
+        order->method = kCounterTenders;
+      }
       if (e.method != payment_method::sandbox) {
         order->payments.add({.left = count(e.amount)});
       }
@@ -200,7 +206,7 @@ class sales_sums final : public reporting_fold {
     if (order == nullptr) {
       return;
     }
-    auto const cause = note_refund(*order, e);
+    auto const cause = is_void_ ? kVoidedSale : note_refund(*order, e);
     auto fee_left = count(e.fee);
     auto worth_left = count(e.amount + e.fee);
     for (auto const index : e.tickets) {
@@ -224,6 +230,12 @@ class sales_sums final : public reporting_fold {
     }
   }
 
+  void on(fee_returned const& e) {
+    on(discount_returned{.order = e.order, .amount = e.amount, .cause = refund_cause::waived});
+  }
+
+  void on(sale_voided const&) { is_void_ = true; }
+
   void on(card_ordered const& e) {
     auto& order = orders_.add(e.order);
     order.money = e.money;
@@ -242,7 +254,7 @@ class sales_sums final : public reporting_fold {
     if (auto* const order = orders_.find(e.order)) {
       book_card(*order, count(e.amount + e.fee),
                 {.refunded = count(e.amount), .refund_fees = count(e.fee)}, -1,
-                std::to_underlying(e.cause));
+                std::to_underlying(is_void_ ? kVoidedSale : e.cause));
       pay_back(*order, e.amount, e.voucher);
     }
   }
@@ -395,6 +407,8 @@ class sales_sums final : public reporting_fold {
   live_catalog const& catalog_;
   event_time now_;
   bool has_captured_ = false;  // in the record being applied
+  bool is_void_ = false;       // the same
+  minor_units not_in_cash_{};  // the same, of its counter payments
   // The same. A buyer's refund is one record, with an event for each order of the booking.
   bool gives_up_disrupted_ = false;
   order_states orders_;

@@ -36,6 +36,7 @@ tiers = [{ percent = 0 }]
 constexpr auto kNeutralSettings = std::string_view{R"toml(presale-days = 180
 passengers-per-order = 64
 identity-documents = "optional"
+counter-names = "optional"
 documents = "any"
 children = "alone"
 child-age-limit = 16

@@ -115,6 +115,8 @@ refusal_row const* number_fault(document_type type,
       return is_taiwan_permit(normal) ? nullptr : &field_reason::taiwan_permit_shape;
     case document_type::foreigner_residence:
       return is_residence_card(normal) ? nullptr : &field_reason::foreigner_residence_shape;
+    case document_type::national_id:
+      return is_between(normal.size(), 5, 17) && all_digits_or_letters(normal) ? nullptr : &field_reason::national_id_shape;
     case document_type::none:
       break;
   }

@@ -40,9 +40,10 @@ inline constexpr auto name_too_long = invalid("姓名最多 64 个字符，请�
                                               "it appears in the document's machine-readable zone");
 
 inline constexpr auto document_type_unknown = invalid(
-    "证件类型应为 resident_id、passport、"
+    "证件类型应为 resident_id、passport、national_id、"
     "hk_macau_permit、taiwan_permit 或 foreigner_residence",
-    "The document type must be resident_id, passport, hk_macau_permit, taiwan_permit or "
+    "The document type must be resident_id, passport, national_id, hk_macau_permit, taiwan_permit "
+    "or "
     "foreigner_residence");
 inline constexpr auto passenger_type_unknown =
     invalid("没有此票种，请从运营方提供的票种中选择",
@@ -62,6 +63,9 @@ inline constexpr auto resident_id_check =
 inline constexpr auto passport_shape =
     invalid("护照号码应为 5 至 17 位英文字母或数字",
             "A passport number has 5 to 17 Latin letters or digits");
+inline constexpr auto national_id_shape =
+    invalid("外国身份证号码应为 5 至 17 位英文字母或数字",
+            "A national ID number has 5 to 17 Latin letters or digits");
 inline constexpr auto hk_macau_permit_shape =
     invalid("港澳居民来往内地通行证号码应为 H 或 M 加 8 位或 10 位数字",
             "A Hong Kong or Macao permit number is H or M followed by 8 or 10 digits");

@@ -93,10 +93,11 @@ result<void> check(new_account const& account) {
 }
 
 result<void> check(traveller const& t, std::string_view prefix, std::chrono::sys_days today) {
-  if (auto const* const fault = line_fault(visible_text(t.name), kNameRule)) {
+  if (auto const* const fault =
+          t.is_nameless ? nullptr : line_fault(visible_text(t.name), kNameRule)) {
     return refuse_field(*fault, below(prefix, "name"));
   }
-  if (t.document > document_type::none) {
+  if (t.document > document_type::national_id) {
     return refuse_field(field_reason::document_type_unknown, below(prefix, "document_type"));
   }
   if (auto const* const fault = number_fault(t.document, normal_number(t.document_number), today)) {

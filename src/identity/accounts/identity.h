@@ -39,6 +39,7 @@ enum class document_type : std::uint8_t {
   taiwan_permit,
   foreigner_residence,
   none,  // where the operator makes documents optional; the number is empty
+  national_id,  // of any country
 };
 
 struct new_account {
@@ -73,6 +74,7 @@ struct traveller {
   std::string document_number;
   passenger_type type{};
   std::string category{};  // the code of one of the operator's own types; then `type` is adult
+  bool is_nameless = false;  // lets `name` be empty, for a ticket that staff sell; not stored
 };
 
 struct known_traveller {

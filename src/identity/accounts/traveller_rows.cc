@@ -167,7 +167,7 @@ std::optional<traveller> traveller_rows::find(passenger_id id, cipher const& sea
     return std::nullopt;
   }
   return traveller{.name = seals.open(find_.blob(2), name_cell(id)),
-                   .document = enumerator(find_.integer(0), document_type::none),
+                   .document = enumerator(find_.integer(0), document_type::national_id),
                    .document_number = seals.open(find_.blob(3), number_cell(id)),
                    .type = enumerator(find_.integer(1), passenger_type::disabled),
                    .category = std::string{find_.text(4)}};

@@ -28,6 +28,23 @@ void book::apply(payment_begun const& e, instant at) {
   if (e.method == payment_method::balance) {
     till_.change_balance(e.account, e.money, minor_units{} - e.amount);
   }
+  // payment_captured then takes the whole price from `counter`, which is left with the cash part.
+  if (!e.tender.is_cash()) {
+    ledger_.transfer(e.money, ledger_account::counter_tenders, ledger_account::counter, e.amount);
+  }
+}
+
+void book::apply(sale_voided const& e, instant) {
+  if (!e.promo_code.empty()) {
+    promos_.release(e.promo_code, e.account);
+  }
+}
+
+void book::apply(fee_returned const& e, instant at) {
+  auto const slot = existing(e.order);
+  CHECK(e.amount > minor_units{} && e.amount <= fees_kept(slot));
+  pay_back(slot, ledger_account::fees, e.amount, at);
+  supplements_[slot].returned += e.amount;
 }
 
 void book::apply(payment_received const& e, instant at) {
@@ -45,7 +62,7 @@ void book::apply(payment_ended const& e, instant at) {
 void book::apply(payout_settled const& e, instant at) {
   till_.apply(e, at);
   auto const& row = *till_.find(e.payment);
-  auto const paid_from = e.outside_provider ? ledger_account::counter : source_of(row.method);
+  auto const paid_from = row.is_other_tender() ? ledger_account::counter_tenders : e.outside_provider ? ledger_account::counter : source_of(row.method);
   ledger_.transfer(row.money, ledger_account::payouts, paid_from, e.amount - e.covered);
   // Even a transfer of zero would add the account to the closing balances of older journals.
   if (e.covered > minor_units{}) {

@@ -93,6 +93,22 @@ std::uint64_t book::refunded(std::uint32_t slot) const {
   return refunded_by(slot, refunds(slot));
 }
 
+minor_units book::fees_kept(std::uint32_t slot) const {
+  auto const& o = orders_[slot];
+  if (o.tickets == 0 || o.status == order_status::reserved || o.is_abandoned()) {
+    return {};
+  }
+  auto const* const change = exchanges_.find(slot);
+  auto kept = change == nullptr ? minor_units{} : change->fee;
+  if (o.has_refunds) {
+    for (auto const& each : refunds_.at(slot)) {
+      kept += each.changed ? minor_units{} : worth(o, each.tickets) - each.amount;
+    }
+  }
+  auto const other = supplement(slot);
+  return kept - other.reclaimed - other.returned;
+}
+
 std::uint64_t book::checked_in(std::uint32_t slot) const {
   auto const& o = orders_[slot];
   auto mask = std::uint64_t{0};
@@ -251,7 +267,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                         .waits_for = {},
                         .is_test = is_test_order(*this, slot, status),
                         .promo = promos_.use_of(slot),
-                        .vouchers = supplement(slot).vouchers};
+                        .vouchers = supplement(slot).vouchers,
+                        .returnable_fees = fees_kept(slot)};
   if (auto const* const card = cards_.find(slot)) {
     out.card = card_view{.terms = card->terms, .rides_used = card->rides_used};
     out.returned =

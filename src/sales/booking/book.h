@@ -147,6 +147,9 @@ class book {
   promo_codes const& promos() const { return promos_; }
   class cards const& cards() const { return cards_; }
   order_supplement supplement(std::uint32_t slot) const;
+  // What the order's change and the refunds of its tickets have kept and not given back. Reclaimed
+  // discounts do not count: they are fares of other tickets.
+  minor_units fees_kept(std::uint32_t slot) const;
   // Whether fees took all of some refund of the order.
   bool has_empty_refund(std::uint32_t slot) const;
   catalog_state const& catalog() const { return catalog_; }
@@ -255,6 +258,8 @@ class book {
   void apply(card_refunded const&, instant at);
   void apply(card_closed const&, instant at);
   void apply(discount_returned const&, instant at);
+  void apply(sale_voided const&, instant at);
+  void apply(fee_returned const&, instant at);
   void apply(voucher_redeemed const&, instant at);
   void apply(voucher_adjusted const&, instant at);
   // After each record: did money move?

@@ -27,6 +27,8 @@ result<outcome> decide(book const&, sale const&, order_card const&, instant now)
 result<outcome> decide(book const&, sale const&, redeem_voucher const&, instant now);
 result<outcome> decide(book const&, sale const&, issue_voucher const&, instant now);
 result<outcome> decide(book const&, sale const&, void_voucher const&, instant now);
+result<outcome> decide(book const&, sale const&, void_sale const&, instant now);
+result<outcome> decide(book const&, sale const&, return_fee const&, instant now);
 
 // For who had these seats, was let in to their sale, and paid a little late.
 result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant now);

@@ -25,8 +25,9 @@ enum class ledger_account : std::uint8_t {
   reversals,  // minus what disputes and external refunds took, less the payouts that they covered
   vouchers,   // owed to whoever has one
   goodwill,   // minus the vouchers that staff issued, less those that they voided
+  counter_tenders,  // as `counter`, for cards and other tenders
 };
-constexpr auto kLedgerAccounts = 13;
+constexpr auto kLedgerAccounts = 14;
 
 // Double entry: every transfer takes from one account what it adds to another, so that the balances
 // of a currency always sum up to nothing. Whole minor units; overflow is CHECKed. Used by the

@@ -85,9 +85,15 @@ void promo_codes::give_back(std::uint32_t order, account_id account) {
     return;
   }
   auto& code = existing(use->second.code);
-  auto const own = code.uses_by_account.find(account);
-  CHECK(code.view.unpaid > 0 && own != code.uses_by_account.end());
+  CHECK(code.view.unpaid > 0);
   --code.view.unpaid;
+  release(use->second.code, account);
+}
+
+void promo_codes::release(std::string_view name, account_id account) {
+  auto& code = existing(name);
+  auto const own = code.uses_by_account.find(account);
+  CHECK(own != code.uses_by_account.end());
   --code.view.uses;
   if (--own->second == 0) {
     code.uses_by_account.erase(own);

@@ -181,7 +181,7 @@ void till::apply(payment_begun const& e, instant at) {
                           .amount = e.amount,
                           .begun_at = at,
                           .last_at = at,
-                          .reference = {},
+                          .reference = e.tender.code,
                           .payouts = {}},
                   .has_order = true});
 }
@@ -192,7 +192,9 @@ void till::apply(payment_received const& e, instant at) {
   auto& row = rows_[slot].row;
   CHECK(row.state != payment_state::received);
   row.state = payment_state::received;
-  row.reference = e.reference;
+  if (!row.is_other_tender()) {
+    row.reference = e.reference;
+  }
   row.pays_for = e.pays_for;
   row.last_at = at;
   index_reference(slot);
@@ -322,6 +324,16 @@ std::optional<minor_units> till::funding_left(order_id order) const {
     sum += source.left;
   }
   return sum;
+}
+
+std::vector<payment_id> till::funders_of(order_id order) const {
+  auto out = std::vector<payment_id>{};
+  if (auto const found = funding_.slot_of(order); found != kNone) {
+    for (auto const& source : funding_[found]) {
+      out.push_back(source.payment);
+    }
+  }
+  return out;
 }
 
 void till::move(order_id from, order_id to, minor_units worth) {

@@ -51,6 +51,7 @@ class till {
   std::uint64_t archive_number() const { return archive_number_; }
   // What payments still contribute to the order; nothing if none ever did.
   std::optional<minor_units> funding_left(order_id) const;
+  std::vector<payment_id> funders_of(order_id) const;  // those payments, oldest first
   minor_units balance(account_id, currency) const;
   minor_units balance(voucher_id, currency) const;
   // Whether staff have issued it as goodwill, for as long as a payment is remembered.

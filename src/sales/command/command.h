@@ -189,6 +189,8 @@ struct pay_order {
   payment_method method{};
   payment_id payment{};  // drawn by the caller; without meaning in the sandbox
   account_id staff{};    // at a counter; then the account is not looked at
+  // At a counter; empty: cash. Refused as tenders_mismatch unless they add up to what is due.
+  std::vector<tender_share> tenders{};
 };
 
 // The buyer goes to a payment provider. The caller draws the payment's id.
@@ -275,6 +277,21 @@ struct refund_tickets {
   // quote then name the order of the first.
   std::vector<ticket_id> booking_tickets{};
   bool as_credit = false;  // the money goes to the booking's voucher
+};
+
+// Undo a sale of which nothing was used, refunded or changed. Everything goes back at once, without
+// a fee. The caller checks whose sale it is. Refusals: void_too_late, not_voidable.
+struct void_sale {
+  order_id order;
+  account_id staff{};
+  instant until{};
+};
+
+// Give back fees that the order has kept. Refusal: fee_not_returnable.
+struct return_fee {
+  order_id order;
+  std::optional<minor_units> amount{};  // none: all that is left of them
+  fee_waiver waived{};
 };
 
 // Give tickets back for others on another journey (改签), the same passengers. Where
@@ -501,6 +518,8 @@ using command_body = std::variant<hold_seats,
                                   issue_voucher,
                                   void_voucher,
                                   change_extras,
+                                  void_sale,
+                                  return_fee,
                                   follow_catalog>;
 
 template <typename Body>

@@ -112,6 +112,7 @@ struct order_view {
   std::optional<promo_use> promo{};
   std::optional<card_view> card{};  // then it has no tickets
   voucher_amounts vouchers{};
+  minor_units returnable_fees{};  // by return_fee; 0 once the order has left the engine
 
   order_id booking() const { return replaces ? replaces->booking : order; }
 };
@@ -157,7 +158,7 @@ struct payout_view {
   currency money;
   minor_units amount{};
   minor_units paid{};     // all of the payment
-  std::string reference;  // of the payment, the provider's
+  std::string reference;  // as in payment_row
   order_id order;         // for which it was made
   instant since{};
   minor_units credit{};  // what the buyer has from reversals and no payout has been reduced by

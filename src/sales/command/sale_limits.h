@@ -50,6 +50,7 @@ struct sale_limits {
     required,
     optional,  // an adult or a child needs only a name
   };
+  enum class name_rule : std::uint8_t { required, optional };
   enum class guest_rule : std::uint8_t { off, on };
   enum class voucher_rule : std::uint8_t { off, on };
 
@@ -93,6 +94,9 @@ struct sale_limits {
   // Child tickets, unless the type has its own ages, and travel on a lap are for those under these.
   int child_age_limit = 14;
   int lap_age_limit = 6;
+
+  name_rule counter_names = name_rule::required;
+  seconds void_window{15 * 60};  // after a counter sale's payment
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

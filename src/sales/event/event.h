@@ -19,6 +19,7 @@
 #include "sales/event/promo_code.h"
 #include "sales/event/reversal.h"
 #include "sales/event/ticket_offer.h"
+#include "sales/event/tender.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
 // The meaning of a released event is frozen; new meaning is a new event. Wire form:
@@ -371,7 +372,7 @@ struct orders_settled {
 };
 
 // A buyer was sent to a payment provider, or pays at once in another way. One order may have
-// several, of which one pays for it.
+// several, of which one pays for it, or at a counter one for each tender.
 struct payment_begun {
   payment_id payment;
   order_id order;
@@ -380,6 +381,7 @@ struct payment_begun {
   currency money;
   minor_units amount{};
   account_id staff{};  // who took it at a counter; 0: nobody
+  counter_tender tender{};
   friend bool operator==(payment_begun const&, payment_begun const&) = default;
 };
 
@@ -656,6 +658,25 @@ struct discount_returned {
   friend bool operator==(discount_returned const&, discount_returned const&) = default;
 };
 
+// Staff undo a sale that they have just made. Its refund in full, and a payout_settled for each of
+// its counter payments, follow in the same record.
+struct sale_voided {
+  order_id order;
+  account_id account{};
+  account_id staff{};
+  std::string promo_code{};  // gets its use back; empty: none
+  friend bool operator==(sale_voided const&, sale_voided const&) = default;
+};
+
+// Staff give back, as goodwill, fees that the order's refunds or its change have kept.
+struct fee_returned {
+  order_id order;
+  minor_units amount{};
+  account_id staff{};
+  waiver_reason reason{};
+  friend bool operator==(fee_returned const&, fee_returned const&) = default;
+};
+
 using event = std::variant<departure_opened,
                            order_reserved,
                            order_cancelled,
@@ -704,6 +725,8 @@ using event = std::variant<departure_opened,
                            voucher_redeemed,
                            voucher_adjusted,
                            discount_returned,
+                           sale_voided,
+                           fee_returned,
                            check_in_undone>;
 
 }  // namespace chepiao

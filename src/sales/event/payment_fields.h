@@ -12,7 +12,21 @@ void list_fields(auto const& codec, is<payment_begun> auto& v) {
         fixed64<w::kAccountFieldNumber>(v.account),
         required_enum<w::kMethodFieldNumber, payment_method::balance>(v.method),
         text<w::kCurrencyFieldNumber>(v.money), varint<w::kAmountFieldNumber>(v.amount),
-        fixed64<w::kStaffFieldNumber>(v.staff));
+        fixed64<w::kStaffFieldNumber>(v.staff), text<w::kTenderFieldNumber>(v.tender.code),
+        text<w::kTenderNameFieldNumber>(v.tender.name));
+}
+
+void list_fields(auto const& codec, is<sale_voided> auto& v) {
+  using w = wire::SaleVoided;
+  codec(order<w::kOrderFieldNumber>(v.order), fixed64<w::kAccountFieldNumber>(v.account),
+        fixed64<w::kStaffFieldNumber>(v.staff), text<w::kPromoCodeFieldNumber>(v.promo_code));
+}
+
+void list_fields(auto const& codec, is<fee_returned> auto& v) {
+  using w = wire::FeeReturned;
+  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kAmountFieldNumber>(v.amount),
+        fixed64<w::kStaffFieldNumber>(v.staff),
+        enum_or_first<w::kReasonFieldNumber, waiver_reason::other>(v.reason));
 }
 
 void list_fields(auto const& codec, is<payment_received> auto& v) {

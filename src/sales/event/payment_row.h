@@ -18,7 +18,7 @@ enum class payment_method : std::uint8_t {
   alipay,
   wechat_pay,
   stripe,
-  counter,  // cash that staff takes and pays out
+  counter,  // cash or another tender, which staff take and pay out
   balance,  // what the account has paid in before
   voucher,  // a payment's `account` is then the voucher's id
 };
@@ -60,11 +60,12 @@ struct payment_row {
   instant last_at{};  // when something last happened to it
   payment_state state{};
   std::optional<order_id> pays_for{};
-  std::string reference;            // the provider's, once received
+  std::string reference;  // the provider's, once received; at a counter, the tender's code
   std::vector<payout_row> payouts;  // number 1 is the first
   std::vector<reversal> reversals{};
   minor_units covered{};  // how much of the payouts was not sent because of reversals
 
+  bool is_other_tender() const { return method == payment_method::counter && !reference.empty(); }
   bool owes() const;  // a payout is not settled
   bool is_disputed() const;
   bool is_reversible() const;                                // a card payment that was received

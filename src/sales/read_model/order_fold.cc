@@ -251,6 +251,10 @@ void order_fold::on(instant at, discount_returned const& e) {
   add_refund(known(e.order), at, e, minor_units{} - e.amount);
 }
 
+void order_fold::on(instant at, fee_returned const& e) {
+  on(at, discount_returned{.order = e.order, .amount = e.amount});
+}
+
 // One notice an order; whoever is left without a place hears what becomes of that later.
 void order_fold::on(instant at, departure_restocked const& e) {
   auto heard = std::unordered_set<order_id>{};

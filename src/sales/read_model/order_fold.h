@@ -53,6 +53,8 @@ class order_fold {
   void on(instant, order_ticketed const&);
   void on(instant, tickets_refunded const&);
   void on(instant, discount_returned const&);
+  void on(instant, fee_returned const&);
+  void on(instant, sale_voided const&) {}
   void on(instant, tickets_changed const&);
   void on(instant, order_waitlisted const&);
   void on(instant, order_granted const&);

@@ -114,6 +114,11 @@ class auditor {
   void fold(card_issued const& e, instant) { orders_.issued(e, found_); }
   void fold(card_refunded const& e, instant at) { orders_.refunded(e, at, found_); }
   void fold(discount_returned const& e, instant) { orders_.refunded(e, found_); }
+  void fold(fee_returned const& e, instant) { orders_.refunded(e, found_); }
+  void fold(sale_voided const& e, instant) {
+    orders_.voided(e, found_);
+    promos_.voided(e, found_);
+  }
   void fold(card_closed const& e, instant at) { orders_.closed(e, at, found_); }
   void fold(voucher_redeemed const& e, instant at) {
     orders_.redeemed(e, at, found_);

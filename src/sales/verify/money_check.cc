@@ -41,10 +41,14 @@ void money_check::received(payment_received const& e, findings& out) {
     return;
   }
   out.demand(p->is != state::received, "payment_received_twice", to_text(e.payment));
-  out.demand(!expected_, "money_for_nothing", to_text(e.payment));
+  auto const is_split = expected_ && e.pays_for == expected_->order &&
+                        p->method == payment_method::counter && expected_->method == p->method;
+  out.demand(!expected_ || is_split, "money_for_nothing", to_text(e.payment));
   p->is = state::received;
   p->goes_back = !e.pays_for;
-  if (e.pays_for) {
+  if (is_split) {
+    expected_->amount += p->amount;
+  } else if (e.pays_for) {
     expected_ = expected{.order = *e.pays_for, .method = p->method, .amount = p->amount};
   }
 }

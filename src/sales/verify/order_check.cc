@@ -305,6 +305,7 @@ void order_check::changed(tickets_changed const& e, seat_check& seats, findings&
              "change_does_not_add_up", name);
   pay_back(*o, count(e.returned));
   o->paid += credit - fees - count(e.returned);
+  o->fees += fees - count(change.reclaimed);
   o->status = order_status::paid;
   end_change(*o);
   paid_in_record_.push_back(e.order);
@@ -504,6 +505,7 @@ void order_check::refunded(tickets_refunded const& e,
   out.demand(!are_fee_free(*o, e.tickets, at, seats) || e.fee == minor_units{},
              "fee_on_a_free_ticket", name);
   o->given_back += back;
+  o->fees += count(e.fee) - count(e.reclaimed);
   out.demand(
       count(e.reclaimed) >= 0 && count(e.reclaimed) <= std::max(count(e.fee), std::int64_t{0}),
       "reclaimed_more_than_the_fee", name);

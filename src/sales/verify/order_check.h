@@ -34,6 +34,8 @@ class order_check {
   void issued(card_issued const&, findings&);
   void refunded(card_refunded const&, instant at, findings&);
   void refunded(discount_returned const&, findings&);
+  void refunded(fee_returned const&, findings&);
+  void voided(sale_voided const&, findings&);
   void closed(card_closed const&, instant at, findings&);
   void redeemed(voucher_redeemed const&, instant at, findings&);
   voucher_check& vouchers() { return vouchers_; }

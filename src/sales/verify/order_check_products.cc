@@ -103,6 +103,23 @@ void order_check::refunded(discount_returned const& e, findings& out) {
   }
 }
 
+void order_check::refunded(fee_returned const& e, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    if (count(e.amount) <= 0 || count(e.amount) > o->fees) {
+      return out.add("more_returned_than_kept", to_text(e.order));
+    }
+    o->fees -= count(e.amount);
+    pay_back(*o, count(e.amount));
+  }
+}
+
+void order_check::voided(sale_voided const& e, findings& out) {
+  if (auto const* const o = find(e.order, out)) {
+    out.demand(o->status == order_status::ticketed && (o->refunded | o->checked_in) == 0,
+               "voided_after_use", e.order);
+  }
+}
+
 void order_check::closed(card_closed const& e, instant at, findings& out) {
   auto* const o = find(e.order, out);
   if (o == nullptr) {

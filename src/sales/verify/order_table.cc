@@ -21,7 +21,7 @@ bool is_packable(audited_order const& o) {
          o.tickets.size() <= kPackedTicketsMax &&
          (o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free) >> kPackedTicketsMax ==
              0 &&
-         is_small(o.price) && is_small(o.paid) && is_small(o.given_back) &&
+         is_small(o.price) && is_small(o.paid) && is_small(o.given_back) && is_small(o.fees) &&
          std::ranges::all_of(o.tickets, is_plain_ticket) &&
          std::ranges::all_of(o.funding, is_plain_payment);
 }
@@ -139,6 +139,7 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.price = stored.price;
   out.paid = stored.paid;
   out.given_back = stored.given_back;
+  out.fees = stored.fees;
   out.refunded = stored.refunded;
   out.changed = stored.changed;
   out.rebooked = stored.rebooked;
@@ -176,6 +177,7 @@ void order_table::pack(audited_order const& o, row& out) {
   out.price = static_cast<std::int32_t>(o.price);
   out.paid = static_cast<std::int32_t>(o.paid);
   out.given_back = static_cast<std::int32_t>(o.given_back);
+  out.fees = static_cast<std::int32_t>(o.fees);
   out.funded = o.funding.empty() ? 0 : static_cast<std::int32_t>(o.funding.front().left);
   out.refunded = static_cast<std::uint16_t>(o.refunded);
   out.changed = static_cast<std::uint16_t>(o.changed);

@@ -33,6 +33,7 @@ struct audited_order {
   std::int64_t price = 0;
   std::int64_t paid = 0;        // by money or by tickets that were changed for these
   std::int64_t given_back = 0;  // to the buyer and kept as fees
+  std::int64_t fees = 0;        // that goodwill may still give back
   std::uint64_t refunded = 0;   // bit i: ticket i is gone
   std::uint64_t changed = 0;    // changed for another order's
   std::uint64_t rebooked = 0;   // refunded, and a change has made up for it
@@ -53,7 +54,7 @@ struct audited_order {
   bool borrows_places() const { return replaces && replaces->keeps_places; }
 };
 
-// The live and recently settled orders, in about 92 bytes and 20 for each ticket. An order is
+// The live and recently settled orders, in about 100 bytes and 20 for each ticket. An order is
 // unpacked while a record is about it. One that waits, is being changed, is unusually large, or has
 // to do with a card or a voucher stays unpacked.
 class order_table {
@@ -92,6 +93,7 @@ class order_table {
     std::int32_t price = 0;
     std::int32_t paid = 0;
     std::int32_t given_back = 0;
+    std::int32_t fees = 0;
     std::int32_t funded = 0;
     std::uint32_t first_ticket = 0;
     std::uint32_t unpacked = kPacked;  // position in unpacked_

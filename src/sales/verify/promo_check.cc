@@ -115,6 +115,18 @@ void promo_check::granted(order_granted const& e, findings& out) {
   }
 }
 
+void promo_check::voided(sale_voided const& e, findings& out) {
+  if (e.promo_code.empty()) {
+    return;
+  }
+  auto const used = codes_.find(e.promo_code);
+  if (used == codes_.end() || !used->second.uses_by_account.contains(e.account)) {
+    return out.add("promo_code_unknown", to_text(e.order) + ": " + e.promo_code);
+  }
+  unpaid_.emplace(e.order, pending_use{e.promo_code, e.account});
+  ended(e.order);
+}
+
 void promo_check::ended(order_id order) {
   if (auto const found = unpaid_.find(order); found != unpaid_.end()) {
     auto const& [name, account, waits] = found->second;

@@ -20,6 +20,7 @@ class promo_check {
   void paid(order_id);
   void granted(order_granted const&, findings&);
   void ended(order_id);  // cancelled or expired
+  void voided(sale_voided const&, findings&);
 
   static auto members(auto& self) {
     auto& [codes, unpaid] = self;

@@ -17,6 +17,7 @@
 #include "planning/catalog_versions/refusals.h"
 #include "retail/payment/refusals.h"
 #include "retail/watch/refusals.h"
+#include "sales/command/counter_refusals.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
@@ -32,10 +33,11 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon,  kAccount,    kCustomer,  kGuestCheckout, kMember,          kTerminals,
-             kAbuse,   kFare,       kInventory, kSales,         kCatalogVersions, kCatalogDrafts,
-             kCounter, kOrderNotes, kPayment,   kReports,       kWatch,           kTaskActions,
-             kPromo,   kProducts,   kApi,       kFollower}) {
+             kCommon,          kAccount,       kCustomer, kGuestCheckout, kMember,
+             kTerminals,       kAbuse,         kFare,     kInventory,     kSales,
+             kCatalogVersions, kCatalogDrafts, kCounter,  kCounterSales,  kOrderNotes,
+             kPayment,         kReports,       kWatch,    kTaskActions,   kPromo,
+             kProducts,        kApi,           kFollower}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -158,6 +158,8 @@ std::string_view text_of(document_type type) {
       return "taiwan_permit";
     case document_type::foreigner_residence:
       return "foreigner_residence";
+    case document_type::national_id:
+      return "national_id";
     case document_type::none:
       return "";
   }

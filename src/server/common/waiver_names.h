@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/result.h"
 #include "sales/event/event.h"
 
 // The API's names of the reasons for waiving a fee.
@@ -26,6 +27,14 @@ inline constexpr auto kWaiverReasons = std::to_array<std::pair<std::string_view,
     {"delay_compensation", waiver_reason::delay_compensation},
     {"other", waiver_reason::other},
 });
+
+// Refusal: invalid_field, for the field `reason`.
+inline result<waiver_reason> waiver_reason_named(std::string_view wanted) {
+  for (auto const& [name, each] : kWaiverReasons) {
+    if (name == wanted) return each;
+  }
+  return refuse(refusal_code::invalid_field, "reason");
+}
 
 // Empty for waiver_reason::none.
 constexpr std::string_view name_of(waiver_reason reason) {

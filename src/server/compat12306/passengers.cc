@@ -49,6 +49,7 @@ std::string_view word_for(document_type type) {
       return "台湾居民来往大陆通行证";
     case document_type::foreigner_residence:
       return "外国人永久居留身份证";
+    case document_type::national_id:
     case document_type::none:
       return "";
   }
@@ -119,7 +120,7 @@ json::object passenger_of(std::string token, traveller const& who, std::size_t n
 json::array list_of(identity const& people, account_id account) {
   auto out = json::array{};
   for (auto const& [id, who] : people.personal().travellers_of(account)) {
-    if (who.document != document_type::none) {  // this protocol has no passenger without one
+    if (!word_for(who.document).empty()) {  // this protocol needs a document that it knows
       out.push_back(passenger_of(token_of(people.signature(), account, id), who, out.size() + 1));
     }
   }

@@ -31,6 +31,8 @@ struct event_writer {
   void operator()(card_issued const&) const;
   void operator()(card_refunded const&) const;
   void operator()(discount_returned const&) const;
+  void operator()(sale_voided const&) const;
+  void operator()(fee_returned const&) const;
   void operator()(card_closed const&) const;
   void operator()(voucher_redeemed const&) const;
   // What a departure's event does to orders, under their own keys.

@@ -253,6 +253,14 @@ void event_writer::operator()(discount_returned const& e) const {
   out.add(e.order, "discount_returned", std::move(data));
 }
 
+void event_writer::operator()(sale_voided const& e) const {
+  out.add(e.order, "voided", {});
+}
+
+void event_writer::operator()(fee_returned const& e) const {
+  out.add(e.order, "fee_returned", {{"refunded", count(e.amount)}});
+}
+
 void event_writer::operator()(card_closed const& e) const {
   out.add(e.order, "card_closed", {});
 }

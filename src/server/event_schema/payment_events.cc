@@ -7,12 +7,15 @@
 namespace chepiao::event_stream {
 
 void event_writer::operator()(payment_begun const& e) const {
-  out.add(e.payment, "started",
-          {{"order_id", to_text(e.order)},
-           {"account_id", customer_id_text(e.account)},
-           {"method", api::name_of(e.method)},
-           {"currency", e.money.text()},
-           {"amount", count(e.amount)}});
+  auto data = boost::json::object{{"order_id", to_text(e.order)},
+                                  {"account_id", customer_id_text(e.account)},
+                                  {"method", api::name_of(e.method)},
+                                  {"currency", e.money.text()},
+                                  {"amount", count(e.amount)}};
+  if (!e.tender.is_cash()) {
+    data["tender"] = e.tender.code;
+  }
+  out.add(e.payment, "started", std::move(data));
 }
 
 void event_writer::operator()(payment_received const& e) const {

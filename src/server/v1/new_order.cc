@@ -149,10 +149,11 @@ result<void> check_age(catalog_snapshot const& catalog,
 
 result<void> read_passengers(request_context const& c,
                              new_order& order,
-                             std::span<json::value const> list) {
+                             std::span<json::value const> list,
+                             sale_limits::name_rule names = sale_limits::name_rule::required) {
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
-    order.travellers.push_back(TRY(read_traveller(c.accounts, c.catalog, list[i], path)));
+    order.travellers.push_back(TRY(read_traveller(c.accounts, c.catalog, list[i], path, names)));
     order.choices.push_back(TRY(read_choices(list[i], path, order.legs.size())));
     for (auto const& leg : order.legs) {
       TRY(check_age(c.catalog, order.travellers.back(), order.choices.back().on_lap,
@@ -221,7 +222,9 @@ void append_digest_line(std::string& text, passenger_ref const& who) {
 
 }  // namespace
 
-result<new_order> read_new_order(request_context const& c, json_fields const& fields) {
+result<new_order> read_new_order(request_context const& c,
+                                 json_fields const& fields,
+                                 sale_limits::name_rule names) {
   auto const& limits = c.catalog.limits;
   auto const* legs =
       TRY(fields.list("legs", 1, static_cast<std::size_t>(limits.legs_per_order_max)));
@@ -234,7 +237,7 @@ result<new_order> read_new_order(request_context const& c, json_fields const& fi
     order.legs.push_back(
         TRY(read_leg(c.schedule, (*legs)[i], path_in("legs", i), passengers->size())));
   }
-  TRY(read_passengers(c, order, *passengers));
+  TRY(read_passengers(c, order, *passengers, names));
   if (fields.has("accompanies")) {
     order.accompanies = parse_order_id(TRY(fields.text("accompanies", kShortBytesMax)));
     if (!order.accompanies) return refuse(refusal_code::unknown_order, "accompanies");

@@ -36,7 +36,9 @@ struct new_order {
 
 // Refuses all that can be refused without knowing what is sold: invalid_field, too_many_passengers,
 // age_does_not_fit, and as resolve_leg() does. The caller checks which fields the body may have.
-result<new_order> read_new_order(request_context const&, json_fields const&);
+result<new_order> read_new_order(request_context const&,
+                                 json_fields const&,
+                                 sale_limits::name_rule = sale_limits::name_rule::required);
 
 // The text behind the idempotency digest. Passengers stand in it by their ids, so that the journal
 // learns nothing about people.

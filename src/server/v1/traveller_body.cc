@@ -12,6 +12,7 @@
 #include "identity/accounts/personal_text.h"
 #include "identity/accounts/traveller_ids.h"
 #include "identity/accounts/traveller_type.h"
+#include "platform/text/typed_text.h"
 #include "server/common/json_body.h"
 #include "server/common/order_text.h"
 
@@ -41,6 +42,11 @@ bool has_document_number(boost::json::object const& passenger) {
          !(number->is_string() && normal_number(number->get_string()).empty());
 }
 
+bool has_name(boost::json::object const& passenger) {
+  auto const* const name = passenger.if_contains("name");
+  return name != nullptr && !(name->is_string() && visible_text(name->get_string()).empty());
+}
+
 constexpr auto kTypeBytesMax = std::size_t{64};
 
 }  // namespace
@@ -60,17 +66,23 @@ bool needs_document(catalog_snapshot const& catalog, std::string_view type) {
 result<traveller> read_traveller(identity const& accounts,
                                  catalog_snapshot const& catalog,
                                  boost::json::value const& value,
-                                 std::string const& path) {
+                                 std::string const& path,
+                                 sale_limits::name_rule names) {
   auto const fields = TRY(json_fields::of(value, path));
   TRY(fields.only(
       {"name", "document_type", "document_number", "type", "on_lap", "extras", "pass_id"}));
   auto const documents = catalog.limits.identity_documents;
-  auto who = traveller{.name = std::string{TRY(personal_text(fields, "name"))},
-                       .document = document_type::none,
-                       .document_number = {},
-                       .type = passenger_type::adult};
-  if (documents == sale_limits::identity_rule::required || has_document_number(value.as_object())) {
-    who.document = TRY(enumerator_in(fields, "document_type", document_type::foreigner_residence,
+  auto const has_number = has_document_number(value.as_object());
+  auto const is_nameless =
+      names == sale_limits::name_rule::optional && !has_number && !has_name(value.as_object());
+  auto who = traveller{
+      .name = is_nameless ? std::string{} : std::string{TRY(personal_text(fields, "name"))},
+      .document = document_type::none,
+      .document_number = {},
+      .type = passenger_type::adult,
+      .is_nameless = is_nameless};
+  if (has_number || (documents == sale_limits::identity_rule::required && !is_nameless)) {
+    who.document = TRY(enumerator_in(fields, "document_type", document_type::national_id,
                                      field_reason::document_type_unknown));
     who.document_number = TRY(personal_text(fields, "document_number"));
   }

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "back_office/counter/cash_fold.h"
 #include "back_office/departure_board/departure_fold.h"
 #include "back_office/reports/report_builder.h"
 #include "back_office/reports/sales_fold.h"
@@ -63,7 +64,9 @@ class reported_history {
     builder.reset();
     store.reset();
     store = std::make_unique<reporting_store>(
-        folder.path(), std::vector{departure_fold_definition(), reports::sales_fold(catalog)},
+        folder.path(),
+        std::vector{departure_fold_definition(), cash_fold_definition(),
+                    reports::sales_fold(catalog)},
         [this](std::uint64_t seq) { return log_.find(seq); });
     store->start({.end =
                       [this] {

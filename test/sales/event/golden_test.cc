@@ -82,6 +82,11 @@ TEST(golden_journal, undone_check_ins_decode_for_ever) {
   EXPECT_EQ(encode(test::boarding_events()), golden("journal-v1-boarding"));
 }
 
+TEST(golden_journal, tenders_voids_and_goodwill_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-counter")), test::counter_events());
+  EXPECT_EQ(encode(test::counter_events()), golden("journal-v1-counter"));
+}
+
 TEST(golden_journal, returned_discounts_decode_for_ever) {
   EXPECT_EQ(decode(golden("journal-v1-discounts")), test::discount_events());
   EXPECT_EQ(encode(test::discount_events()), golden("journal-v1-discounts"));

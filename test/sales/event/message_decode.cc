@@ -666,7 +666,16 @@ event take(wire::MoneyMoved const& in) {
                            .method = from_wire(one.method(), payment_method::balance),
                            .money = take_currency(one.currency()),
                            .amount = minor_units{one.amount()},
-                           .staff = account_id{one.staff()}};
+                           .staff = account_id{one.staff()},
+                           .tender = {one.tender(), one.tender_name()}};
+    }
+    case wire::MoneyMoved::kSaleVoided: {
+      auto const& e = known(in.sale_voided());
+      return sale_voided{take(e.has_order(), e.order()), account_id{e.account()}, account_id{e.staff()}, e.promo_code()};
+    }
+    case wire::MoneyMoved::kFeeReturned: {
+      auto const& e = known(in.fee_returned());
+      return fee_returned{take(e.has_order(), e.order()), minor_units{e.amount()}, account_id{e.staff()}, from_wire_or_first(e.reason(), waiver_reason::other)};
     }
     case wire::MoneyMoved::kReceived: {
       auto const& one = known(in.received());

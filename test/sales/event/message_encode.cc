@@ -552,6 +552,22 @@ struct put_event {
     to->set_currency(in.money.code.data(), in.money.code.size());
     to->set_amount(count(in.amount));
     to->set_staff(std::to_underlying(in.staff));
+    to->set_tender(in.tender.code);
+    to->set_tender_name(in.tender.name);
+  }
+  void operator()(sale_voided const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_sale_voided();
+    put(to->mutable_order(), in.order);
+    to->set_account(std::to_underlying(in.account));
+    to->set_staff(std::to_underlying(in.staff));
+    to->set_promo_code(in.promo_code);
+  }
+  void operator()(fee_returned const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_fee_returned();
+    put(to->mutable_order(), in.order);
+    to->set_amount(count(in.amount));
+    to->set_staff(std::to_underlying(in.staff));
+    to->set_reason(static_cast<wire::WaiverReason>(in.reason));
   }
   void operator()(payment_received const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_received();

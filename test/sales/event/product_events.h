@@ -81,4 +81,19 @@ inline std::vector<record> discount_events() {
   return out;
 }
 
+inline std::vector<record> counter_events() {
+  auto out = product_events();
+  out.front().events = {payment_begun{.payment = {1, 2},
+                                      .order = {7, 8},
+                                      .account = account_id{3},
+                                      .method = payment_method::counter,
+                                      .money = {{'E', 'U', 'R'}},
+                                      .amount = minor_units{5},
+                                      .staff = account_id{4},
+                                      .tender = {"cheque", "Cheque"}},
+                        sale_voided{{7, 8}, account_id{3}, account_id{4}, "TEN"},
+                        fee_returned{{7, 8}, minor_units{5}, account_id{4}, waiver_reason::strike}};
+  return out;
+}
+
 }  // namespace chepiao::test

@@ -412,6 +412,8 @@ class random_events {
       case 48:
         return check_in_undone{departure(), order(), static_cast<std::uint8_t>(number()),
                                account_id{number()}};
+      case 49:
+        return counter_events().front().events[chance_.below(3)];
       default:
         return keys_forgotten{moment()};
     }

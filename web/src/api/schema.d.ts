@@ -2169,6 +2169,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/orders/{id}/fee-returns": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give back a kept fee as goodwill
+         * @description It goes back the way the order was paid; counter payments become due, for `payouts`. More than the order's `returnable_fees` is refused as `fee_not_returnable`, and the caller's own order as `own_order`.
+         */
+        post: operations["returnFee"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/counter/orders/{id}/payouts": {
         parameters: {
             query?: never;
@@ -2249,6 +2269,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/orders/{id}/void": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Void a sale just made
+         * @description Everything goes back at once and without a fee: each tender, vouchers and the use of a promo code. Refusals: `not_own_sale` unless the caller took the payment in their open shift, `void_too_late` after the setting `void-minutes`, and `not_voidable`.
+         */
+        post: operations["voidSale"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/counter/orders/{id}/voucher": {
         parameters: {
             query?: never;
@@ -2299,6 +2339,27 @@ export interface paths {
         /** List the caller's cash shifts */
         get: operations["listOwnShifts"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/tenders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the tenders that staff accept */
+        get: operations["listTenders"];
+        /**
+         * Replace the tenders that staff accept beside cash
+         * @description A tender that is left out can still be refunded, and stays in shifts and reports.
+         */
+        put: operations["setTenders"];
         post?: never;
         delete?: never;
         options?: never;
@@ -3274,7 +3335,7 @@ export interface paths {
         };
         /**
          * List refunds that are due
-         * @description Refunds are retried automatically until the provider accepts them; cash refunds wait for staff. A page may be empty although another follows.
+         * @description Refunds are retried automatically until the provider accepts them; counter refunds wait for staff. A page may be empty although another follows.
          */
         get: operations["listPayouts"];
         put?: never;
@@ -3619,6 +3680,26 @@ export interface paths {
          * @description `totals` has income, net and tax, by the rates of the invoice terms. A row is one rate in one period. Each request is written to the audit log.
          */
         get: operations["getTaxReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/tenders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report what staff took and paid out, by tender
+         * @description `totals` has taken, voided, paid_out and takings. Each request is written to the audit log.
+         */
+        get: operations["getTendersReport"];
         put?: never;
         post?: never;
         delete?: never;
@@ -9054,11 +9135,7 @@ export interface components {
             /** Format: date */
             day: string;
             /** @description Those shifts. */
-            differences: {
-                clerk: components["schemas"]["CashHandler"];
-                difference: components["schemas"]["Money"];
-                shift_id: string;
-            }[];
+            differences: components["schemas"]["ShiftDifference"][];
             in_shifts: components["schemas"]["Money"];
             /** @description Net cash in: the change of the closed ledger's `counter` account, with the opposite sign. Until the day is closed, the sum of its movements. */
             ledger: components["schemas"]["Money"];
@@ -9071,6 +9148,13 @@ export interface components {
             shortage: components["schemas"]["Money"];
             /** @description The cash that they had over. */
             surplus: components["schemas"]["Money"];
+            /** @description The tenders other than cash. Together they are the change of the ledger's account `counter_tenders`. */
+            tenders: {
+                differences: components["schemas"]["ShiftDifference"][];
+                in_shifts: components["schemas"]["Money"];
+                outside_shifts: components["schemas"]["Money"];
+                tender: components["schemas"]["Tender"];
+            }[];
         };
         /** @description A member of staff. */
         CashHandler: {
@@ -9087,11 +9171,12 @@ export interface components {
              * @description `manual_refund`: a provider's payment that was refunded by hand. `balance`: a change of an account's balance.
              * @enum {string}
              */
-            kind: "payment" | "payout" | "manual_refund" | "balance";
+            kind: "payment" | "payout" | "manual_refund" | "balance" | "void";
             movement_id: string;
             order_id: string | null;
             /** @description Of the order. */
             reference: string | null;
+            tender: components["schemas"]["Tender"];
         };
         CashMovements: {
             movements: components["schemas"]["CashMovement"][];
@@ -9418,7 +9503,7 @@ export interface components {
             days: {
                 books: {
                     /** @enum {string} */
-                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill";
+                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill" | "counter_tenders";
                     balance: components["schemas"]["Money"];
                     change: components["schemas"]["Money"];
                 }[];
@@ -9482,12 +9567,32 @@ export interface components {
          * @enum {string}
          */
         ConflictPolicy: "refuse" | "move" | "refund";
+        CounterPayment: {
+            /**
+             * @description Refused.
+             * @enum {string}
+             */
+            device?: "computer" | "phone";
+            method: components["schemas"]["PaymentMethod"];
+            /** @description They add up to the order's `due`, or are refused as `tenders_mismatch`. Left out: cash. */
+            tenders?: components["schemas"]["TenderShare"][];
+        };
         CounterResult: {
             /** @description Cash that is still due back. */
             cash_due: components["schemas"]["Money"];
             /** @description What this request paid out: hand it to the buyer. A repeated request names the same amount, and pays nothing more. */
             cash_paid_out: components["schemas"]["Money"];
             order: components["schemas"]["Order"];
+            tenders_due: components["schemas"]["TenderAmount"][];
+            /** @description As `cash_paid_out`, for the other tenders. */
+            tenders_paid_out: components["schemas"]["TenderAmount"][];
+        };
+        CounterTerms: {
+            /** @description The setting `counter-names`. */
+            names_required: boolean;
+            tenders: components["schemas"]["Tender"][];
+            /** @description The setting `void-minutes`. */
+            void_minutes: number;
         };
         Customer: {
             account_id: string;
@@ -9954,7 +10059,7 @@ export interface components {
             sign_in_id: string;
         };
         /** @enum {string} */
-        DocumentType: "resident_id" | "passport" | "hk_macau_permit" | "taiwan_permit" | "foreigner_residence";
+        DocumentType: "resident_id" | "passport" | "hk_macau_permit" | "taiwan_permit" | "foreigner_residence" | "national_id";
         Draft: {
             /** @description Null: the command line. */
             author: string | null;
@@ -10777,6 +10882,15 @@ export interface components {
             /** @description Typed once more. */
             username: string;
         };
+        FeeReturn: {
+            /**
+             * Format: int64
+             * @description In minor units. Left out: all that can be given back.
+             */
+            amount?: number;
+            /** @description One of the reasons of `Waiver`. */
+            reason: string;
+        };
         FlightSegment: {
             /** @description A two-character airline code. It may be left out when `flight` starts with it. */
             airline?: string;
@@ -11447,6 +11561,7 @@ export interface components {
             language?: "zh" | "en";
             /** @description In order of travel. */
             legs: components["schemas"]["NewLeg"][];
+            /** @description Where the setting `counter-names` is optional, `name` may be empty. */
             passengers: components["schemas"]["NewPassenger"][];
             phone?: string;
             /** @description A code with a limit per account is not for walk-ins. */
@@ -11690,6 +11805,13 @@ export interface components {
                 en?: string;
                 zh?: string;
             };
+        };
+        NewTenders: {
+            tenders: {
+                code: string;
+                /** @description Left out for `card`, and required for any other. */
+                name?: string;
+            }[];
         };
         NewVoucher: {
             /** @description In minor units of the operator's currency. */
@@ -12003,9 +12125,21 @@ export interface components {
             due: components["schemas"]["Money"];
             movements: components["schemas"]["CashMovement"][];
             paid_out: components["schemas"]["Money"];
+            /** @description What goodwill can give back, by order. */
+            returnable_fees: {
+                amount: components["schemas"]["Money"];
+                order_id: string;
+            }[];
             taken: components["schemas"]["Money"];
+            /** @description The same for the other tenders. */
+            tenders_due: components["schemas"]["TenderAmount"][];
             /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
             up_to_date: boolean;
+            /**
+             * Format: date-time
+             * @description Null unless the caller may void the sale.
+             */
+            voidable_until: string | null;
         };
         /**
          * @description A change has the channel of the order that it replaces.
@@ -12155,7 +12289,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "extras_requested" | "extras_changed" | "extras_completed";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -12164,7 +12298,7 @@ export interface components {
                 reference: components["schemas"]["OrderReference"];
             };
             /**
-             * @description Why the fee was waived.
+             * @description Why the fee was waived or given back.
              * @enum {string}
              */
             reason?: "connection_broken" | "death" | "equipment_failure" | "payment_failure" | "sales_staff_error" | "stop_not_served" | "strike" | "technical_failure" | "ticket_not_used" | "inability_to_travel" | "disruption" | "medical_condition" | "delay_compensation" | "other";
@@ -12282,10 +12416,12 @@ export interface components {
             method: components["schemas"]["PaymentMethod"];
             order_id: string;
             payout_id: string;
-            /** @description By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null for cash. */
+            /** @description By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null at the counter. */
             provider_state: ("unknown" | "under_way" | "refused") | null;
             /** Format: date-time */
             since: string;
+            /** @description Of a counter payment that was not in cash. */
+            tender?: components["schemas"]["Tender"];
             total: components["schemas"]["Money"];
             /** @description Why it has not been paid out. */
             trouble: {
@@ -12450,7 +12586,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -12784,7 +12920,7 @@ export interface components {
         };
         Report: {
             /** @enum {string} */
-            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure" | "product" | "passenger_type";
+            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure" | "product" | "passenger_type" | "tender";
             /** @description The fields of each row, in the order of the exported file. */
             columns: string[];
             /** @description The currencies that were sold or refunded in the range. */
@@ -12862,6 +12998,8 @@ export interface components {
             origin?: components["schemas"]["ReportLabel"] | null;
             /** @description What all vouchers are worth at the end of `until`: the balance of the ledger account `vouchers`. */
             outstanding?: components["schemas"]["Money"];
+            /** @description What they paid out, without voids. */
+            paid_out?: components["schemas"]["Money"];
             passenger_type?: components["schemas"]["ReportLabel"];
             /** @description Seated and standing passengers on the segment. */
             passengers?: number;
@@ -12892,10 +13030,15 @@ export interface components {
             sold_out?: number;
             /** @description Their tickets. */
             sold_tickets?: number;
+            /** @description What staff took. */
+            taken?: components["schemas"]["Money"];
+            /** @description taken - voided - paid_out. */
+            takings?: components["schemas"]["Money"];
             /** @description The tax that income contains. */
             tax?: components["schemas"]["Money"];
             /** @description The tax rate in thousandths. */
             tax_permille?: number;
+            tender?: components["schemas"]["ReportLabel"];
             /** @description sold_tickets - refunded_tickets + net_change_tickets. For load: the valid tickets of the departures. */
             tickets?: number;
             train?: string;
@@ -12905,7 +13048,7 @@ export interface components {
             unmet?: number;
             /** Format: date */
             until?: string;
-            /** @description Balances that staff voided. */
+            /** @description Voucher balances or counter payments that staff voided. */
             voided?: components["schemas"]["Money"];
             /** @description Those who still wait. */
             waiting?: number;
@@ -12919,7 +13062,7 @@ export interface components {
             name_en: string;
         };
         /** @enum {string} */
-        ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax" | "products" | "vouchers";
+        ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax" | "products" | "vouchers" | "tenders";
         ReportResultRequest: {
             error_message?: string | null;
             /** @description A decimal amount in CNY. */
@@ -13323,8 +13466,12 @@ export interface components {
             status: "open" | "closed";
             /** @description Null while the shift is open, unless the caller has `listShifts`. */
             taken: components["schemas"]["Money"] | null;
+            /** @description The other tenders that moved or were counted. The fields above are of cash alone. */
+            tenders: components["schemas"]["ShiftTender"][];
             /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
             up_to_date: boolean;
+            /** @description How many sales were voided. */
+            voids: number;
         };
         ShiftClosing: {
             /**
@@ -13333,10 +13480,27 @@ export interface components {
              */
             counted: number;
             note?: string;
+            /** @description The totals of the other tenders, less refunds. One that is left out stays uncounted. */
+            tenders?: components["schemas"]["TenderShare"][];
+        };
+        ShiftDifference: {
+            clerk: components["schemas"]["CashHandler"];
+            difference: components["schemas"]["Money"];
+            shift_id: string;
         };
         Shifts: {
             next_cursor: string | null;
             shifts: components["schemas"]["Shift"][];
+        };
+        /** @description A tender other than cash. The fields mean what they do in `Shift`, without a float. */
+        ShiftTender: {
+            counted: components["schemas"]["Money"] | null;
+            difference: components["schemas"]["Money"] | null;
+            expected: components["schemas"]["Money"] | null;
+            movements: number;
+            paid_out: components["schemas"]["Money"] | null;
+            taken: components["schemas"]["Money"] | null;
+            tender: components["schemas"]["Tender"];
         };
         Shop: {
             appearance: components["schemas"]["ShopAppearance"];
@@ -13630,6 +13794,25 @@ export interface components {
             /** @description In any case. */
             username?: string;
         } | unknown | unknown;
+        /** @description A way to pay staff. */
+        Tender: {
+            /** @description `cash`, `card` or one of the operator's. */
+            code: string;
+            name: string;
+            name_en: string;
+        };
+        TenderAmount: {
+            amount: components["schemas"]["Money"];
+            tender: components["schemas"]["Tender"];
+        };
+        TenderShare: {
+            /**
+             * Format: int64
+             * @description In minor units. Only a count may be negative.
+             */
+            amount: number;
+            code: string;
+        };
         /** @description docs/agencies/terminals.md */
         TerminalRequest: {
             [key: string]: unknown;
@@ -14183,7 +14366,7 @@ export interface components {
         ReportLanguage: "zh" | "en";
         /** @description The most rows on a page. */
         ReportLimit: number;
-        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
         ReportMethod: string;
         /** @description A station or city, by code or name. With it, `series` is empty. */
         ReportOrigin: string;
@@ -14199,6 +14382,8 @@ export interface components {
         ShiftId: string;
         /** @description `terms`, `privacy-notice`, or the slug of a help page. */
         ShopPageSlug: string;
+        /** @description With `all`, cards and other tenders are listed or paid out too. */
+        TenderScope: "cash" | "all";
     };
     requestBodies: never;
     headers: never;
@@ -17217,6 +17402,8 @@ export interface operations {
             query?: {
                 /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
                 pay_out?: boolean;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header: {
                 /** @description The admission token, for an on-sale event with a waiting room. */
@@ -17340,6 +17527,8 @@ export interface operations {
             query?: {
                 /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
                 pay_out?: boolean;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header: {
                 /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
@@ -19169,6 +19358,8 @@ export interface operations {
             query?: {
                 /** @description With `booking`, the answer covers all orders of this order's booking. */
                 scope?: components["parameters"]["OrderScope"];
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header?: never;
             path: {
@@ -19236,6 +19427,8 @@ export interface operations {
             query?: {
                 /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
                 pay_out?: boolean;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header: {
                 /** @description The admission token, for an on-sale event with a waiting room. */
@@ -19284,6 +19477,8 @@ export interface operations {
             query?: {
                 /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
                 pay_out?: boolean;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header: {
                 /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
@@ -19357,9 +19552,51 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
-    payOutCash: {
+    returnFee: {
         parameters: {
             query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FeeReturn"];
+            };
+        };
+        responses: {
+            /** @description The order, and what is due at the counter. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    payOutCash: {
+        parameters: {
+            query?: {
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
+            };
             header: {
                 /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
@@ -19437,6 +19674,8 @@ export interface operations {
             query?: {
                 /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
                 pay_out?: boolean;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header: {
                 /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
@@ -19513,6 +19752,45 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    voidSale: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description The order, REFUNDED, and what to hand back. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -19616,6 +19894,62 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listTenders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The tenders, cash first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterTerms"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setTenders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTenders"];
+            };
+        };
+        responses: {
+            /** @description The tenders, cash first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterTerms"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -21192,7 +21526,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewPayment"];
+                "application/json": components["schemas"]["CounterPayment"];
             };
         };
         responses: {
@@ -21675,7 +22009,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21779,7 +22113,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21834,7 +22168,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21889,7 +22223,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -21944,7 +22278,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -22046,8 +22380,57 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
                 method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTendersReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "tender" | "period";
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
                 /** @description Any of `columns`. A leading `-` sorts descending. */
@@ -22564,6 +22947,8 @@ export interface operations {
                 cursor?: string;
                 /** @description Page size. */
                 limit?: number;
+                /** @description With `all`, cards and other tenders are listed or paid out too. */
+                tenders?: components["parameters"]["TenderScope"];
             };
             header?: never;
             path: {

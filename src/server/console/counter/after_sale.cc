@@ -1,7 +1,10 @@
 #include <algorithm>
+#include <map>
 #include <shared_mutex>
 #include <span>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -11,7 +14,10 @@
 #include "contract/counter.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
+#include "sales/command/counter_refusals.h"
 #include "server/common/caller.h"
+#include "server/common/waiver_names.h"
+#include "server/console/counter/counter_sale.h"
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
@@ -21,8 +27,8 @@
 #include "server/v1/after_sale.h"
 #include "server/v1/alternatives.h"
 
-// Refunds and changes by staff, under the same rules and fees as the buyer's own, and the cash that
-// they pay out.
+// Refunds and changes by staff, under the same rules and fees as the buyer's own, voids, goodwill,
+// and the money that they pay out.
 
 namespace chepiao::api::console {
 namespace {
@@ -94,16 +100,33 @@ result<std::uint64_t> payout_identity(request_context const& c, std::uint64_t st
   return byte_reader{digest}.get<std::uint64_t>();
 }
 
-result<minor_units> cash_due(request_context const& c, std::span<order_id const> orders) {
-  auto sum = minor_units{};
-  for (auto const& each : TRY(c.counter.payouts.due(orders))) {
-    sum += each.amount;
+// By the tender's code, which is empty for cash.
+using tender_sums = std::map<std::string, minor_units>;
+
+result<tender_sums> due_at_counter(request_context const& c, std::span<order_id const> orders) {
+  auto sums = tender_sums{};
+  for (auto const& each : TRY(c.counter.payouts.due(orders, tender_scope::all))) {
+    sums[each.reference] += each.amount;
   }
-  return sum;
+  return sums;
+}
+
+std::vector<contract::TenderAmount> other_tenders_json(request_context const& c,
+                                                       tender_sums const& sums,
+                                                       currency money) {
+  auto out = std::vector<contract::TenderAmount>{};
+  for (auto const& each : sums) {
+    if (each.first.empty()) continue;
+    auto const tender =
+        c.reporting.read([&](sql::connection& db) { return tender_taken_as(db, each.first); });
+    out.push_back({tender_json(tender), contract::money(each.second, money)});
+  }
+  return out;
 }
 
 // An automatic shift has no counted float to pay from. Refusal: shift_required.
-result<minor_units> pay_from_drawer(request_context const& c, cash_payout_request request) {
+result<std::vector<cash_movement>> pay_from_drawer(request_context const& c,
+                                                   cash_payout_request request) {
   auto const shift_stays = std::shared_lock{c.counter.drawers};
   auto const shift = c.counter.shifts.open_shift_of(request.clerk);
   request.has_drawer = shift && !shift->is_automatic;
@@ -113,25 +136,34 @@ result<minor_units> pay_from_drawer(request_context const& c, cash_payout_reques
 result<contract::CounterResult> counter_result_json(request_context const& c,
                                                     order_view const& order,
                                                     std::span<order_id const> orders,
-                                                    minor_units paid_out) {
-  auto const due = TRY(cash_due(c, orders));
+                                                    std::span<cash_movement const> payouts) {
+  auto paid_out = tender_sums{};
+  for (auto const& each : payouts) {
+    paid_out[each.tender.code] += minor_units{} - each.amount;
+  }
+  auto due = TRY(due_at_counter(c, orders));
   return contract::CounterResult{.order = masked_order_json(c, order),
-                                 .cash_paid_out = contract::money(paid_out, order.money),
-                                 .cash_due = contract::money(due, order.money)};
+                                 .cash_paid_out = contract::money(paid_out[""], order.money),
+                                 .cash_due = contract::money(due[""], order.money),
+                                 .tenders_paid_out = other_tenders_json(c, paid_out, order.money),
+                                 .tenders_due = other_tenders_json(c, due, order.money)};
 }
 
 // The second half of a refund or change. If it fails, the repeated request replays the first half
 // and goes on from here.
 result<counter_response> finish_after_sale(request_context const& c,
                                            reply const& decided,
-                                           bool pays_out) {
+                                           contract::PayOutQuery const& query) {
   auto const orders = TRY(cash_orders_of(c, decided.order));
-  auto paid_out = minor_units{};
-  if (pays_out && caller_may(c, "payOutCash") && decided.order.status != order_status::reserved) {
+  auto paid_out = std::vector<cash_movement>{};
+  if (query.pay_out && caller_may(c, "payOutCash") &&
+      decided.order.status != order_status::reserved) {
     auto const id = TRY(payout_identity(c, decided.order.refunded));
-    auto const paid = pay_from_drawer(
-        c,
-        {.orders = orders, .clerk = c.caller, .identity = id, .may_be_repeat = decided.replayed});
+    auto const paid = pay_from_drawer(c, {.orders = orders,
+                                          .clerk = c.caller,
+                                          .identity = id,
+                                          .may_be_repeat = decided.replayed,
+                                          .scope = tender_scope_named(query.tenders)});
     if (paid || paid.error().code != refusal_code::shift_required) {  // otherwise it stays due
       paid_out = TRY(paid);
     }
@@ -144,16 +176,16 @@ template <auto Read>
 result<counter_response> refund_for_owner(request_context const& c,
                                           result<contract::PayOutQuery> const& query) {
   auto request = TRY(Read(c));
-  auto const pays_out = TRY(query).pay_out;
+  auto const payout = TRY(query);
   auto const decided = TRY(decide_for_owner(c, request));
-  return finish_after_sale(c, decided, pays_out);
+  return finish_after_sale(c, decided, payout);
 }
 
 template <auto Read>
 result<counter_response> change_for_owner(request_context const& c,
                                           result<contract::PayOutQuery> const& query) {
   auto request = TRY(Read(c));
-  auto const pays_out = TRY(query).pay_out;
+  auto const payout = TRY(query);
   auto& command = request.command;
   auto const admitted = v1::admission_for(c, command);
   if (admitted) {
@@ -163,26 +195,60 @@ result<counter_response> change_for_owner(request_context const& c,
   }
   command.new_order = c.random.next_order_id(c.time.now());
   auto const decided = TRY(unless_turned_away(decide_for_owner(c, request), admitted));
-  return finish_after_sale(c, decided, pays_out);
+  return finish_after_sale(c, decided, payout);
 }
 
 result<counter_response> change_extras_for_owner(request_context const& c,
                                                  result<contract::PayOutQuery> const& query) {
   auto request = TRY(of_any_order<v1::read_extras_change>(c));
-  auto const pays_out = TRY(query).pay_out;
+  auto const payout = TRY(query);
   request.command.new_order = c.random.next_order_id(c.time.now());
   auto const decided = TRY(decide_for_owner(c, request));
-  return finish_after_sale(c, decided, pays_out);
+  return finish_after_sale(c, decided, payout);
 }
 
 result<contract::CounterResult> pay_out_cash(request_context const& c,
+                                             result<contract::PayOutCashQuery> const& query,
                                              result<contract::Empty> const& input) {
   auto const target = TRY(others_order_in(c));
   TRY(input);
+  auto const scope = tender_scope_named(TRY(query).tenders);
   auto const id = TRY(payout_identity(c, 0));
   auto const orders = TRY(cash_orders_of(c, target.order));
-  auto const paid = TRY(pay_from_drawer(c, {.orders = orders, .clerk = c.caller, .identity = id}));
+  auto const paid = TRY(
+      pay_from_drawer(c, {.orders = orders, .clerk = c.caller, .identity = id, .scope = scope}));
   return counter_result_json(c, target.order, orders, paid);
+}
+
+result<counter_response> void_own_sale(request_context const& c,
+                                       result<contract::Empty> const& input) {
+  auto const target = TRY(others_order_in(c));
+  TRY(input);
+  auto const decided = TRY(void_counter_sale(c, target.order));
+  if (!c.reporting.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+  auto payouts = order_cash_movements(c, {&decided.order, 1});
+  std::erase_if(payouts, [](cash_movement const& each) { return each.kind != cash_kind::voided; });
+  auto body = TRY(counter_result_json(c, decided.order, {}, payouts));
+  return counter_response{std::move(body), decision_headers(c, decided)};
+}
+
+result<counter_response> return_kept_fee(request_context const& c,
+                                         result<contract::FeeReturn> const& input) {
+  auto const target = TRY(others_order_in(c));
+  auto const body = TRY(input);
+  auto const reason = TRY(waiver_reason_named(body.reason));
+  if (target.is_past) return refuse(refusal_code::fee_not_returnable);
+  auto request = return_fee{.order = target.order.order, .waived = {c.caller, reason}};
+  if (body.amount) request.amount = body.amount->as<minor_units>();
+  auto const decided = TRY(submit_as_staff(c, request, contract::to_json(body)));
+  auto const orders = TRY(cash_orders_of(c, decided.order));
+  auto out = TRY(counter_result_json(c, decided.order, orders, {}));
+  return counter_response{std::move(out), decision_headers(c, decided)};
+}
+
+bool may_offer_void(request_context const& c, order_view const& order) {
+  return order.status == order_status::ticketed && (order.refunded | order.checked_in) == 0 &&
+         !order.replaces && !order.waits_for && caller_may(c, "voidSale");
 }
 
 result<contract::OrderCash> get_order_cash(request_context const& c,
@@ -190,21 +256,34 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
   auto const shown = TRY(orders_in_scope(c, query.scope));
   auto const& order = shown.front();
   auto const orders = TRY(cash_orders_of(c, order));
-  auto const due = TRY(cash_due(c, orders));
-  auto const is_current = c.reporting.catch_up();
-  auto const movements = order_cash_movements(c, shown);
+  auto due = TRY(due_at_counter(c, orders));
+  auto out = contract::OrderCash();
+  out.up_to_date = c.reporting.catch_up();
   auto taken = minor_units{};
   auto net = minor_units{};
-  for (auto const& each : movements) {
-    taken += std::max(each.amount, minor_units{});
-    net += each.amount;
+  for (auto const& each : order_cash_movements(c, shown)) {
+    if (each.tender.is_cash()) {
+      taken += std::max(each.amount, minor_units{});
+      net += each.amount;
+    }
+    if (each.tender.is_cash() || tender_scope_named(query.tenders) == tender_scope::all) {
+      out.movements.push_back(cash_movement_json(c, each, true));
+    }
   }
-  auto const convert = [&](auto const& each) { return cash_movement_json(c, each, true); };
-  return contract::OrderCash{.taken = contract::money(taken, order.money),
-                             .paid_out = contract::money(taken - net, order.money),
-                             .due = contract::money(due, order.money),
-                             .movements = contract::list_of(movements, convert),
-                             .up_to_date = is_current};
+  out.taken = contract::money(taken, order.money);
+  out.paid_out = contract::money(taken - net, order.money);
+  out.due = contract::money(due[""], order.money);
+  out.tenders_due = other_tenders_json(c, due, order.money);
+  for (auto const& each : shown) {
+    if (each.returnable_fees > minor_units{}) {
+      out.returnable_fees.push_back(
+          {to_text(each.order), contract::money(each.returnable_fees, each.money)});
+    }
+  }
+  if (out.up_to_date && may_offer_void(c, order)) {
+    if (auto const until = void_deadline(c, order)) out.voidable_until = c.local(*until);
+  }
+  return out;
 }
 
 }  // namespace
@@ -227,6 +306,8 @@ void add_counter_after_sale_endpoints(endpoint_table& table) {
   table.add<op::quoteAnyBookingChange>(quote_for_owner<kBookingChange>);
   table.add<op::changeAnyBooking>(change_for_owner<kBookingChange>, kBookingAudit);
   table.add<op::payOutCash>(pay_out_cash, kCounterOrderAudit);
+  table.add<op::voidSale>(void_own_sale, kCounterOrderAudit);
+  table.add<op::returnFee>(return_kept_fee, kCounterOrderAudit);
   table.add<op::getOrderCash>(get_order_cash);
 }
 

@@ -97,6 +97,8 @@ std::string_view kind_title(cash_kind kind, paper_language language) {
       return zh ? "人工退款" : "Manual refund";
     case cash_kind::balance:
       return zh ? "余额调整" : "Balance change";
+    case cash_kind::voided:
+      return zh ? "作废" : "Void";
     case cash_kind::agency_fare:
       return zh ? "代理预付票款" : "Agency fare";
   }

@@ -1,5 +1,4 @@
 #include <cstddef>
-#include <shared_mutex>
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,9 +20,9 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/order_text.h"
-#include "server/common/payment_id.h"
 #include "server/common/quote_token.h"
 #include "server/common/refusals.h"
+#include "server/console/counter/counter_sale.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
@@ -83,7 +82,7 @@ result<v1::new_order> read_counter_order(request_context const& c) {
   auto const body = TRY(parse_body(c.request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"legs", "passengers", "email", "phone", "language", "promo_code", "quote"}));
-  auto order = TRY(v1::read_new_order(c, fields));
+  auto order = TRY(v1::read_new_order(c, fields, c.catalog.limits.counter_names));
   if (auto const code = TRY(v1::read_promo_code(body))) {
     order.promo = promo_claim{.code = *code, .by_guest = true};
   }
@@ -241,35 +240,15 @@ result<order_response> create_counter_card_order(
 }
 
 result<order_response> take_cash(request_context const& c,
-                                 result<contract::NewPayment> const& input) {
-  constexpr auto kCanonicalBody = R"({"method":"counter"})";
-  auto const key = TRY(idempotency_key(c.request));
+                                 result<contract::CounterPayment> const& input) {
+  TRY(idempotency_key(c.request));
   if (TRY(input).device) return refuse(refusal_code::invalid_field, "device");
   if (input->method != "counter") {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }
   auto const order = TRY(others_order_in(c)).order;
-  auto const clerk = c.caller;
-
-  auto const shift_stays = std::shared_lock{c.counter.drawers};
-  if (order.status == order_status::reserved || order.status == order_status::init) {
-    c.counter.shifts.ensure_open({.clerk = clerk,
-                                  .money = order.money,
-                                  .opened_at = c.time.now(),
-                                  .opened_seq = c.sales.figures().durable_seq,
-                                  .closed = {}});
-  }
-  auto payment =
-      command{.identity = sales::identify(sales::order_source::api, clerk,
-                                          request_key_of(key, c.request, kCanonicalBody)),
-              .body = pay_order{.order = order.order,
-                                .account = {},
-                                .method = payment_method::counter,
-                                .payment = payment_named(clerk, order.order, key),
-                                .staff = clerk}};
-  auto const decided = TRY(
-      await_result<reply>([&](auto done) { c.sales.submit(std::move(payment), std::move(done)); }));
-  if (order.card) record_clerk(c, decided);  // who may then hand over its code
+  auto tenders = TRY(tender_shares(c, input->tenders));
+  auto const decided = TRY(take_counter_payment(c, order, std::move(tenders)));
   return counter_order_response(c, decided);
 }
 

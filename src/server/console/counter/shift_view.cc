@@ -9,6 +9,7 @@
 #include "back_office/counter/refusals.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/scan.h"
+#include "server/console/counter/tenders.h"
 #include "server/console/staff_access.h"
 #include "server/contract/money.h"
 
@@ -30,6 +31,8 @@ std::vector<shift_view> with_totals(request_context const& c, std::vector<cash_s
     auto sums = cash_sums{db};
     for (auto& each : out) {
       each.totals = sums.within(each.shift.clerk, each.shift.money, each.shift.range());
+      each.tenders = tenders_of_shift(db, each.shift);
+      each.voids = count_voided_sales(db, each.shift.clerk, each.shift.range());
     }
   });
   return out;
@@ -63,7 +66,8 @@ contract::CashMovement cash_movement_json(request_context const& c,
           .kind = name_of(m.kind),
           .amount = contract::only_if(shows_amount, contract::money(m.amount, m.money)),
           .order_id = m.order.transform([](order_id id) { return to_text(id); }),
-          .reference = m.order.transform([](order_id id) { return to_text(reference_of(id)); })};
+          .reference = m.order.transform([](order_id id) { return to_text(reference_of(id)); }),
+          .tender = tender_json(m.tender)};
 }
 
 result<cash_shift> any_shift_in(request_context const& c) {

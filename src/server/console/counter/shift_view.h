@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "back_office/counter/cash_movements.h"
+#include "back_office/counter/cash_reconciliation.h"
 #include "back_office/counter/cash_shifts.h"
 #include "contract/schemas/CashMovement.h"
 #include "server/endpoint/context.h"
@@ -16,6 +17,8 @@ struct shift_view {
   cash_shift shift;
   cash_totals totals;
   bool is_current = false;  // the totals cover every acknowledged movement of the shift
+  std::vector<shift_tender> tenders{};
+  std::int64_t voids = 0;
 
   minor_units expected() const { return shift.opening_float + totals.net(); }
 };

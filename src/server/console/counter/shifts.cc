@@ -13,6 +13,7 @@
 #include "server/common/caller.h"
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
+#include "server/console/counter/tenders.h"
 #include "server/console/endpoints.h"
 #include "server/contract/money.h"
 #include "server/endpoint/conversions.h"
@@ -30,6 +31,17 @@ contract::CashHandler cash_handler_json(request_context const& c, account_id sta
   return {.account_id = customer_id_text(staff), .username = c.accounts.username_of(staff)};
 }
 
+contract::ShiftTender shift_tender_json(shift_tender const& t, currency unit, bool shows_totals) {
+  auto const money = [&](minor_units amount) { return contract::money(amount, unit); };
+  return {.tender = tender_json(t.tender),
+          .movements = t.totals.movements,
+          .taken = contract::only_if(shows_totals, money(t.totals.taken)),
+          .paid_out = contract::only_if(shows_totals, money(t.totals.paid_out)),
+          .expected = contract::only_if(shows_totals, money(t.totals.net())),
+          .counted = t.counted.transform(money),
+          .difference = t.difference().transform(money)};
+}
+
 contract::Shift shift_json(request_context const& c, shift_view const& view) {
   auto const& s = view.shift;
   auto out = contract::Shift{.shift_id = std::to_string(s.id),
@@ -40,8 +52,14 @@ contract::Shift shift_json(request_context const& c, shift_view const& view) {
                              .movements = view.totals.movements,
                              .up_to_date = view.is_current,
                              .automatic = s.is_automatic,
-                             .note = s.closed ? s.closed->note : ""};
-  if (may_see_totals(c, s)) {
+                             .note = s.closed ? s.closed->note : "",
+                             .tenders = {},
+                             .voids = view.voids};
+  auto const shows_totals = may_see_totals(c, s);
+  for (auto const& each : view.tenders) {
+    out.tenders.push_back(shift_tender_json(each, s.money, shows_totals));
+  }
+  if (shows_totals) {
     out.taken = contract::money(view.totals.taken, s.money);
     out.paid_out = contract::money(view.totals.paid_out, s.money);
     out.expected = contract::money(view.expected(), s.money);
@@ -78,13 +96,19 @@ result<contract::Shift> close_any_shift(request_context const& c,
   if (note.contains('\0')) return refuse(refusal_code::invalid_field, "note");
   // Nobody signs a difference that is computed from a part of the shift.
   if (!c.reporting.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+  auto const former = c.reporting.read([](sql::connection& db) { return tenders_taken(db); });
+  auto const tenders = TRY(tender_shares(c, body.tenders, former));
+  if (std::ranges::any_of(tenders, &counter_tender::is_cash, &tender_share::tender)) {
+    return refuse(refusal_code::invalid_field, "tenders");
+  }
   auto no_cash_moves = std::unique_lock{c.counter.drawers};
   auto closed = TRY(c.counter.shifts.close(shift.id,
                                            {.at = c.time.now(),
                                             .seq = c.sales.figures().durable_seq,
                                             .by = c.caller,
                                             .counted = body.counted.as<minor_units>(),
-                                            .note = visible_text(note)},
+                                            .note = visible_text(note),
+                                            .tenders = tenders},
                                            key));
   no_cash_moves.unlock();
   return shift_json(c, with_totals(c, std::move(closed)));
@@ -136,8 +160,8 @@ result<contract::CashMovements> list_shift_movements(
   }
   auto const is_current = c.reporting.catch_up();
   auto const movements = c.reporting.read([&](sql::connection& db) {
-    return cash_movements_of(db, shift.clerk, shift.money, range,
-                             query.limit.as<std::size_t>() + 1);
+    return cash_movements_of(db, shift.clerk, shift.money, range, query.limit.as<std::size_t>() + 1,
+                             tender_scope_named(query.tenders));
   });
   auto const shows_amounts = may_see_totals(c, shift);
   auto page = paginate(
@@ -165,8 +189,16 @@ contract::CashDay cash_day_json(request_context const& c, cash_day const& day) {
   for (auto const& each : day.miscounts) {
     shortage = shortage - std::min(each.difference, minor_units{});
     surplus += std::max(each.difference, minor_units{});
-    out.differences.push_back(
-        {std::to_string(each.shift), cash_handler_json(c, each.clerk), money(each.difference)});
+  }
+  auto const difference_json = [&](cash_day::miscount const& each) {
+    return contract::ShiftDifference{std::to_string(each.shift), cash_handler_json(c, each.clerk),
+                                     money(each.difference)};
+  };
+  out.differences = contract::list_of(day.miscounts, difference_json);
+  for (auto const& each : day.tenders) {
+    out.tenders.push_back({tender_json(each.tender), money(each.in_shifts),
+                           money(each.outside_shifts),
+                           contract::list_of(each.miscounts, difference_json)});
   }
   out.shortage = money(shortage);
   out.surplus = money(surplus);

@@ -85,6 +85,16 @@ result<reply> submit_for_owner(request_context const& c,
   return decided;
 }
 
+result<reply> submit_as_staff(request_context const& c,
+                              command_body body,
+                              std::string_view meaning) {
+  auto const key = request_key_of(TRY(idempotency_key(c.request)), c.request, meaning);
+  auto request = command{.identity = sales::identify(sales::order_source::api, c.caller, key),
+                         .body = std::move(body)};
+  return await_result<reply>(
+      [&](auto done) { c.sales.submit(std::move(request), std::move(done)); });
+}
+
 result<reply> unless_turned_away(result<reply> decided,
                                  result<std::optional<hall_admission>> const& admitted) {
   // After `overloaded` it is still unknown whether this is a repeat.
@@ -98,12 +108,13 @@ std::string counter_audit_summary(http::response const& response) {
   constexpr auto kPointers = std::to_array<std::string_view>(
       {"/order_id", "/status", "/total", "/paid_by_voucher", "/order/order_id", "/order/status",
        "/order/refunded", "/order/refunded_as_credit", "/cash_paid_out", "/shift_id",
-       "/opening_float", "/expected", "/counted", "/difference"});
+       "/opening_float", "/expected", "/counted", "/difference", "/tenders", "/tenders_paid_out"});
   auto error = boost::json::error_code{};
   auto const body = boost::json::parse(response.content(), error);
   auto out = boost::json::object{};
   for (auto const pointer : kPointers) {
-    if (auto const* const found = body.find_pointer(pointer, error); found && !found->is_null()) {
+    auto const* const found = body.find_pointer(pointer, error);
+    if (found != nullptr && !found->is_null() && *found != boost::json::array{}) {
       out[pointer.substr(pointer.rfind('/') + 1)] = *found;
     }
   }

@@ -46,6 +46,9 @@ result<reply> submit_for_owner(request_context const&,
                                sales::order_command,
                                std::string_view meaning);
 
+// The same for a command that names the staff member itself.
+result<reply> submit_as_staff(request_context const&, command_body, std::string_view meaning);
+
 // A quote that has expired, so a command with it can only be answered as a repeat. The waiting room
 // may refuse the retry of a request that it once let through, and that must not hide the order.
 constexpr auto kRepeatOnly = quoted_cost{};

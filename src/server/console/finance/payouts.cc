@@ -7,12 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/reporting/reporting_store.h"
 #include "contract/finance.h"
 #include "platform/text/scan.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/refusals.h"
 #include "retail/payment/reversal_names.h"
 #include "server/common/payment_names.h"
+#include "server/console/counter/tenders.h"
 #include "server/console/endpoints.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -62,6 +64,10 @@ contract::Payout due_payout_json(request_context const& c,
                               .method = name_of(due.method),
                               .total = contract::money(due.amount, due.money),
                               .since = c.local(due.since)};
+  if (due.method == payment_method::counter && !due.reference.empty()) {
+    out.tender = tender_json(
+        c.reporting.read([&](sql::connection& db) { return tender_taken_as(db, due.reference); }));
+  }
   if (brand_of(due.method)) {
     auto const* const guard = c.payments.guard();
     out.provider_state = name_of(guard == nullptr ? payment::payout_state::unknown

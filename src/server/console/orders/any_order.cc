@@ -67,19 +67,17 @@ async_result<order_response> refund_without_fee(request_context const& c,
   auto const id = TRY(order_id_in_path(c));
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
-  auto const* const reason = std::ranges::find_if(
-      kWaiverReasons, [&](auto const& each) { return each.first == body.reason; });
-  if (reason == kWaiverReasons.end()) return refuse(refusal_code::invalid_field, "reason");
+  auto const reason = TRY(waiver_reason_named(body.reason));
   auto const tickets = TRY(v1::ticket_positions(body.ticket_ids, id));
   auto const meaning = TRY(body_meaning(c));
-  auto const refund = command{
-      .identity = sales::identify(sales::order_source::api, c.caller,
-                                  request_key_of(key, c.request, meaning)),
-      .body = refund_tickets{.order = id,
-                             .account = {},
-                             .tickets = tickets,
-                             .quoted = {},
-                             .waived = fee_waiver{.staff = c.caller, .reason = reason->second}}};
+  auto const refund =
+      command{.identity = sales::identify(sales::order_source::api, c.caller,
+                                          request_key_of(key, c.request, meaning)),
+              .body = refund_tickets{.order = id,
+                                     .account = {},
+                                     .tickets = tickets,
+                                     .quoted = {},
+                                     .waived = fee_waiver{.staff = c.caller, .reason = reason}}};
   // An order's owner never changes, so it can be checked beforehand.
   return find_live_order(c, id, std::nullopt)
       .then([&c, refund](std::optional<order_view> const& order) -> async_result<reply> {

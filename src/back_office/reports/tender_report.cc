@@ -1,0 +1,67 @@
+// The tenders report: what staff took and paid out, from the sums of the counter's fold.
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "back_office/counter/cash_movements.h"
+#include "back_office/counter/tenders.h"
+#include "back_office/reports/report_fields.h"
+#include "back_office/reports/report_parts.h"
+#include "platform/db/values.h"
+
+namespace chepiao::reports {
+namespace {
+
+struct tender_takings {
+  std::int64_t taken = 0;
+  std::int64_t voided = 0;
+  std::int64_t paid_out = 0;
+
+  void add(sql::statement const& row) {
+    taken += row.integer(1);
+    voided += row.integer(2);
+    paid_out += row.integer(3);
+  }
+  report_row cells() const { return {taken, voided, paid_out, taken - voided - paid_out}; }
+};
+
+report_label tender_label(counter_tender const& tender) {
+  return label_of({public_code(tender), tender_title(tender, true), tender_title(tender, false)});
+}
+
+}  // namespace
+
+result<void> build_tenders(report_sources const& from, report_request const& request, report& out) {
+  out.totals.fields = {fields::kTaken, fields::kVoided, fields::kPaidOut, fields::kTakings};
+  out.series = period_table(out.totals.fields);
+  auto total = tender_takings{};
+  auto by_tender = std::map<std::string, tender_takings>{};
+  auto row = from.db.prepare(
+      "SELECT tender, sum(taken), sum(voided), sum(paid_out) FROM tender_quarters "
+      "WHERE currency = ? AND begins_at >= ? AND begins_at < ? GROUP BY tender");
+  for (auto const period : periods_of(request.days, request.period)) {
+    auto sum = tender_takings{};
+    fill(row, out.money, from.schedule.day_start(period.from),
+         from.schedule.day_start(period.until + 1));
+    while (row.step()) {
+      sum.add(row);
+      total.add(row);
+      by_tender[std::string{row.text(0)}].add(row);
+    }
+    row.reset();
+    add_period_row(out.series, period, sum.cells());
+  }
+  out.totals.rows = {total.cells()};
+  if (request.by == grouping::period) return set_page(out, out.series, request);
+
+  auto table = report_table{.fields = out.totals.fields, .rows = {}};
+  table.fields.insert(table.fields.begin(), fields::kTender);
+  for (auto const& [code, sum] : by_tender) {
+    auto& cells = table.rows.emplace_back(sum.cells());
+    cells.insert(cells.begin(), tender_label(tender_taken_as(from.db, code)));
+  }
+  return set_page(out, std::move(table), request);
+}
+
+}  // namespace chepiao::reports

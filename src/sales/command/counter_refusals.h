@@ -1,0 +1,25 @@
+#pragma once
+
+#include "platform/base/refusal.h"
+
+// The error codes of split payments, voids and goodwill.
+namespace chepiao::refusal_code {
+
+inline constexpr auto kCounterSales = std::to_array<refusal_row>({
+    {"tenders_mismatch", 409, "各收款方式的金额之和与应付金额不符",
+     "The tenders do not add up to the amount due"},
+    {"not_voidable", 409, "只能作废未使用、未退改的新售订单，请改为办理退票",
+     "Only a new sale with nothing used, refunded or changed can be voided. Refund it instead"},
+    {"void_too_late", 409, "已超过作废时限，请改为办理退票",
+     "The time to void this sale has passed. Refund it instead"},
+    {"fee_not_returnable", 409, "此订单没有这么多可退还的手续费；订单结束超过一天的，请改发代金券",
+     "This order does not have that much in fees to give back. If it ended over a day ago, issue a "
+     "voucher instead"},
+});
+
+inline constexpr auto tenders_mismatch = refusal_id{kCounterSales, "tenders_mismatch"};
+inline constexpr auto not_voidable = refusal_id{kCounterSales, "not_voidable"};
+inline constexpr auto void_too_late = refusal_id{kCounterSales, "void_too_late"};
+inline constexpr auto fee_not_returnable = refusal_id{kCounterSales, "fee_not_returnable"};
+
+}  // namespace chepiao::refusal_code

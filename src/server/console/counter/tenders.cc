@@ -1,0 +1,74 @@
+#include "server/console/counter/tenders.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "back_office/counter/refusals.h"
+#include "back_office/counter/tenders.h"
+#include "contract/counter.h"
+#include "platform/text/typed_text.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/endpoint_table.h"
+
+namespace chepiao::api::console {
+namespace {
+
+result<contract::CounterTerms> list_tenders(request_context const& c) {
+  auto const& limits = c.catalog.limits;
+  return contract::CounterTerms{
+      .tenders = contract::list_of(accepted_tenders(c.records), tender_json),
+      .names_required = limits.counter_names == sale_limits::name_rule::required,
+      .void_minutes = limits.void_window / std::chrono::minutes{1}};
+}
+
+result<contract::CounterTerms> set_tenders(request_context const& c,
+                                           contract::NewTenders const& body) {
+  auto others = std::vector<counter_tender>{};
+  for (auto const& each : body.tenders) {
+    auto const name = visible_text(each.name.value_or(""));
+    if (std::ranges::any_of(name, [](unsigned char byte) { return byte < ' '; })) {
+      return refuse(refusal_code::invalid_field, fmt::format("tenders[{}].name", others.size()));
+    }
+    others.push_back({.code = each.code, .name = name});
+  }
+  TRY(accept_tenders(c.records, others));
+  return list_tenders(c);
+}
+
+}  // namespace
+
+contract::Tender tender_json(counter_tender const& tender) {
+  return {.code = public_code(tender),
+          .name = tender_title(tender, true),
+          .name_en = tender_title(tender, false)};
+}
+
+result<std::vector<tender_share>> tender_shares(
+    request_context const& c,
+    std::optional<std::vector<contract::TenderShare>> const& given,
+    std::span<counter_tender const> former) {
+  auto out = std::vector<tender_share>{};
+  if (!given) return out;
+  auto known = accepted_tenders(c.records);
+  known.insert(known.end(), former.begin(), former.end());
+  for (auto const& each : *given) {
+    auto const field = fmt::format("tenders[{}].code", out.size());
+    auto const found = std::ranges::find(known, std::string_view{each.code}, public_code);
+    if (found == known.end()) return refuse(refusal_code::unknown_tender, field);
+    if (std::ranges::count(out, *found, &tender_share::tender) > 0) {
+      return refuse(refusal_code::invalid_field, field);
+    }
+    out.push_back({.tender = *found, .amount = each.amount.as<minor_units>()});
+  }
+  return out;
+}
+
+void add_tender_endpoints(endpoint_table& table) {
+  table.add<op::listTenders>(list_tenders);
+  table.add<op::setTenders>(set_tenders);
+}
+
+}  // namespace chepiao::api::console

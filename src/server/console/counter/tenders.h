@@ -1,0 +1,31 @@
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "back_office/counter/cash_movements.h"
+#include "contract/schemas/Tender.h"
+#include "contract/schemas/TenderShare.h"
+#include "server/endpoint/context.h"
+
+// Tenders in requests and responses.
+
+namespace chepiao::api::console {
+
+contract::Tender tender_json(counter_tender const&);
+
+// Of the query parameter `tenders`.
+inline tender_scope tender_scope_named(std::string_view name) {
+  return name == "all" ? tender_scope::all : tender_scope::cash;
+}
+
+// Reads the field `tenders`, which may name the accepted tenders and `former` ones. Blocks.
+// Refusals: unknown_tender, invalid_field (one is named twice).
+result<std::vector<tender_share>> tender_shares(
+    request_context const&,
+    std::optional<std::vector<contract::TenderShare>> const&,
+    std::span<counter_tender const> former = {});
+
+}  // namespace chepiao::api::console
