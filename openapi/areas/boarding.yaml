@@ -58,6 +58,7 @@ schemas:
         description: Its code. Reduced tickets are looked at with a document.
       departure_id: {type: string, description: Which run.}
       service: {type: string, description: Train number as shown.}
+      mode: {$ref: TransportMode}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at:

@@ -16,6 +16,15 @@ operations:
       200: {description: The parts that the caller may see., schema: Dashboard}
     errors: [Unauthenticated, Forbidden, Unavailable]
 
+  listFeatures:
+    route: GET /api/v1/admin/features
+    summary: The optional features that the operator uses
+    description: The console's sidebar keeps the pages of the others under "More".
+    permission: {zh: 查看在用的功能, en: See which features are in use, roles: [dispatcher, support, finance, auditor, technician]}
+    responses:
+      200: {description: Derived from the catalog and the stored data., schema: Features}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
   listFailedPayments:
     route: GET /api/v1/admin/failed-payments
     summary: Payments that ended without money, and those without a result
@@ -37,6 +46,14 @@ operations:
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
 
 schemas:
+  Features:
+    type: object
+    required: [used]
+    properties:
+      used:
+        type: array
+        items: {type: string, enum: [calendars, cluster, diagram, gate, products, promo_codes, quotas, vehicles, vouchers, waiting_rooms]}
+
   BoundedCount:
     type: object
     required: [count, more]

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "back_office/reports/group_names.h"
+#include "back_office/reports/report_fields.h"
 #include "platform/base/currency_digits.h"
 #include "platform/render/column_width.h"
 #include "platform/text/typed_text.h"
@@ -116,6 +117,10 @@ result<report_file> render_report(report_request const& request,
                              .speaks = options.language};
   for (auto const& field : content.page.fields) {
     table.columns.push_back(sheet_column(field, content.money, is_chinese));
+    // Programs read CSV files by the headings of earlier releases.
+    if (options.format == sheets::format::csv && field.name == fields::kTrain.name) {
+      table.columns.back().name = is_chinese ? "车次" : "Train";
+    }
   }
   auto const& rows = content.page.rows;
   auto const remainder = content.has_more ? remainder_row(content) : report_row{};

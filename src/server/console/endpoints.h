@@ -41,6 +41,7 @@ void add_job_endpoints(endpoint_table&, std::function<void()> const& wake_jobs);
 // `cluster_status` gives JSON without blocking, and is empty in embedded mode. It is read at each
 // request, so it must outlive the table.
 void add_monitoring_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
+void add_feature_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
 void add_order_search_endpoints(endpoint_table&);
 void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
 void add_payout_endpoints(endpoint_table&);

@@ -141,6 +141,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_fare_matrix_endpoints(table);
   console::add_job_endpoints(table, [&s] { s.jobs.wake(); });
   console::add_monitoring_endpoints(table, shared.cluster_status);
+  console::add_feature_endpoints(table, shared.cluster_status);
   console::add_order_search_endpoints(table);
   console::add_order_timeline_endpoints(table,
                                         std::bind_front(&notify_module::recipients, &s.notify));

@@ -796,6 +796,7 @@ inline constexpr auto kRows = std::to_array<row>({
      {},
      {},
      "dispatcher support finance auditor technician"},
+    {"GET", "/api/v1/admin/features", access::staff, 200, {}, {}, "dispatcher support finance auditor technician"},
     {"GET", "/api/v1/admin/failed-payments", access::staff, 200, {}, {}, "support finance auditor"},
     {"GET", "/api/v1/admin/watched", access::staff, 200, {}, {}, "support auditor"},
     {"POST", "/api/v1/admin/watched/{id}/excuse", access::staff, 204, {}, {}, "support"},

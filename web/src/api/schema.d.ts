@@ -2885,6 +2885,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/features": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The optional features that the operator uses
+         * @description The console's sidebar keeps the pages of the others under "More".
+         */
+        get: operations["listFeatures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/formations": {
         parameters: {
             query?: never;
@@ -8787,6 +8807,7 @@ export interface components {
             /** @description One for each unit, if there are any. */
             extras?: components["schemas"]["ProductName"][];
             from?: components["schemas"]["StationRef"];
+            mode?: components["schemas"]["TransportMode"];
             /** @description Class in Chinese. */
             name: string;
             /** @description Class in English. */
@@ -10881,6 +10902,9 @@ export interface components {
             password: string;
             /** @description Typed once more. */
             username: string;
+        };
+        Features: {
+            used: ("calendars" | "cluster" | "diagram" | "gate" | "products" | "promo_codes" | "quotas" | "vehicles" | "vouchers" | "waiting_rooms")[];
         };
         FeeReturn: {
             /**
@@ -20880,6 +20904,29 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listFeatures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Derived from the catalog and the stored data. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Features"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
             503: components["responses"]["Unavailable"];
         };
     };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "catalog/fare/passenger_types.h"
+#include "catalog/timetable/service_mode.h"
 #include "contract/boarding.h"
 #include "platform/text/base64url.h"
 #include "retail/documents/rail_seal.h"
@@ -72,6 +73,7 @@ contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
   out.ticket_id = to_text(view.ticket);
   set_boarding_offer(out, catalog.prices(), view);
   out.departure_id = to_text(departure);
+  out.mode = name_of(mode_of(schedule, departure.service));
   if (leg && is_known(*leg)) {
     out.service = train_title(leg->numbers);
     out.from = station_ref_json(leg->from.station);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/service_mode.h"
 #include "identity/accounts/identity.h"
 #include "platform/base/order_reference.h"
 #include "sales/journeys/offer_text.h"
@@ -81,6 +82,9 @@ crew_manifest manifest_of(departure_chart const& chart,
   auto m = crew_manifest{};
   m.language = language;
   m.has_names = names != nullptr;
+  m.mode = mode_of(schedule, d.id.service);
+  m.is_one_unit = m.mode != transport_mode::rail && chart.coaches != nullptr &&
+                  chart.coaches->coaches.size() == 1;
   add_manifest_stops(m, d);
   for (auto const& each : chart.tickets) {
     if (each.state == chart_ticket_state::held || each.is_lost) {
@@ -119,7 +123,13 @@ result<std::string> manifest_sheet(crew_manifest const& m,
   auto const add = [&](char const* zh, char const* en, std::uint8_t width) {
     table.columns.push_back({.name = m.word(zh, en), .width = width});
   };
-  add("车厢", "Coach", 7);
+  // Programs read the CSV file, so its columns are the same for every mode.
+  auto const has_coach = format == sheets::format::csv || !m.is_one_unit;
+  if (format == sheets::format::csv) {
+    add("车厢", "Coach", 7);
+  } else if (has_coach) {
+    table.columns.push_back({.name = m.coach_title(), .width = 7});
+  }
   add("席位", "Seat", 10);
   add("席别", "Class", 16);
   add("上车站", "Boards at", 20);
@@ -138,7 +148,7 @@ result<std::string> manifest_sheet(crew_manifest const& m,
   if (has_products) {
     add("票价类型与附加服务", "Fare and extras", 30);
   }
-  table.next = [&m, has_products, next = std::size_t{0}](sheets::row& row) mutable {
+  table.next = [&m, has_coach, has_products, next = std::size_t{0}](sheets::row& row) mutable {
     if (next == m.lines.size()) {
       return false;
     }
@@ -147,6 +157,9 @@ result<std::string> manifest_sheet(crew_manifest const& m,
     auto const& to = m.stops[line.to];
     row = {line.coach, line.seat,  line.place_class, from.station,        from.departs,
            to.station, to.arrives, line.reference,   line.passenger_type, line.remark};
+    if (!has_coach) {
+      row.erase(row.begin());
+    }
     if (m.has_names) {
       row.emplace_back(line.name);
       row.emplace_back(line.document);

@@ -45,11 +45,16 @@ struct crew_manifest {
   std::string title;
   std::string subtitle;
   bool has_names = false;
-  std::vector<stop> stops;  // of the part that runs
-  std::vector<line> lines;  // by coach and seat
+  transport_mode mode{};
+  bool is_one_unit = false;  // a bus or ferry whose seats need no coach number
+  std::vector<stop> stops;   // of the part that runs
+  std::vector<line> lines;   // by coach and seat
 
   char const* word(char const* zh, char const* en) const {
     return language == sheets::language::zh ? zh : en;
+  }
+  char const* coach_title() const {
+    return mode == transport_mode::rail ? word("车厢", "Coach") : word("单元", "Unit");
   }
 };
 

@@ -97,7 +97,8 @@ class manifest_pages {
     add_seats(rows, m_.word("下车", "Leaving"), stop.leaving);
     add_seats(rows, m_.word("上车", "Boarding"), stop.boarding);
     table(stop.station + "  " + (stop.departs.empty() ? stop.arrives : stop.departs),
-          {{"", 1}, {m_.word("车厢", "Coach"), 1}, {m_.word("席位", "Seats"), 8}}, rows);
+          {{"", 1}, {m_.is_one_unit ? "" : m_.coach_title(), 1}, {m_.word("席位", "Seats"), 8}},
+          rows);
   }
 
   void add_seats(std::vector<manifest_row>& rows,
@@ -114,7 +115,7 @@ class manifest_pages {
       }
       for (auto at = first; !head.coach.empty() && at != end; ++at) {
         if (static_cast<std::size_t>(at - first) % kSeatsPerRow == 0) {
-          rows.push_back({label, head.coach, m_.lines[*at].seat});
+          rows.push_back({label, m_.is_one_unit ? "" : head.coach, m_.lines[*at].seat});
         } else {
           rows.back().back() += ",  " + m_.lines[*at].seat;
         }
@@ -126,6 +127,12 @@ class manifest_pages {
   std::string coach_name(std::string const& number) const {
     if (number.empty()) {
       return m_.word("无席位", "Without a seat");
+    }
+    if (m_.is_one_unit) {
+      return m_.word("乘客", "Passengers");
+    }
+    if (m_.mode != transport_mode::rail) {
+      return fmt::format("{} {}", m_.coach_title(), number);
     }
     return m_.language == sheets::language::zh ? number + " 车" : "Coach " + number;
   }
