@@ -65,7 +65,7 @@ operations:
     body: VoucherCode
     responses:
       200: {description: "The order: paid, or with less `due`.", schema: Order}
-    errors: *errors
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   getAnyOrderVoucher:
     route: GET /api/v1/admin/counter/orders/{id}/voucher

@@ -134,7 +134,7 @@ operations:
     route: POST /api/v1/admin/vouchers
     tag: staff
     summary: Issue a voucher as goodwill
-    description: Only the response has the code. The same key gives the same voucher.
+    description: Only the response has the code. The same key gives the same voucher, and with another amount `idempotency_key_reused`.
     permission: {zh: 发放代金券, en: Issue a voucher, roles: [support, finance]}
     audit: status_only
     priority: money
@@ -143,7 +143,7 @@ operations:
     body: NewVoucher
     responses:
       201: {description: The voucher., schema: Voucher}
-    errors: &staff_errors [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   voidVoucher:
     route: POST /api/v1/admin/voucher-voids
@@ -158,7 +158,7 @@ operations:
     body: VoucherCode
     responses:
       200: {description: "The voucher, with the balance that it had.", schema: Voucher}
-    errors: *staff_errors
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
 schemas:
   ProductKind:

@@ -136,6 +136,14 @@ CREATE TABLE shift_counts (
   PRIMARY KEY (shift, code)) STRICT;
 )sql";
 
+constexpr auto kVoucherRequestTable = R"sql(
+CREATE TABLE voucher_requests (
+  request INTEGER PRIMARY KEY,  -- hash of the issuer and the idempotency key
+  amount INTEGER NOT NULL,
+  until INTEGER NOT NULL) STRICT;
+CREATE INDEX voucher_requests_by_end ON voucher_requests (until);
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -149,7 +157,9 @@ store_definition back_office_store() {
                      {2, kExemptionAndErasureTables},
                      {3, kShopTables},
                      {4, kTenderTables},
-                     {4, kWordingTables}},
+                     {5, kWordingTables},
+                     {6, kVoucherRequestTable}},
+      .additive_migrations = {{3, 6}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"cash_shifts", "note", "'cash_shifts.note'", "id"},
@@ -162,7 +172,7 @@ store_definition back_office_store() {
                  {"one row for each change of settings by staff", {"settings_history"}},
                  {"at most one row for each language and built-in text",
                   {"rewordings", "shop_languages", "wording_revision"}},
-                 {"deleted when they end", {"pending_erasures", "risk_exemptions"}},
+                 {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
                  {"configuration",
                   {"counter_tenders", "report_schedules", "settings_seen", "shop_color",
                    "shop_images", "shop_pages"}}}};

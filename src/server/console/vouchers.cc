@@ -7,10 +7,12 @@
 
 #include <boost/json.hpp>
 
+#include "back_office/records/voucher_requests.h"
 #include "contract/counter.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "sales/command/product_refusals.h"
+#include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/common/voucher_code.h"
 #include "server/console/counter/staff_order.h"
@@ -32,6 +34,11 @@ result<contract::Voucher> issue_goodwill(request_context const& c,
   request.put_text("goodwill");
   request.put(c.caller);
   request.put_text(TRY(idempotency_key(c.request)));
+  auto const key = c.accounts.signature().of(request.bytes());
+  if (!claim_voucher_request(c.records, byte_reader{key}.get<std::uint64_t>(),
+                             body.amount.as<minor_units>(), c.time.now())) {
+    return refuse(refusal_code::idempotency_key_reused);
+  }
   request.put(count(body.amount.as<minor_units>()));
   auto const digest = c.accounts.signature().of(request.bytes());
   auto const command =
@@ -42,19 +49,14 @@ result<contract::Voucher> issue_goodwill(request_context const& c,
   return v1::voucher_json(c, command.voucher, TRY(voucher_balance(c, command.voucher)));
 }
 
-result<voucher_id> voucher_in(request_context const& c, contract::VoucherCode const& body) {
-  auto const id = parse_voucher_code(c.accounts.signature(), body.code);
-  if (!id) return refuse(refusal_code::unknown_voucher, "code");
-  return *id;
-}
-
-result<order_response> redeem_any_voucher(request_context const& c,
-                                          result<contract::VoucherCode> const& input) {
+api_result<order_response> redeem_any_voucher(request_context const& c,
+                                              v1::promo_guesses& guesses,
+                                              result<contract::VoucherCode> const& input) {
   auto const order = TRY(others_order_in(c)).order;
   auto const body = TRY(input);
   auto const command = redeem_voucher{.order = order.order,
                                       .account = order.account,
-                                      .voucher = TRY(voucher_in(c, body)),
+                                      .voucher = TRY(v1::typed_voucher(c, guesses, body)),
                                       .payment = {c.random.next_u64(), c.random.next_u64()},
                                       .staff = c.caller};
   // The digest reaches the journal, so it has the id and not the code.
@@ -72,9 +74,10 @@ result<contract::Voucher> get_any_order_voucher(request_context const& c) {
   return v1::voucher_json(c, id, TRY(voucher_balance(c, id)));
 }
 
-result<contract::Voucher> void_any_voucher(request_context const& c,
-                                           contract::VoucherCode const& body) {
-  auto const id = TRY(voucher_in(c, body));
+api_result<contract::Voucher> void_any_voucher(request_context const& c,
+                                               v1::promo_guesses& guesses,
+                                               contract::VoucherCode const& body) {
+  auto const id = TRY(v1::typed_voucher(c, guesses, body));
   auto const balance = TRY(voucher_balance(c, id));
   auto const command = void_voucher{.voucher = id, .staff = c.caller};
   TRY(await_result<void>([&](auto done) { c.sales.submit_operation(command, std::move(done)); }));
@@ -89,11 +92,19 @@ std::string voided_balance(http::response const& response) {
 
 }  // namespace
 
-void add_voucher_endpoints(endpoint_table& table) {
+void add_voucher_endpoints(endpoint_table& table, v1::promo_guesses& guesses) {
   table.add<op::issueVoucher>(issue_goodwill);
-  table.add<op::redeemAnyVoucher>(redeem_any_voucher, kCounterOrderAudit);
+  table.add<op::redeemAnyVoucher>(
+      [&guesses](request_context const& c, result<contract::VoucherCode> const& input) {
+        return redeem_any_voucher(c, guesses, input);
+      },
+      kCounterOrderAudit);
   table.add<op::getAnyOrderVoucher>(get_any_order_voucher);
-  table.add<op::voidVoucher>(void_any_voucher, {.summary = voided_balance});
+  table.add<op::voidVoucher>(
+      [&guesses](request_context const& c, contract::VoucherCode const& body) {
+        return void_any_voucher(c, guesses, body);
+      },
+      {.summary = voided_balance});
 }
 
 }  // namespace chepiao::api::console

@@ -15,17 +15,6 @@
 namespace chepiao::api::v1 {
 namespace {
 
-api_result<voucher_id> typed_voucher(request_context const& c,
-                                     promo_guesses& guesses,
-                                     contract::VoucherCode const& body) {
-  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
-  TRY(guesses.check(guesser));
-  if (auto const id = parse_voucher_code(c.accounts.signature(), body.code)) return *id;
-  auto const why = refusal{refusal_code::unknown_voucher, "code"};
-  guesses.note(guesser, why);
-  return std::unexpected{api_error{why}};
-}
-
 async_result<order_response> redeem_own_voucher(request_context const& c,
                                                 promo_guesses& guesses,
                                                 result<contract::VoucherCode> const& input) {
@@ -51,6 +40,17 @@ async_result<contract::Voucher> get_order_voucher(request_context const& c) {
 }
 
 }  // namespace
+
+api_result<voucher_id> typed_voucher(request_context const& c,
+                                     promo_guesses& guesses,
+                                     contract::VoucherCode const& body) {
+  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
+  TRY(guesses.check(guesser));
+  if (auto const id = parse_voucher_code(c.accounts.signature(), body.code)) return *id;
+  auto const why = refusal{refusal_code::unknown_voucher, "code"};
+  guesses.note(guesser, why);
+  return std::unexpected{api_error{why}};
+}
 
 contract::Voucher voucher_json(request_context const& c, voucher_id id, minor_units balance) {
   return {.code = voucher_code(c.accounts.signature(), id),
