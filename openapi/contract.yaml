@@ -84,6 +84,7 @@ areas:
   - agency_admin_settings
   - agency_admin_activity
   - access
+  - invitations
 
 securitySchemes:
   bearer:

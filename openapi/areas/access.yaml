@@ -186,6 +186,16 @@ schemas:
     properties:
       roles: {type: array, items: {$ref: Role}}
       permissions: {type: array, items: {$ref: Permission}}
+      groups: {type: array, description: Each permission is in one., items: {$ref: PermissionGroup}}
+
+  PermissionGroup:
+    type: object
+    required: [name, title_zh, title_en, permissions]
+    properties:
+      name: {type: string}
+      title_zh: {type: string}
+      title_en: {type: string}
+      permissions: {type: array, items: {type: string}}
 
   NewRole:
     type: object

@@ -146,9 +146,22 @@ operations:
     description: "Every change that staff made or attempted, over HTTP or the command line. Each has two entries: one before it (status 0) with
       the previous state, and one with the result. Entries are hash-chained; `chepiao verify` detects any that were changed or removed."
     permission: {zh: 查看操作日志, en: Read the audit log, roles: [auditor]}
-    pool: readers
+    pool: reports
     queuePriority: order_read
     parameters:
+      - name: view
+        in: query
+        required: false
+        description: "With this or a filter, each action is one entry with a sentence, and a page can be short or empty and still have a
+          `next_cursor`. `actions`, which a filter implies, leaves out routine reads and quotes."
+        schema: {type: string, enum: [actions, all]}
+      - {name: user, in: query, required: false, description: The username of who acted., schema: {type: string, maxLength: 64}}
+      - name: order
+        in: query
+        required: false
+        description: An order's id or reference. It stands for all orders of its booking.
+        schema: {type: string, maxLength: 64}
+      - {name: day, in: query, required: false, description: In the operator's time zone., schema: {type: string, format: date}}
       - name: cursor
         in: query
         required: false
@@ -161,7 +174,7 @@ operations:
         schema: {type: integer, minimum: 1, maximum: 200, default: 50}
     responses:
       200: {description: A page of it., schema: LogbookPage}
-    errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
+    errors: [Unauthenticated, Forbidden, Conflict, Unprocessable, Unavailable]
 
   getLogbookCheckpoint:
     route: GET /api/v1/admin/logbook/checkpoint
@@ -294,6 +307,10 @@ schemas:
         type: string
         description: "How it is now, or why it was refused; with status 0: how it was before. Without passengers' names; empty: there was none, or
           there is none any longer."
+      text_zh: {type: string, description: "The action as a sentence. Like the following, only with `view` or a filter."}
+      text_en: {type: string}
+      before: {type: string, description: The state before the action.}
+      booking: {type: string, description: The reference of the booking that it concerns.}
 
   LogbookCheckpoint:
     type: object

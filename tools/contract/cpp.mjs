@@ -1,4 +1,4 @@
-// The generated C++: a header for each area and struct, and the rows of the route and permission tables.
+// The generated C++: a header for each area and struct, and the rows of the tables of routes, permissions and audit sentences.
 import { lookUp } from './source.mjs'
 import { Structs, includesFor, initializer, pascalCase } from './structs.mjs'
 
@@ -43,6 +43,27 @@ function permissionRow({ id, permission: { zh, en, roles, scoped, ...unknown } }
   return `{${quoted(id)}, ${quoted(zh)}, ${quoted(en)}, role_bits({${holders.join(', ')}}), permission_row::reach::${scoped ? 'part' : 'whole'}},\n`
 }
 
+/** @param {Contract} contract @returns {string} */
+function groupRows({ areas, groups }) {
+  const listing = (key, name) => Object.values(groups).find((group) => group[key]?.includes(name))
+  const groupOf = ({ id, permission }, area) => listing('operations', id) ?? (permission.roles.includes('customer') ? groups.own : listing('areas', area.name))
+  return Object.entries(groups).map(([name, group]) => {
+    const members = areas.flatMap((area) => area.operations.filter((each) => each.permission && groupOf(each, area) === group))
+    return `{${quoted(name)}, ${quoted(group.zh)}, ${quoted(group.en)}, {${members.map(({ id }) => quoted(id)).join(', ')}}},\n`
+  }).join('')
+}
+
+/** @param {Contract} contract @returns {string} */
+function sentenceRows({ sentences }) {
+  const known = /\{([a-z ]+\/[a-z ]+|booking|refund|(path|request|result|before)(\.\w+)+(=[\w-]+|:(account|departure|invitee|money|role|scope|term|time))?)\}/g
+  const choices = /\[[^[\]]*\]/g
+  const isValid = (text) => text && !/[{}]/.test(text.replace(known, '')) && !/[[\]|]|\{(request|result|before)\./.test(text.replace(choices, ''))
+  return Object.entries(sentences).flatMap(([section, rows]) => Object.entries(rows).flatMap(([names, { en, zh }]) => {
+    if (!isValid(en) || !isValid(zh)) throw new Error(`audit sentence ${names}: give en and zh, with known placeholders, and logged fields only within [ ]`)
+    return names.split(', ').map((name) => `{${quoted(section === 'terms' ? `term ${name}` : name)}, ${section === 'routine'}, ${quoted(en)}, ${quoted(zh)}},\n`)
+  })).join('')
+}
+
 /** @param {Node} operation @param {Contract} contract @param {Structs} structs @returns {string} */
 function operationType(operation, contract, structs) {
   const name = pascalCase(operation.id)
@@ -79,5 +100,7 @@ export function cppFiles(contract) {
   }
   files.set('operations.inc', contract.operations.map(routeRow).join(''))
   files.set('permissions.inc', contract.operations.filter((each) => each.permission).map(permissionRow).join(''))
+  files.set('permission_groups.inc', groupRows(contract))
+  files.set('audit_sentences.inc', sentenceRows(contract))
   return files
 }

@@ -6,7 +6,7 @@ import { parse } from 'yaml'
 /**
  * @typedef {Record<string, any>} Node a part of an OpenAPI document
  * @typedef {{ name: string, operations: Node[], schemas: string[] }} Area
- * @typedef {{ root: Node, areas: Area[], operations: Node[], schemas: Node, parameters: Node }} Contract
+ * @typedef {{ root: Node, areas: Area[], operations: Node[], schemas: Node, parameters: Node, sentences: Node, groups: Node }} Contract
  */
 
 const operationKeys = new Set(['route', 'tag', 'summary', 'description', 'access', 'permission', 'priority', 'rateLimit', 'scoresRisk',
@@ -71,5 +71,6 @@ export function readContract(folder) {
     const base = lookUp(schemas, schema['x-extends'])
     Object.assign(schema, { required: [...base.required, ...schema.required], properties: { ...base.properties, ...schema.properties } })
   }
-  return { root, areas, operations: areas.flatMap((area) => area.operations), schemas, parameters: root.parameters }
+  return { root, areas, operations: areas.flatMap((area) => area.operations), schemas, parameters: root.parameters,
+    sentences: read('audit-sentences.yaml'), groups: read('permission-groups.yaml') }
 }

@@ -32,6 +32,7 @@ class access_control {
 
  private:
   friend class first_administrator;
+  friend class staff_invitations;
   class job;
   void publish(access_book);
 

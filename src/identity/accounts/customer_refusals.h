@@ -2,7 +2,7 @@
 
 #include "platform/base/refusal.h"
 
-// The error codes of managing customers and of the first run.
+// The error codes of managing customers, of staff invitations and of the first run.
 namespace chepiao::refusal_code {
 
 inline constexpr auto kCustomer = std::to_array<refusal_row>({
@@ -20,6 +20,16 @@ inline constexpr auto kCustomer = std::to_array<refusal_row>({
      "This setup link is invalid. Use the link that the server printed when it last started"},
     {"setup_complete", 409, "已有管理员账号，请登录",
      "An administrator already exists. Please sign in"},
+    {"invitation_invalid", 404,
+     "邀请链接无效：可能已被使用、撤销或被新链接取代。请登录，或请管理员重新邀请",
+     "This invitation was used, revoked or replaced. Sign in, or ask for a new invitation"},
+    {"invitation_expired", 409, "邀请已过期，请让管理员重新发送",
+     "This invitation has expired. Ask for it to be sent again"},
+    {"invitation_for_other_address", 409,
+     "该邀请发给了另一个邮箱。请登录使用该邮箱的账号，或新建账号",
+     "This invitation is for another email address. Sign in with its account, or create one"},
+    {"too_many_invitations", 409, "待接受的邀请过多，请先撤销一些",
+     "Too many invitations are pending. Revoke some first"},
 });
 
 inline constexpr auto account_disabled = refusal_id{kCustomer, "account_disabled"};
@@ -29,5 +39,10 @@ inline constexpr auto more_privileged_account = refusal_id{kCustomer, "more_priv
 inline constexpr auto account_has_role = refusal_id{kCustomer, "account_has_role"};
 inline constexpr auto setup_link_invalid = refusal_id{kCustomer, "setup_link_invalid"};
 inline constexpr auto setup_complete = refusal_id{kCustomer, "setup_complete"};
+inline constexpr auto invitation_invalid = refusal_id{kCustomer, "invitation_invalid"};
+inline constexpr auto invitation_expired = refusal_id{kCustomer, "invitation_expired"};
+inline constexpr auto invitation_for_other_address =
+    refusal_id{kCustomer, "invitation_for_other_address"};
+inline constexpr auto too_many_invitations = refusal_id{kCustomer, "too_many_invitations"};
 
 }  // namespace chepiao::refusal_code

@@ -30,6 +30,7 @@
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/second_factors.h"
 #include "identity/accounts/session_book.h"
+#include "identity/accounts/staff_invitations.h"
 #include "identity/accounts/token.h"
 #include "identity/accounts/traveller_ids.h"
 #include "platform/base/check.h"
@@ -160,6 +161,7 @@ struct identity::impl {
   guest_accounts guests{means};
   guest_checkouts checkouts{means, guests};
   first_administrator first_run{means, access};
+  staff_invitations invitations{means, access};
   key_keeper keeper{key_in(folder), files, seals, means};
   // The last two: they go to work at once.
   customer_search search{means};
@@ -382,6 +384,10 @@ guest_accounts& identity::guests() const {
 
 guest_checkouts& identity::checkouts() const {
   return impl_->checkouts;
+}
+
+staff_invitations& identity::invitations() const {
+  return impl_->invitations;
 }
 
 first_administrator& identity::first_run() const {

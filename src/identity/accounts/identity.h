@@ -123,6 +123,7 @@ class guest_accounts;
 class guest_checkouts;
 class second_factors;
 class session_book;
+class staff_invitations;
 
 // All calls from any thread. Calls with a callback never block. The callback runs exactly once: on
 // a thread of identity, or within the call when there is nothing to wait for; it must not block or
@@ -181,6 +182,7 @@ class identity {
   guest_accounts& guests() const;
   guest_checkouts& checkouts() const;
   first_administrator& first_run() const;
+  staff_invitations& invitations() const;
 
   // Nothing for an account that is not there. Reads the database.
   std::optional<std::string> username_of(account_id) const;

@@ -12,6 +12,7 @@
 #include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/pending_travellers.h"
 #include "identity/accounts/sealed_columns.h"
+#include "identity/accounts/staff_invitations.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
@@ -72,7 +73,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {7, kGuestReviewColumn},
           {8, kPendingTravellersTable},
           {9, kSetUpColumn},
-          {10, kCategoryColumn}};
+          {10, kCategoryColumn},
+          {11, kInvitationTable}};
 }
 
 }  // namespace
@@ -97,13 +99,14 @@ store_definition identity_store() {
               [](std::filesystem::path const& folder, key_ring const& keys) {
                 open_identity_writer(folder / kName, keys.fingerprint);
               },
-          .additive_migrations = {{8, 10,
+          .additive_migrations = {{8, 11,
                                    "UPDATE installation SET was_set_up = "
                                    "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
-                                  {9, 10}},
+                                  {9, 11},
+                                  {10, 11}},
           .encrypted = std::move(encrypted),
           .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
-          .expiring = {"invoices", "travellers"},
+          .expiring = {"invitations", "invoices", "travellers"},
           .exempt = {{"an account stays until it is erased", {"accounts"}},
                      {"a few rows for each account, erased with it",
                       {"clients", "factor_codes", "factors", "last_sign_ins", "linked_accounts",

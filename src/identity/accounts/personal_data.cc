@@ -8,6 +8,7 @@
 #include "identity/accounts/search_keys.h"
 #include "identity/accounts/traveller_ids.h"
 #include "sales/command/refusals.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -64,6 +65,11 @@ class erasure final : public write_job {
     db.travellers.settle(parts_.account);
     travellers_ = db.persons.travellers_of(parts_.account);
     tokens_ = session_book::erase_others(db, parts_.account, session_id{});
+    // An address that was never confirmed may be somebody else's.
+    run_once(db.connection,
+             "DELETE FROM invitations WHERE email_key = (SELECT email_key FROM accounts "
+             "WHERE id = ? AND email_confirmed_at IS NOT NULL)",
+             parts_.account);
     db.persons.erase(parts_.account);
   }
   void after_commit(identity_db& db) override {

@@ -24,6 +24,7 @@ inline constexpr auto kSealedColumns = std::to_array<sealed_column>({
     {"travellers", "passenger", "name", "travellers.name"},
     {"travellers", "passenger", "number", "travellers.number"},
     {"proofs", "number", "email", "proofs.email"},
+    {"invitations", "number", "email", "invitations.email"},
     {"factors", "account", "secret", "factors.secret"},
     {"sessions", "id", "visitor", "sessions.visitor"},
     {"last_sign_ins", "account", "address", "last_sign_ins.address"},
@@ -36,6 +37,6 @@ inline constexpr auto kSealedColumns = std::to_array<sealed_column>({
 inline constexpr auto kUnsealedBlobs = std::to_array<std::string_view>(
     {"accounts.email_key", "accounts.hash", "accounts.salt", "clients.secret", "factor_codes.code",
      "linked_accounts.who", "proofs.code", "proofs.id", "proofs.link", "sessions.refresh",
-     "tokens.token"});
+     "tokens.token", "invitations.email_key", "invitations.token"});
 
 }  // namespace chepiao

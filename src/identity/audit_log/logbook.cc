@@ -28,7 +28,6 @@ namespace {
 
 constexpr auto kPageMax = std::size_t{200};
 constexpr auto kRecentEntries = std::uint64_t{1000};
-constexpr auto kMarkerName = "expired-entries";
 constexpr auto kDatabase = "logbook.db";
 constexpr auto kEnd = "logbook.end";
 
@@ -47,6 +46,7 @@ CREATE TABLE entries (
 )sql";
 
 constexpr auto kActorIndex = "CREATE INDEX entries_of ON entries (who);";
+constexpr auto kTimeIndex = "CREATE INDEX entries_by_time ON entries (at);";
 
 // On PostgreSQL, in place of logbook.end.
 constexpr auto kEndTable =
@@ -99,7 +99,8 @@ digest256 seal_in(sql::statement const& row) {
 // of its own, because a checkpoint is public: anybody could cut the log at one.
 logbook_entry expiry_marker(digest256 const& key, book_end const& last, instant at) {
   auto out = logbook_entry{
-      .number = last.number, .at = at, .peer = {}, .what = kMarkerName, .asked = {}, .outcome = {}};
+      .number = last.number, .at = at, .peer = {}, .what = kExpiredEntriesMarker,
+      .asked = {}, .outcome = {}};
   out.outcome = to_hex(seal_of(key, last.seal, out));
   return out;
 }
@@ -208,11 +209,14 @@ store_definition audit_log_store() {
       .backup = backup_phase::by_module,
       .depends_on = {"identity.key"},
       .side_files = {kEnd},
-      .migrations = {{1, kTables}, {2, kActorIndex, fmt::format("{}{}", kActorIndex, kEndTable)}},
+      .migrations = {{1, kTables},
+                     {2, kActorIndex, fmt::format("{}{}", kActorIndex, kEndTable)},
+                     {3, kTimeIndex}},
       .upgrade =
           [](std::filesystem::path const& folder, key_ring const& keys) {
             [[maybe_unused]] auto const checked = logbook{folder, keys.logbook};
           },
+      .additive_migrations = {{2, 3}},
       .plain_blobs = {"entries.seal"},
       .expiring = {"entries"},
       .exempt = {{"one row, on PostgreSQL", {"chain_end"}}}};

@@ -21,6 +21,9 @@ struct logbook_entry {
   friend bool operator==(logbook_entry const&, logbook_entry const&) = default;
 };
 
+// The `what` of the entry that stands for those that have expired.
+inline constexpr auto kExpiredEntriesMarker = "expired-entries";
+
 // Where the book ends.
 struct book_end {
   std::uint64_t number = 0;

@@ -12,11 +12,11 @@
 #include "contract/agency_admin_members.h"
 #include "identity/accounts/access_control.h"
 #include "identity/audit_log/audit_search.h"
-#include "platform/http_server/router.h"
 #include "platform/text/text.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
+#include "server/common/logged_request.h"
 #include "server/endpoint/paging.h"
 
 // The logs of API calls and of operations, each limited to what the caller may see.
@@ -104,18 +104,10 @@ result<std::optional<account_id>> audited_actor(request_context const& c,
 }
 
 // The permission of a logged request, whose title says in words what was done.
-std::optional<permission> permission_of_request(std::string_view method, std::string_view path) {
-  static auto const kRouter =
-      http::router{contract::list_of(contract::operations(), [](contract::operation const& each) {
-        return http::route{
-            .method = std::string{each.method}, .pattern = std::string{each.pattern}, .handle = {}};
-      })};
-  auto const outcome = kRouter.find(method, path);
-  auto const* const match = std::get_if<http::router::match>(&outcome);
-  if (match == nullptr) return std::nullopt;
-  auto const operation = std::ranges::find_if(contract::operations(), [&](auto const& each) {
-    return each.method == match->found->method && each.pattern == match->found->pattern;
-  });
+std::optional<permission> permission_of_request(std::string_view what) {
+  auto const request = parse_logged_request(what);
+  if (!request) return std::nullopt;
+  auto const* const operation = request->operation;
   // The log shows top-ups and deletions of users by their path.
   if (operation->audit == contract::audit_mode::status_only) return std::nullopt;
   return permission_named(operation->id);
@@ -133,7 +125,7 @@ contract::AgencyOperationsOperationsItem audit_entry_json(request_context const&
       .path = entry.what.substr(space + 1),
       .status = entry.status,
       .outcome = entry.outcome};
-  if (auto const needed = permission_of_request(out.method, out.path)) {
+  if (auto const needed = permission_of_request(entry.what)) {
     out.title_zh = row_of(*needed).text_zh;
     out.title_en = row_of(*needed).text_en;
   }

@@ -1,7 +1,9 @@
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "contract/access.h"
 #include "identity/accounts/access_control.h"
@@ -54,12 +56,28 @@ std::string role_snapshot(request_context const& c) {
   return found ? contract::to_json(*found) : "";
 }
 
+std::vector<contract::PermissionGroup> permission_groups() {
+  struct group {
+    char const* name;
+    char const* zh;
+    char const* en;
+    std::initializer_list<char const*> members;
+  };
+  static group const kGroups[] = {
+#include "contract/permission_groups.inc"
+  };
+  return contract::list_of(kGroups, [](group const& each) {
+    return contract::PermissionGroup{each.name, each.zh, each.en, contract::list_of(each.members)};
+  });
+}
+
 result<contract::Roles> list_roles(request_context const& c) {
   auto const state = c.accounts.access().book();
   return contract::Roles{
       .roles = contract::list_of(state->roles(),
                                  [](auto const& each) { return role_json(each.second); }),
-      .permissions = contract::list_of(permission_table(), permission_json)};
+      .permissions = contract::list_of(permission_table(), permission_json),
+      .groups = permission_groups()};
 }
 
 async_result<contract::Role> save_role(request_context const& c, contract::NewRole const& body) {

@@ -12,6 +12,9 @@
 namespace chepiao::api {
 class endpoint_table;
 class worker_pool;
+namespace v1 {
+class promo_guesses;
+}
 }  // namespace chepiao::api
 
 namespace chepiao::api::console {
@@ -21,6 +24,7 @@ using recipient_lookup = std::function<std::vector<recipient>(account_id, outbou
 
 void add_access_endpoints(endpoint_table&, membership_lookup const&);
 void add_any_order_endpoints(endpoint_table&);
+void add_audit_log_endpoints(endpoint_table&);
 void add_balance_endpoints(endpoint_table&);
 void add_boarding_endpoints(endpoint_table&);
 // `site` is the shop's address, or empty.
@@ -37,6 +41,7 @@ void add_draft_endpoints(endpoint_table&);
 void add_draft_entity_endpoints(endpoint_table&);
 void add_email_endpoints(endpoint_table&);
 void add_fare_matrix_endpoints(endpoint_table&);
+void add_invitation_endpoints(endpoint_table&);
 void add_job_endpoints(endpoint_table&, std::function<void()> const& wake_jobs);
 // `cluster_status` gives JSON without blocking, and is empty in embedded mode. It is read at each
 // request, so it must outlive the table.
@@ -47,7 +52,7 @@ void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
 void add_payout_endpoints(endpoint_table&);
 void add_price_test_endpoints(endpoint_table&);
 void add_promo_code_endpoints(endpoint_table&);
-void add_voucher_endpoints(endpoint_table&);
+void add_voucher_endpoints(endpoint_table&, v1::promo_guesses&);
 void add_report_endpoints(endpoint_table&);
 void add_report_schedule_endpoints(endpoint_table&);
 void add_sale_endpoints(endpoint_table&);

@@ -77,8 +77,14 @@ order_view const* found_booking::find(order_id order) const {
 }
 
 result<order_id> booking_order_in_path(request_context const& c, std::optional<account_id> owner) {
-  if (auto const id = parse_order_id(c.path())) return *id;
-  auto const reference = parse_order_reference(compact_number(c.path()));
+  return booking_order_named(c, c.path(), owner);
+}
+
+result<order_id> booking_order_named(request_context const& c,
+                                     std::string_view id_or_reference,
+                                     std::optional<account_id> owner) {
+  if (auto const id = parse_order_id(id_or_reference)) return *id;
+  auto const reference = parse_order_reference(compact_number(id_or_reference));
   if (!reference) return refuse(refusal_code::unknown_order);
   TRY(order_history(c).catch_up_to_show());
   if (!owner) return any_booking_with(c, *reference);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -25,6 +26,9 @@ struct found_booking : booking_view {
 // The order whose id or reference is the route's first placeholder. An id is not looked up, so its
 // owner is not checked.
 result<order_id> booking_order_in_path(request_context const&, std::optional<account_id> owner);
+result<order_id> booking_order_named(request_context const&,
+                                     std::string_view id_or_reference,
+                                     std::optional<account_id> owner);
 
 // The booking of this order: what the engine has of it, with remedies, and the rest from the store.
 result<found_booking> load_booking(request_context const&,

@@ -92,6 +92,9 @@ class recording_reply final : public http::responder {
       } else if (of.rule.snapshot) {
         out.outcome = kept_text(of.rule.snapshot(of.request));
       }
+      auto const is_repeat = std::ranges::any_of(
+          answer.headers, [](auto const& each) { return each.first == "Idempotency-Replayed"; });
+      if (is_repeat && out.outcome.starts_with("{\"")) out.outcome.insert(1, R"("replayed":true,)");
       return out;
     }
   };

@@ -7,6 +7,7 @@
 #include "back_office/records/expired_records.h"
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/personal_data.h"
+#include "identity/accounts/staff_invitations.h"
 #include "platform/base/await_result.h"
 #include "server/jobs/retention_job.h"
 #include "server/jobs/traveller_use.h"
@@ -48,6 +49,8 @@ std::function<std::string()> retention_work(server& s) {
        {"identity.db", "invoices",
         [&s](request r) { return await_expiry(s.accounts.service.invoices(), r); }},
        {"identity.db", "travellers", [&s](request r) { return delete_unused_travellers(s, r); }},
+       {"identity.db", "staff invitations",
+        [&s](request) { return s.accounts.service.invitations().delete_expired(); }},
        {"hall.db", "waiting-room pages",
         [&s](request r) { return s.waiting_rooms.records.delete_expired(r); }},
        {"back_office.db", "staff records of orders",

@@ -124,6 +124,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   };
   console::add_access_endpoints(table, membership_of);
   console::add_any_order_endpoints(table);
+  console::add_audit_log_endpoints(table);
   console::add_balance_endpoints(table);
   console::add_boarding_endpoints(table);
   console::add_catalog_export_endpoints(table, s.config.site);
@@ -139,6 +140,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_draft_entity_endpoints(table);
   console::add_email_endpoints(table);
   console::add_fare_matrix_endpoints(table);
+  console::add_invitation_endpoints(table);
   console::add_job_endpoints(table, [&s] { s.jobs.wake(); });
   console::add_monitoring_endpoints(table, shared.cluster_status);
   console::add_feature_endpoints(table, shared.cluster_status);
@@ -148,7 +150,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_payout_endpoints(table);
   console::add_price_test_endpoints(table);
   console::add_promo_code_endpoints(table);
-  console::add_voucher_endpoints(table);
+  console::add_voucher_endpoints(table, shared.promo_guesses);
   console::add_report_endpoints(table);
   console::add_report_schedule_endpoints(table);
   console::add_sale_endpoints(table);

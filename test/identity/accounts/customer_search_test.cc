@@ -146,7 +146,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
       DROP TABLE last_sign_ins; DROP TABLE pending_travellers;
       DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;
       ALTER TABLE installation DROP COLUMN was_set_up; ALTER TABLE travellers DROP COLUMN category;
-      PRAGMA user_version = 4;
+      DROP TABLE invitations; PRAGMA user_version = 4;
       UPDATE travellers SET name = x'00' WHERE passenger = )sql" +
       std::to_string(static_cast<std::int64_t>(damaged)));
   world.open();

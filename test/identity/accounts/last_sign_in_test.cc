@@ -60,7 +60,8 @@ TEST_F(last_sign_ins, start_from_the_sessions_of_an_older_database) {
       "DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;"
       "ALTER TABLE installation DROP COLUMN was_set_up;"
       "ALTER TABLE travellers DROP COLUMN category;"
-      "DROP TABLE last_sign_ins; DROP TABLE pending_travellers; PRAGMA user_version = 5");
+      "DROP TABLE last_sign_ins; DROP TABLE pending_travellers; DROP TABLE invitations; PRAGMA "
+      "user_version = 5");
   world.open();
   EXPECT_EQ(last().at, world.time.now());
   EXPECT_EQ(last().address, "");

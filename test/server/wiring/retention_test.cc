@@ -79,7 +79,8 @@ TEST(retention_job, deletes_from_a_running_server_after_ten_years) {
   EXPECT_THAT(job(), testing::StartsWith("deleted: 0 audit log entries, 0 invoices, 0 travellers"));
   time.advance(std::chrono::days{8});
   EXPECT_EQ(job(),
-            "deleted: 1 audit log entries, 0 invoices, 1 travellers, 0 waiting-room pages, "
+            "deleted: 1 audit log entries, 0 invoices, 1 travellers, 0 staff invitations, 0 "
+            "waiting-room pages, "
             "0 staff records of orders, 0 agency records");
 }
 

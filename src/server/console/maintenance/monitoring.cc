@@ -2,15 +2,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <limits>
 #include <string>
 #include <utility>
 
 #include "back_office/records/risk_exemptions.h"
 #include "contract/maintenance.h"
 #include "identity/accounts/identity.h"
-#include "identity/audit_log/checkpoint.h"
-#include "identity/audit_log/logbook.h"
 #include "platform/runtime/service_failures.h"
 #include "platform/text/hex.h"
 #include "platform/text/json_text.h"
@@ -65,31 +62,6 @@ result<contract::ListServiceFailuresResult> list_service_failures(request_contex
   return out;
 }
 
-result<contract::LogbookPage> read_audit_log(request_context const& c,
-                                             contract::GetLogbookQuery const& query) {
-  auto const before = query.cursor.value_or(std::numeric_limits<std::int64_t>::max());
-  auto const limit = query.limit.as<std::size_t>();
-  auto out = contract::LogbookPage{};
-  for (auto const& each : c.audit_log.read(before.as<std::uint64_t>(), limit)) {
-    out.entries.push_back({.number = each.number,
-                           .at = c.local(each.at),
-                           .who = c.accounts.username_of(each.who).value_or(""),
-                           .peer = each.peer,
-                           .what = each.what,
-                           .asked = each.asked,
-                           .status = each.status,
-                           .outcome = each.outcome});
-  }
-  if (out.entries.size() == limit) out.next_cursor = out.entries.back().number;
-  return out;
-}
-
-result<contract::LogbookCheckpoint> get_audit_checkpoint(request_context const& c) {
-  return contract::LogbookCheckpoint{
-      .checkpoint = c.audit_log.checkpoint(),
-      .public_key = to_hex(checkpoint_key(c.accounts.logbook_key()))};
-}
-
 }  // namespace
 
 void add_monitoring_endpoints(endpoint_table& table,
@@ -97,8 +69,6 @@ void add_monitoring_endpoints(endpoint_table& table,
   table.add<op::listWatched>(list_flagged_accounts);
   table.add<op::excuseAccount>(clear_account_flag);
   table.add<op::listServiceFailures>(list_service_failures);
-  table.add<op::getLogbook>(read_audit_log);
-  table.add<op::getLogbookCheckpoint>(get_audit_checkpoint);
   table.add<op::getCluster>(
       [&cluster_status](request_context const&) -> result<contract::rendered_json> {
         return contract::rendered_json{cluster_status ? cluster_status()

@@ -1,0 +1,303 @@
+# What the audit log says of each audited operation and control command, after the name of who did it. `actions` are always
+# listed, and `routine` reads and quotes on request. Old entries use these too, so keep what they need.
+#
+#   {refund/refunded}      the English verb: after "tried to", and when it was done
+#   {path.0}               a placeholder of the route, or an argument of the command
+#   {request.a.b}          a field of the logged body; likewise `result`, and the snapshot `before`
+#   {path.0:departure}     with a format: account, departure, invitee, money, role, scope, term (see `terms`) or time
+#   {booking}, {refund}    the booking's reference; the amount that this action refunded
+#   [one|other]            the first choice whose values the entry has, or nothing. A refused request has only its path
+#   {request.status=off}   in a choice: no text, but the choice needs this value
+
+actions:
+  # Orders and the counter
+  createCounterOrder:
+    en: "{start/started} a counter sale[ of {result.total:money}, booking {booking}]"
+    zh: "在窗口下单[，预订 {booking}，金额 {result.total:money}]"
+  createCounterCardOrder:
+    en: "{start/started} the sale of a pass or gift card[ for {result.total:money}, booking {booking}]"
+    zh: "在窗口为通票或礼品卡下单[，预订 {booking}，金额 {result.total:money}]"
+  takeCash:
+    en: "{take/took} payment for booking {booking}[, total {result.total:money}]"
+    zh: "为预订 {booking} 收款[，总额 {result.total:money}]"
+  cancelCounterOrder: {en: "{cancel/cancelled} an unpaid sale or change of booking {booking}", zh: "取消预订 {booking} 未支付的订单或改签"}
+  refundAnyOrder, refundAnyBooking:
+    en: "{refund/refunded} [{refund}|tickets] of booking {booking}[{request.as_credit=true} as a voucher]"
+    zh: "为预订 {booking} 退票[，退款 {refund}][{request.as_credit=true}，以代金券退还]"
+  waiveFee: {en: "{refund/refunded} [{refund}|tickets] of booking {booking} without a fee", zh: "为预订 {booking} 免费退票[，退款 {refund}]"}
+  changeAnyOrder, changeAnyBooking: {en: "{change/changed} a journey of booking {booking}", zh: "为预订 {booking} 办理改签"}
+  changeAnyExtras: {en: "{change/changed} the extras of booking {booking}", zh: "变更预订 {booking} 的附加服务"}
+  payOutCash:
+    en: "{pay/paid} out [{result.cash_paid_out:money}|a refund] for booking {booking}"
+    zh: "为预订 {booking} 支付退款[ {result.cash_paid_out:money}]"
+  getPassengers: {en: "{reveal/revealed} the passengers’ names and documents of booking {booking}", zh: "查看预订 {booking} 的乘客姓名和证件"}
+  addOrderNote: {en: "{add/added} a note to booking {booking}", zh: "为预订 {booking} 添加备注"}
+  deleteOrderNote: {en: "{delete/deleted} a note of booking {booking}", zh: "删除预订 {booking} 的一条备注"}
+  resendConfirmation: {en: "{resend/resent} the confirmation of booking {booking}", zh: "重发预订 {booking} 的确认邮件"}
+  openShift:
+    en: "{open/opened} [shift {result.shift_id} with a float of {result.opening_float:money}|a shift]"
+    zh: "开班[（当班记录 {result.shift_id}），备用金 {result.opening_float:money}]"
+  closeShift, closeAnyShift:
+    en: "{close/closed} shift {path.0}[ with {result.counted:money} counted and a difference of {result.difference:money}]"
+    zh: "为当班记录 {path.0} 结账[，实点 {result.counted:money}，差额 {result.difference:money}]"
+
+  # Money
+  issueVoucher:
+    en: "{issue/issued} a voucher[ of {request.amount:money}][ for “{request.reason}”]"
+    zh: "发放代金券[ {request.amount:money}][，原因是“{request.reason}”]"
+  voidVoucher: {en: "{void/voided} a voucher[ with {result.balance:money} left]", zh: "作废代金券[，余额 {result.balance:money}]"}
+  redeemAnyVoucher:
+    en: "{take/took} a voucher for booking {booking}[, which has {result.paid_by_voucher:money} paid by voucher]"
+    zh: "为预订 {booking} 收取代金券[，累计抵扣 {result.paid_by_voucher:money}]"
+  getAnyOrderVoucher: {en: "{reveal/revealed} the voucher code of booking {booking}", zh: "查看预订 {booking} 的代金券码"}
+  setBalance:
+    en: "{change/changed} the balance of {path.0}[ from {request.was:money}][ to {request.balance:money}]"
+    zh: "调整 {path.0} 的余额[，原为 {request.was:money}][，改为 {request.balance:money}]"
+  retryPayout: {en: "{retry/retried} refund {path.0}", zh: "重试退款 {path.0}"}
+  settlePayout:
+    en: "{record/recorded} refund {path.0} as paid by hand[, reference “{request.reference}”]"
+    zh: "将退款 {path.0} 登记为人工退款[，凭证“{request.reference}”]"
+  createPromoCode: {en: "{create/created} [the promo code {result.code}|a promo code]", zh: "创建优惠码[ {result.code}]"}
+  editPromoCode: {en: "{change/changed} the promo code {path.0}", zh: "修改优惠码 {path.0}"}
+  disablePromoCode: {en: "{switch/switched} off the promo code {path.0}", zh: "停用优惠码 {path.0}"}
+  enablePromoCode: {en: "{switch/switched} on the promo code {path.0}", zh: "启用优惠码 {path.0}"}
+  putReportSchedule: {en: "{save/saved} a report schedule", zh: "保存报表定时发送任务"}
+  deleteReportSchedule: {en: "{delete/deleted} a report schedule", zh: "删除报表定时发送任务"}
+  sendScheduledReport: {en: "{send/sent} a scheduled report at once", zh: "立即发送定时报表"}
+
+  # Customers
+  setCustomerStatus:
+    en: "[{request.status=disabled}{disable/disabled}|{request.status=active}{enable/enabled}|{change/changed} the status of] the customer {path.0:account}"
+    zh: "[{request.status=disabled}停用|{request.status=active}启用|停用或启用]客户 {path.0:account}"
+  exportCustomerData: {en: "{export/exported} the data of the customer {path.0:account}", zh: "导出客户 {path.0:account} 的数据"}
+  exportCustomers: {en: "{export/exported} the customer list", zh: "导出客户列表"}
+  eraseCustomer: {en: "{delete/deleted} the customer {path.0:account} permanently", zh: "永久删除客户 {path.0:account}"}
+  excuseAccount: {en: "{clear/cleared} the flag of the account {path.0:account}", zh: "解除账号 {path.0:account} 的风控"}
+
+  # Departures
+  cancelRun, cancel-departure: {en: "{cancel/cancelled} departure {path.0:departure}", zh: "停运 {path.0:departure} 班次"}
+  shortenRun, shorten-departure:
+    en: "{shorten/shortened} departure {path.0:departure}[ to {result.runs_from.name_en} – {result.runs_to.name_en}]"
+    zh: "缩短 {path.0:departure} 班次的运行区间[，改为{result.runs_from.name}至{result.runs_to.name}]"
+  restockRun, restock-departure:
+    en: "{change/changed} the vehicle of departure {path.0:departure}[ to {result.formation}]"
+    zh: "更换 {path.0:departure} 班次的车辆[，改为 {result.formation}]"
+  delayRun, delay-departure:
+    en: "{set/set} the delay of departure {path.0:departure}[ to {request.minutes} min]"
+    zh: "发布 {path.0:departure} 班次晚点[ {request.minutes} 分钟]"
+  copyRun:
+    en: "{add/added} an extra departure[, {result.departure_id:departure},] as a copy of {path.0:departure}"
+    zh: "按 {path.0:departure} 班次加开[ {result.departure_id:departure} ]班次"
+  shiftRun: {en: "{change/changed} the times of departure {path.0:departure}", zh: "调整 {path.0:departure} 班次的时刻"}
+  setPlatform, platform-departure:
+    en: "{set/set} the platform of departure {path.0:departure}[ at {request.station}][ to {request.platform}]"
+    zh: "发布 {path.0:departure} 班次[在 {request.station} ]的站台[ {request.platform}]"
+  blockSeats, block-departure: {en: "{block/blocked} seats on departure {path.0:departure}", zh: "封锁 {path.0:departure} 班次的席位"}
+  releaseSeats, release-departure:
+    en: "{release/released} blocked seats on departure {path.0:departure}"
+    zh: "解除 {path.0:departure} 班次的席位封锁"
+  closeRunSales, close-departure: {en: "{close/closed} sales for departure {path.0:departure}", zh: "暂停 {path.0:departure} 班次的售票"}
+  openRunSales, open-departure: {en: "{reopen/reopened} sales for departure {path.0:departure}", zh: "恢复 {path.0:departure} 班次的售票"}
+  getDeparturePassengers:
+    en: "{reveal/revealed} the passengers’ names of departure {path.0:departure}"
+    zh: "查看 {path.0:departure} 班次的乘客姓名"
+  getManifest:
+    en: "{download/downloaded} the manifest of departure {path.0:departure}[{before.names=true}, with names]"
+    zh: "下载 {path.0:departure} 班次的乘务名单[{before.names=true}（含姓名）]"
+  announceSale: {en: "{schedule/scheduled} [the sale “{request.name}”|a sale] with a waiting room", zh: "发布开售计划[“{request.name}”]"}
+  changeSalePace:
+    en: "{set/set} the admission rate of [“{before.name}”|a waiting room][ to {request.per_minute} a minute]"
+    zh: "调整[“{before.name}”的]放行速度[，改为每分钟 {request.per_minute} 人]"
+  endSale: {en: "{end/ended} [the waiting room “{before.name}”|a waiting room]", zh: "结束[“{before.name}”的]排队"}
+
+  # Timetable, fares and settings
+  createDraft: {en: "{create/created} [the draft “{result.name}”|a draft]", zh: "创建草稿[“{result.name}”]"}
+  renameDraft: {en: "{change/changed} the name or comment of [the draft “{result.name}”|a draft]", zh: "修改草稿[“{result.name}”]的名称或备注"}
+  deleteDraft: {en: "{delete/deleted} a draft", zh: "删除草稿"}
+  uploadDraftFeed: {en: "{upload/uploaded} a timetable into [the draft “{result.name}”|a draft]", zh: "向草稿[“{result.name}”]上传时刻表"}
+  deleteDraftFeed: {en: "{remove/removed} the uploaded timetable from a draft", zh: "删除草稿中上传的时刻表"}
+  discardDraftChange: {en: "{discard/discarded} an edit of a draft", zh: "撤销草稿中的一项修改"}
+  putDraftDocument: {en: "{change/changed} the {path.1:term} of a draft", zh: "修改草稿中的{path.1:term}"}
+  putDraftEntity: {en: "{save/saved} “{path.2}” in the {path.1:term} of a draft", zh: "保存草稿中的{path.1:term}“{path.2}”"}
+  deleteDraftEntity: {en: "{delete/deleted} “{path.2}” from the {path.1:term} of a draft", zh: "删除草稿中的{path.1:term}“{path.2}”"}
+  editDraftEntities:
+    en: "{edit/edited} a draft[, starting with its {request.edits.0.collection:term}]"
+    zh: "修改草稿[中的{request.edits.0.collection:term}等内容]"
+  putDraftStops, putDraftStop: {en: "{change/changed} the stops of service {path.1} in a draft", zh: "修改草稿中班次 {path.1} 的停站"}
+  addDraftStop: {en: "{add/added} a stop to service {path.1} in a draft", zh: "为草稿中的班次 {path.1} 添加停站"}
+  deleteDraftStop: {en: "{remove/removed} a stop from service {path.1} in a draft", zh: "删除草稿中班次 {path.1} 的停站"}
+  activateDraft:
+    en: "[{schedule/scheduled} a draft for {request.at:time}|{activate/activated} a draft][ as version {result.version.version}]"
+    zh: "[安排草稿于 {request.at:time} 生效|使草稿生效][，版本 {result.version.version}]"
+  cancelDraftActivation: {en: "{cancel/cancelled} the scheduled activation of a draft", zh: "取消草稿的定时生效"}
+  rollBackCatalog: {en: "{roll/rolled} the timetable and fares back to version {path.0}", zh: "将时刻表和票价回滚到版本 {path.0}"}
+  catalog:
+    en: "[{path.1=--at}{schedule/scheduled} a timetable for {path.2:time}|{path.0=rollback}{roll/rolled} the timetable and fares back|{import/imported} a timetable]"
+    zh: "[{path.1=--at}安排时刻表于 {path.2:time} 生效|{path.0=rollback}回滚时刻表和票价|导入时刻表]"
+  changeOperatorSettings:
+    en: "{change/changed} the settings[, with the comment “{request.comment}”]"
+    zh: "修改设置[，备注“{request.comment}”]"
+  changeShopAppearance: {en: "{change/changed} the shop’s appearance", zh: "修改网站外观"}
+  putShopPage: {en: "{save/saved} the shop’s page “{path.0}”", zh: "保存网站页面“{path.0}”"}
+  deleteShopPage: {en: "{delete/deleted} the shop’s page “{path.0}”", zh: "删除网站页面“{path.0}”"}
+
+  # Staff
+  createFirstAdministrator: {en: "{become/became} the first administrator", zh: "成为首位管理员"}
+  inviteStaff:
+    en: "{invite/invited} [{result.invitation_id:invitee}|a colleague][ into the role “{result.role_en}”]"
+    zh: "邀请[ {result.invitation_id:invitee} |同事][担任“{result.role_zh}”]"
+  resendInvitation:
+    en: "{renew/renewed} [the invitation of {path.0:invitee}|an invitation][ into the role “{before.role_en}”]"
+    zh: "重新邀请[ {path.0:invitee} |同事][担任“{before.role_zh}”]"
+  revokeInvitation: {en: "{revoke/revoked} an invitation[ into the role “{before.role_en}”]", zh: "撤销[担任“{before.role_zh}”的]邀请"}
+  acceptInvitation, acceptOwnInvitation:
+    en: "{accept/accepted} an invitation[ from {result.invited_by} into the role “{result.role_en}”]"
+    zh: "接受[ {result.invited_by} 的]邀请[，担任“{result.role_zh}”]"
+  giveRole:
+    en: "{give/gave} [{request.username} the role “{request.role:role}”|somebody a role][ in {request.scope:scope}][ until {request.until:time}]"
+    zh: "授予[ {request.username}“{request.role:role}”]角色[，范围 {request.scope:scope}][，有效期至 {request.until:time}]"
+  takeRole:
+    en: "{revoke/revoked} [the role “{before.role:role}” from {before.username}|a role]"
+    zh: "收回[ {before.username} 的“{before.role:role}”]角色"
+  appoint-staff:
+    en: "{give/gave} {path.0} the role “[{path.1:role}|Administrator]”[ in {path.2:scope}]"
+    zh: "授予 {path.0}“[{path.1:role}|管理员]”角色[，范围 {path.2:scope}]"
+  dismiss-staff: {en: "{revoke/revoked} all roles from {path.0}", zh: "收回 {path.0} 的全部角色"}
+  putRole: {en: "{save/saved} the role “[{request.title}|{path.0:role}]”", zh: "保存角色“[{request.title}|{path.0:role}]”"}
+  deleteRole: {en: "{delete/deleted} the role “[{before.title_en}|{path.0:role}]”", zh: "删除角色“[{before.title_zh}|{path.0:role}]”"}
+  putClient: {en: "{create/created} a secret for the API client {path.0}", zh: "为接口应用 {path.0} 生成密钥"}
+  deleteClient: {en: "{delete/deleted} the API client {path.0}", zh: "删除接口应用 {path.0}"}
+
+  # Maintenance
+  runJob, run-job: {en: "{start/started} the daily job “[{before.text_en}|{path.0}]”", zh: "运行每日任务“[{before.text_zh}|{path.0}]”"}
+  pauseJob, pause-job: {en: "{pause/paused} the daily job “[{before.text_en}|{path.0}]”", zh: "暂停每日任务“[{before.text_zh}|{path.0}]”"}
+  resumeJob, resume-job:
+    en: "{resume/resumed} the daily job “[{before.text_en}|{path.0}]”"
+    zh: "恢复每日任务“[{before.text_zh}|{path.0}]”"
+  retryLetter: {en: "{resend/resent} email {path.0}", zh: "重发邮件 {path.0}"}
+  dropLetter: {en: "{discard/discarded} email {path.0}", zh: "放弃邮件 {path.0}"}
+  rotate-keys: {en: "{rotate/rotated} the encryption keys", zh: "轮换加密密钥"}
+  replay-events: {en: "{replay/replayed} events", zh: "重新投递事件"}
+
+  # Agencies
+  addKey, addMemberKey: {en: "{create/created} an API key[ for {path.0}]", zh: "[为 {path.0} ]创建接口密钥"}
+  changeKey, changeMemberKey: {en: "{change/changed} API key {path.0}", zh: "修改接口密钥 {path.0}"}
+  dropKey, dropMemberKey: {en: "{delete/deleted} API key {path.0}", zh: "删除接口密钥 {path.0}"}
+  renewSecret, renewMemberSecret: {en: "{replace/replaced} the secret of API key {path.0}", zh: "更换接口密钥 {path.0} 的密文"}
+  testCallback, testMemberCallback: {en: "{send/sent} a test callback for API key {path.0}", zh: "为接口密钥 {path.0} 发送测试回调"}
+  createTopUp: {en: "{start/started} an online top-up", zh: "发起在线充值"}
+  cancelAgencyTask: {en: "{cancel/cancelled} task {path.0}", zh: "取消任务 {path.0}"}
+  settleTask: {en: "{decide/decided} the outcome of task {path.0}", zh: "核定任务 {path.0} 的结果"}
+  moveTask: {en: "{reassign/reassigned} task {path.0}", zh: "改派任务 {path.0}"}
+  rankTask: {en: "{change/changed} the priority of task {path.0}", zh: "调整任务 {path.0} 的优先级"}
+  retryTask: {en: "{retry/retried} task {path.0}", zh: "重试任务 {path.0}"}
+  runAgencyTaskBatch: {en: "{change/changed} several agency tasks", zh: "批量处理代理任务"}
+  addTerminal: {en: "{add/added} a terminal", zh: "添加终端"}
+  changeTerminal: {en: "{change/changed} terminal {path.0}", zh: "修改终端 {path.0}"}
+  inviteTerminal: {en: "{create/created} a registration code for terminal {path.0}", zh: "为终端 {path.0} 生成注册码"}
+  watchTerminal: {en: "{subscribe/subscribed} to the alerts of terminal {path.0}", zh: "关注终端 {path.0}"}
+  unwatchTerminal: {en: "{unsubscribe/unsubscribed} from the alerts of terminal {path.0}", zh: "取消关注终端 {path.0}"}
+  createTerminalSecret: {en: "{create/created} a secret for terminal {path.0}", zh: "为终端 {path.0} 生成密钥"}
+  deleteTerminal: {en: "{delete/deleted} terminal {path.0}", zh: "删除终端 {path.0}"}
+  askForScreen: {en: "{request/requested} the screen of terminal {path.0}", zh: "请求终端 {path.0} 的屏幕"}
+  putOffice: {en: "{save/saved} office {path.0}", zh: "保存 Office {path.0}"}
+  grantOffice: {en: "{give/gave} {path.1} access to office {path.0}", zh: "授权 {path.1} 使用 Office {path.0}"}
+  takeOffice: {en: "{revoke/revoked} the access of {path.1} to office {path.0}", zh: "收回 {path.1} 对 Office {path.0} 的授权"}
+  assignPnr:
+    en: "{reassign or share/reassigned or shared} PNR {path.1} of office {path.0}"
+    zh: "转移或共享 Office {path.0} 的 PNR {path.1}"
+  addMember: {en: "{create/created} an agency user", zh: "创建代理用户"}
+  approveMember: {en: "{approve/approved} the agency user {path.0}", zh: "批准代理用户 {path.0}"}
+  setMemberStatus: {en: "{change/changed} the status of the agency user {path.0}", zh: "修改代理用户 {path.0} 的状态"}
+  resetMemberPassword: {en: "{reset/reset} the password of the agency user {path.0}", zh: "重置代理用户 {path.0} 的密码"}
+  deleteMember: {en: "{delete/deleted} the agency user {path.0}", zh: "删除代理用户 {path.0}"}
+  putMember: {en: "{change/changed} the agency user {path.0}", zh: "修改代理用户 {path.0}"}
+  changeFunds: {en: "{change/changed} the funds of the agency user {path.0}", zh: "调整代理用户 {path.0} 的资金"}
+  addPrice: {en: "{add/added} a task price", zh: "添加任务价格"}
+  changePrice: {en: "{change/changed} task price {path.0}", zh: "修改任务价格 {path.0}"}
+  dropPrice: {en: "{delete/deleted} task price {path.0}", zh: "删除任务价格 {path.0}"}
+  setAgencySetting: {en: "{change/changed} the agency setting “{path.0}”", zh: "修改代理设置“{path.0}”"}
+  clearAgencySetting: {en: "{reset/reset} the agency setting “{path.0}”", zh: "恢复代理设置“{path.0}”的默认值"}
+  enableMemberEndpoint: {en: "{enable/enabled} a callback address of {path.0}", zh: "恢复 {path.0} 的回调地址"}
+  publishAgencyAnnouncement: {en: "{publish/published} an announcement to agencies", zh: "发布代理公告"}
+  withdrawAgencyAnnouncement: {en: "{withdraw/withdrew} announcement {path.0}", zh: "撤回代理公告 {path.0}"}
+  replayMemberCallback: {en: "{resend/resent} the callback of task {path.0}", zh: "重发任务 {path.0} 的回调"}
+  replayMemberCallbacks: {en: "{resend/resent} the callbacks of {path.0}", zh: "重发 {path.0} 的回调"}
+
+routine:
+  getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}
+  getOrderTimeline: {en: "{view/viewed} the timeline of booking {booking}", zh: "查看预订 {booking} 的动态"}
+  listOrderNotes: {en: "{view/viewed} the notes of booking {booking}", zh: "查看预订 {booking} 的备注"}
+  getOrderCash: {en: "{view/viewed} the counter payments of booking {booking}", zh: "查看预订 {booking} 的窗口收支"}
+  printTickets: {en: "{print/printed} the tickets of booking {booking}", zh: "打印预订 {booking} 的车票"}
+  listAnyAlternatives: {en: "{look/looked} for other routes for booking {booking}", zh: "查询预订 {booking} 可改签的路线"}
+  quoteAnyRefund, quoteAnyBookingRefund: {en: "{quote/quoted} a refund of booking {booking}", zh: "查询预订 {booking} 的退票费"}
+  quoteAnyChange, quoteAnyBookingChange: {en: "{quote/quoted} a change of booking {booking}", zh: "查询预订 {booking} 的改签费"}
+  quoteAnyExtras: {en: "{quote/quoted} other extras for booking {booking}", zh: "查询预订 {booking} 的附加服务费用"}
+  quoteCounterOrder: {en: "{quote/quoted} a counter sale", zh: "在窗口询价"}
+  searchOrders: {en: "{search/searched} for orders", zh: "搜索订单"}
+  searchTrains: {en: "{search/searched} for departures", zh: "搜索班次"}
+  searchCustomers: {en: "{search/searched} for customers", zh: "搜索客户"}
+  listAnyOrders: {en: "{view/viewed} the order list", zh: "查看订单列表"}
+  listCustomers: {en: "{view/viewed} the customer list", zh: "查看客户列表"}
+  getCustomer: {en: "{view/viewed} the customer {path.0:account}", zh: "查看客户 {path.0:account}"}
+  listOwnShifts: {en: "{view/viewed} their own shifts", zh: "查看自己的当班记录"}
+  listShifts: {en: "{view/viewed} everybody’s shifts", zh: "查看所有人的当班记录"}
+  getShift: {en: "{view/viewed} shift {path.0}", zh: "查看当班记录 {path.0}"}
+  listShiftMovements: {en: "{view/viewed} the payments of shift {path.0}", zh: "查看当班记录 {path.0} 的收支明细"}
+  printShiftReport: {en: "{print/printed} the report of shift {path.0}", zh: "打印当班记录 {path.0} 的结账单"}
+  getCashReconciliation: {en: "{view/viewed} the counter’s reconciliation", zh: "查看窗口对账"}
+  listDepartures: {en: "{view/viewed} the departures", zh: "查看班次列表"}
+  getDepartureChart: {en: "{view/viewed} the seats of departure {path.0:departure}", zh: "查看 {path.0:departure} 班次的席位图"}
+  getDepartureImpact:
+    en: "{count/counted} the passengers affected by a change of departure {path.0:departure}"
+    zh: "查看调整 {path.0:departure} 班次影响的乘客人数"
+  getSalesReport: {en: "{view/viewed} the sales report", zh: "查看销售报表"}
+  getRevenueReport: {en: "{view/viewed} the revenue report", zh: "查看收入报表"}
+  getRefundsReport: {en: "{view/viewed} the refunds report", zh: "查看退改报表"}
+  getChannelsReport: {en: "{view/viewed} the channels report", zh: "查看渠道报表"}
+  getTaxReport: {en: "{view/viewed} the tax report", zh: "查看税额报表"}
+  getOriginDestinationReport: {en: "{view/viewed} the origin and destination report", zh: "查看起讫站报表"}
+  getSegmentLoadReport: {en: "{view/viewed} the load report", zh: "查看区间客座率报表"}
+  getUnmetDemandReport: {en: "{view/viewed} the unmet demand report", zh: "查看未满足需求报表"}
+  getProductsReport: {en: "{view/viewed} the products report", zh: "查看产品报表"}
+  getVouchersReport: {en: "{view/viewed} the vouchers report", zh: "查看代金券报表"}
+  listReportSchedules: {en: "{view/viewed} the report schedules", zh: "查看报表定时发送任务"}
+  getDashboard: {en: "{view/viewed} the dashboard", zh: "查看仪表盘"}
+  listFailedPayments: {en: "{view/viewed} the failed payments", zh: "查看失败的支付"}
+  getDraftFeedReport: {en: "{view/viewed} the import report of a draft", zh: "查看草稿的导入报告"}
+  matchDraftStations: {en: "{search/searched} for stations in a draft", zh: "查找草稿中的车站"}
+  getDraftDiagram: {en: "{view/viewed} the diagram of a line", zh: "查看运行图"}
+  testPrice: {en: "{test/tested} a price", zh: "试算票价"}
+  getFareMatrix: {en: "{view/viewed} the fares of service {path.1}", zh: "查看班次 {path.1} 的票价表"}
+  getOperatorSettings: {en: "{view/viewed} the settings", zh: "查看设置"}
+  getSettingsHistory: {en: "{view/viewed} the history of the settings", zh: "查看设置的修改记录"}
+  listPromoCodes: {en: "{view/viewed} the promo codes", zh: "查看优惠码"}
+
+terms:
+  network: {en: "operator’s details", zh: "运营方信息"}
+  stations: {en: "stations", zh: "车站"}
+  transfer-times: {en: "transfer times", zh: "换乘时间"}
+  sale-times: {en: "on-sale times", zh: "起售时间"}
+  classes: {en: "classes", zh: "席别"}
+  coach-layouts: {en: "seat maps", zh: "座位图"}
+  formations: {en: "vehicles", zh: "车辆"}
+  formation-rules: {en: "vehicle rules", zh: "车辆规则"}
+  calendars: {en: "calendars", zh: "开行日历"}
+  services: {en: "services", zh: "班次"}
+  departures: {en: "single departures", zh: "单个班次"}
+  fare-settings: {en: "fare settings", zh: "票价设置"}
+  fares: {en: "fares", zh: "票价"}
+  rates: {en: "distance rates", zh: "里程费率"}
+  discounts: {en: "discounts", zh: "折扣"}
+  areas: {en: "fare zones", zh: "票价区"}
+  area-fares: {en: "zone fares", zh: "分区票价"}
+  bands: {en: "distance bands", zh: "里程区段"}
+  festivals: {en: "holiday periods", zh: "节假日"}
+  rule-sets: {en: "refund and change rules", zh: "退改规则"}
+  quotas: {en: "quotas", zh: "票额"}
+  invoice-terms: {en: "invoice details", zh: "发票信息"}
+  selling-settings: {en: "selling settings", zh: "售票设置"}
+  fare-rules: {en: "price adjustments", zh: "调价规则"}
+  passenger-types: {en: "passenger types", zh: "乘客类型"}
+  products: {en: "products", zh: "产品"}
