@@ -81,7 +81,7 @@ actions:
     zh: "缩短 {path.0:departure} 班次的运行区间[，改为{result.runs_from.name}至{result.runs_to.name}]"
   restockRun, restock-departure:
     en: "{change/changed} the vehicle of departure {path.0:departure}[ to {result.formation}]"
-    zh: "更换 {path.0:departure} 班次的车辆[，改为 {result.formation}]"
+    zh: "更换 {path.0:departure} 班次的车型[，改为 {result.formation}]"
   delayRun, delay-departure:
     en: "{set/set} the delay of departure {path.0:departure}[ to {request.minutes} min]"
     zh: "发布 {path.0:departure} 班次晚点[ {request.minutes} 分钟]"
@@ -127,8 +127,8 @@ actions:
   addDraftStop: {en: "{add/added} a stop to service {path.1} in a draft", zh: "为草稿中的班次 {path.1} 添加停站"}
   deleteDraftStop: {en: "{remove/removed} a stop from service {path.1} in a draft", zh: "删除草稿中班次 {path.1} 的停站"}
   activateDraft:
-    en: "[{schedule/scheduled} a draft for {request.at:time}|{activate/activated} a draft][ as version {result.version.version}]"
-    zh: "[安排草稿于 {request.at:time} 生效|使草稿生效][，版本 {result.version.version}]"
+    en: "[{schedule/scheduled} a draft for {request.at:time}|{activate/activated} a draft][ as version {result.version.number}]"
+    zh: "[安排草稿于 {request.at:time} 生效|使草稿生效][，版本 {result.version.number}]"
   cancelDraftActivation: {en: "{cancel/cancelled} the scheduled activation of a draft", zh: "取消草稿的定时生效"}
   rollBackCatalog: {en: "{roll/rolled} the timetable and fares back to version {path.0}", zh: "将时刻表和票价回滚到版本 {path.0}"}
   catalog:
@@ -281,8 +281,8 @@ terms:
   sale-times: {en: "on-sale times", zh: "起售时间"}
   classes: {en: "classes", zh: "席别"}
   coach-layouts: {en: "seat maps", zh: "座位图"}
-  formations: {en: "vehicles", zh: "车辆"}
-  formation-rules: {en: "vehicle rules", zh: "车辆规则"}
+  formations: {en: "vehicles", zh: "车型"}
+  formation-rules: {en: "vehicle rules", zh: "车型规则"}
   calendars: {en: "calendars", zh: "开行日历"}
   services: {en: "services", zh: "班次"}
   departures: {en: "single departures", zh: "单个班次"}
@@ -301,3 +301,5 @@ terms:
   fare-rules: {en: "price adjustments", zh: "调价规则"}
   passenger-types: {en: "passenger types", zh: "乘客类型"}
   products: {en: "products", zh: "产品"}
+  product-order: {en: "order of products", zh: "产品顺序"}
+  order-discounts: {en: "return and group discounts", zh: "往返和团体折扣"}

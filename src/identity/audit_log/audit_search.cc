@@ -8,7 +8,7 @@
 
 #include "platform/db/open_database.h"
 #include "platform/db/values.h"
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {

@@ -130,6 +130,28 @@ TEST_F(counter_products, gives_the_return_discount_but_no_code_that_needs_an_acc
   EXPECT_EQ(counter_refusal("counter/orders", sale), "promo_code_needs_account");
 }
 
+TEST_F(counter_products, limits_the_voucher_codes_that_staff_may_guess) {
+  auto const code = at(staff_post("vouchers", {{"amount", 100}, {"reason", "Delay"}}), "/code");
+  auto const held = counter("counter/orders", purchase({ride("G1")}));
+  for (auto const& path : {counter_path(held) + "/vouchers", std::string{"voucher-voids"}}) {
+    auto const guesser = world.hire("guesser" + std::to_string(++serial));
+    for (auto i = 0; i < 10; ++i) {
+      EXPECT_EQ(text_at(send("POST", "admin/" + path, {{"code", "WRONG"}}, guesser), "/code"), "unknown_voucher");
+    }
+    EXPECT_EQ(send("POST", "admin/" + path, {{"code", code}}, guesser).status, 429);
+  }
+}
+
+TEST_F(counter_products, refuses_a_goodwill_key_with_another_amount) {
+  auto const issue = [&](int amount) {
+    return world.connect().post("/api/v1/admin/vouchers", serialize(object{{"amount", amount}, {"reason", "Delay"}}), as(staff, "once"));
+  };
+  auto const code = text_at(issue(100), "/code");
+  world.restart();
+  EXPECT_EQ(text_at(issue(200), "/code"), "idempotency_key_reused");
+  EXPECT_EQ(text_at(issue(100), "/code"), code);
+}
+
 TEST_F(counter_products, takes_a_gift_card_and_the_rest_in_cash) {
   auto const gift = sell_gift_card();
   auto const code = text_at(voucher_of(gift, clerk), "/code");

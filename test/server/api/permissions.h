@@ -839,6 +839,13 @@ inline constexpr auto kRows = std::to_array<row>({
      R"({"username":"other","role":"customer","scope":"/acme/beijing"})"},
     // There is no such grant.
     {"DELETE", "/api/v1/admin/grants/{id}", access::staff_of_part, 404},
+    {"GET", "/api/v1/admin/invitations", access::staff, 200, {}, {}, "auditor"},
+    {"POST", "/api/v1/admin/invitations", access::staff, 422, R"({"email":"x","role":"gate"})"},
+    {"POST", "/api/v1/admin/invitations/{id}/resend", access::staff, 404, "{}"},
+    {"DELETE", "/api/v1/admin/invitations/{id}", access::staff, 404},
+    {"POST", "/api/v1/invitations/preview", access::everybody, 404, R"({"token":"x"})"},
+    {"POST", "/api/v1/invitations/accept", access::everybody, 422, R"({"token":"x"})"},
+    {"POST", "/api/v1/me/invitations", access::signed_in, 404, R"({"token":"x"})"},
     // There is no provider here: test/server/api/provider_sign_in_test.cc has one.
     {"POST", "/api/v1/provider-sign-ins", access::everybody, 404},
     {"POST", "/api/v1/provider-sign-ins/finish", access::everybody, 404,

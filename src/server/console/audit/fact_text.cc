@@ -11,7 +11,7 @@
 #include "identity/accounts/staff_invitations.h"
 #include "platform/i18n/local_format.h"
 #include "platform/text/scan.h"
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 #include "server/console/audit/sentence_template.h"
 #include "server/console/staff_access.h"
