@@ -270,6 +270,7 @@ schemas:
             connection_missed,
             report,
             agency_notice,
+            staff_invitation,
             order_link,
             not_running,
             running_again

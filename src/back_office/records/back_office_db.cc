@@ -167,15 +167,16 @@ store_definition back_office_store() {
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
       .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"},
       .expiring = {"order_notes", "order_resends", "staff_commands"},
-      .exempt = {{"the cash reconciliation of a past day needs its shifts",
-                  {"cash_shifts", "shift_counts"}},
-                 {"one row for each change of settings by staff", {"settings_history"}},
-                 {"at most one row for each language and built-in text",
-                  {"rewordings", "shop_languages", "wording_revision"}},
-                 {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
-                 {"configuration",
-                  {"counter_tenders", "report_schedules", "settings_seen", "shop_color",
-                   "shop_images", "shop_pages"}}}};
+      .exempt = {
+          {"the cash reconciliation of a past day needs its shifts",
+           {"cash_shifts", "shift_counts"}},
+          {"one row for each change of settings by staff", {"settings_history"}},
+          {"at most one row for each language and built-in text",
+           {"rewordings", "shop_languages", "wording_revision"}},
+          {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
+          {"configuration",
+           {"counter_tenders", "report_schedules", "settings_seen", "shop_color", "shop_images",
+            "shop_pages"}}}};
 }
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)

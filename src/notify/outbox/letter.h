@@ -46,8 +46,9 @@ enum class letter_kind : std::uint8_t {
   order_link,         // journey: a guest's lost link, sent again
   not_running,        // like the changes above: a realtime feed has cancelled the train or a stop
   running_again,      // departs, arrives
+  staff_invitation,   // inviter, operator, role, link, days
 };
-constexpr auto kLastLetterKind = letter_kind::running_again;
+constexpr auto kLastLetterKind = letter_kind::staff_invitation;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

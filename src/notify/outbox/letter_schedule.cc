@@ -27,7 +27,8 @@ bool is_of_the_day(letter_kind kind) {
 }  // namespace
 
 bool is_urgent(letter_kind kind) {
-  return kind <= letter_kind::new_sign_in || is_of_watch_job(kind);
+  return kind <= letter_kind::new_sign_in || kind == letter_kind::staff_invitation ||
+         is_of_watch_job(kind);
 }
 
 instant worth_until(letter const& about, instant now) {

@@ -215,6 +215,14 @@ letter_template in_chinese(letter_kind kind) {
 附件是 {period} 的{report}。
 
 本邮件由定时发送任务“{schedule}”发出。如需退订，请联系设置该任务的同事。)"};
+    case letter_kind::staff_invitation:
+      return {"邀请您加入{operator}", R"(您好！
+
+{inviter} 邀请您加入{operator}，担任“{role}”。请打开链接设置密码；如果此邮箱已有账号，登录即可。
+
+[接受邀请]({link})
+
+链接 {days} 天内有效，只能使用一次，请勿转发。如果您不认识邀请人，请忽略此邮件。)"};
     case letter_kind::agency_notice:
       return {"{title}", R"(您好！
 
@@ -451,6 +459,14 @@ We are sorry, but based on current times you will miss this train in booking {#o
 The report "{report}" for {period} is attached.
 
 It was sent by the report schedule "{schedule}". To stop these emails, ask the colleague who set it up.)"};
+    case letter_kind::staff_invitation:
+      return {"You are invited to join {operator}", R"(Hello,
+
+{inviter} has invited you to join {operator} in the role "{role}". Open the link to choose a password, or to sign in if you already have an account.
+
+[Accept invitation]({link})
+
+The link works once, for {days} days. Do not forward it. If you did not expect this invitation, you can ignore it.)"};
     case letter_kind::agency_notice:
       return {"{title}", R"(Hello,
 

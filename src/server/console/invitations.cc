@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
 #include <boost/json.hpp>
 
 #include "contract/invitations.h"
@@ -46,33 +45,6 @@ contract::StaffInvitation invitation_json(request_context const& c, staff_invita
           .expired = shown.expires_at <= c.time.now()};
 }
 
-outbound::email_content invitation_email(contract::StaffInvitation const& shown,
-                                         std::string const& company,
-                                         std::string const& link,
-                                         outbound::language language) {
-  using style = outbound::block_style;
-  auto const days = staff_invitations::kLifetime.count();
-  if (language == outbound::language::zh) {
-    return {"邀请您加入" + company,
-            {{style::paragraph,
-              shown.invited_by + " 邀请您加入" + company + "，角色为“" + shown.role_zh + "”。"},
-             {style::paragraph, "请打开链接设置密码。如果此邮箱已有账号，登录即可。"},
-             {style::button, "接受邀请", link},
-             {style::note, fmt::format("链接 {} 天内有效，只能使用一次，请勿转发。"
-                                       "如果您不认识邀请人，请忽略本邮件。",
-                                       days)}}};
-  }
-  return {"You are invited to join " + company,
-          {{style::paragraph, shown.invited_by + " has invited you to join " + company +
-                                  " in the role “" + shown.role_en + "”."},
-           {style::paragraph,
-            "Open the link to choose a password, or to sign in if you already have an account."},
-           {style::button, "Accept invitation", link},
-           {style::note, fmt::format("The link works once, for {} days. Do not forward it. If you "
-                                     "did not expect this invitation, ignore this email.",
-                                     days)}}};
-}
-
 result<contract::IssuedInvitation> deliver_invitation(request_context const& c,
                                                       issued_invitation const& issued) {
   auto const& invitation = issued.invitation;
@@ -84,7 +56,12 @@ result<contract::IssuedInvitation> deliver_invitation(request_context const& c,
       .to = invitation.email,
       .in = invitation.language,
       .kind = outbound::letter_kind::staff_invitation,
-      .content = invitation_email(shown, c.schedule.name, link, invitation.language)};
+      .facts = {
+          {"inviter", shown.invited_by},
+          {"operator", c.schedule.name.empty() ? c.accounts.checkouts().site() : c.schedule.name},
+          {"role", invitation.language == language::zh ? shown.role_zh : shown.role_en},
+          {"link", link},
+          {"days", std::to_string(staff_invitations::kLifetime.count())}}};
   TRY(await_result<void>([&](auto done) { c.mail->post(email, std::move(done)); }));
   return contract::IssuedInvitation{.invitation = shown};
 }

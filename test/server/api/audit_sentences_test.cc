@@ -32,12 +32,15 @@ class audit_sentences : public booking_shop {
 
 TEST(audit_sentence_table, has_every_audited_operation_and_draft_collection) {
   for (auto const& each : api::contract::operations()) {
-    EXPECT_TRUE(each.audit == api::contract::audit_mode::none || api::console::sentence_template_of(each.id))
+    EXPECT_TRUE(each.audit == api::contract::audit_mode::none ||
+                api::console::sentence_template_of(each.id))
         << each.id << ": see openapi/audit-sentences.yaml";
   }
-  auto const contract = load_contract();
-  for (auto const& each : contract.at_pointer("/components/schemas/DraftCollection/enum").as_array()) {
-    EXPECT_TRUE(api::console::sentence_template_of("term " + std::string{each.as_string()})) << each;
+  auto const contract = boost::json::value(load_contract());
+  for (auto const& each :
+       contract.at_pointer("/components/schemas/DraftCollection/enum").as_array()) {
+    EXPECT_TRUE(api::console::sentence_template_of("term " + std::string{each.as_string()}))
+        << each;
   }
 }
 
@@ -50,13 +53,15 @@ TEST_F(audit_sentences, name_each_action_once_without_reads_and_quotes) {
   }
   auto const refund = "staff refunded ¥10.00 of booking " + reference + ".";
   EXPECT_EQ(sentences(), refund + " " + refund);
-  EXPECT_EQ(sentences("view=actions&limit=1", "/text_zh"), "staff 为预订 " + reference + " 退票，退款 ¥10.00。");
+  EXPECT_EQ(sentences("view=actions&limit=1", "/text_zh"),
+            "staff 为预订 " + reference + " 退票，退款 ¥10.00。");
   auto const first = page("view=all&limit=1");
   expect_schema(first, "LogbookPage");
   EXPECT_EQ(sentences("view=all&cursor=" + at(first, "/next_cursor")),
             refund + " staff quoted a refund of booking " + reference + ".");
   EXPECT_EQ(page("limit=50").at("entries").as_array().size(), 6U);
-  EXPECT_EQ(flaw_of_logbook(world.folder(), world.backend().accounts.service.logbook_key()), std::nullopt);
+  EXPECT_EQ(flaw_of_logbook(world.folder(), world.backend().accounts.service.logbook_key()),
+            std::nullopt);
 }
 
 TEST_F(audit_sentences, say_what_was_refused_and_keep_typed_text_as_text) {
@@ -75,8 +80,10 @@ TEST_F(audit_sentences, are_found_by_any_order_of_a_booking) {
   auto const changed = change(order, change_of(tickets_of(order), {ride("G2")}));
   auto const other = sell_for_cash({ride("G1")});
   staff_post(order_path(changed) + "/notes", {{"text", "Called"}});
-  for (auto const& name : {at(order, "/reference"), at(order, "/order_id"), at(changed, "/order_id")}) {
-    EXPECT_EQ(sentences("order=" + name), "staff added a note to booking " + at(order, "/reference") + ".");
+  for (auto const& name :
+       {at(order, "/reference"), at(order, "/order_id"), at(changed, "/order_id")}) {
+    EXPECT_EQ(sentences("order=" + name),
+              "staff added a note to booking " + at(order, "/reference") + ".");
   }
   EXPECT_EQ(page("order=" + at(other, "/reference")).at("entries").as_array().size(), 2U);
   EXPECT_EQ(sentences("order=nothing"), "");

@@ -136,7 +136,8 @@ TEST_F(counter_products, limits_the_voucher_codes_that_staff_may_guess) {
   for (auto const& path : {counter_path(held) + "/vouchers", std::string{"voucher-voids"}}) {
     auto const guesser = world.hire("guesser" + std::to_string(++serial));
     for (auto i = 0; i < 10; ++i) {
-      EXPECT_EQ(text_at(send("POST", "admin/" + path, {{"code", "WRONG"}}, guesser), "/code"), "unknown_voucher");
+      EXPECT_EQ(text_at(send("POST", "admin/" + path, {{"code", "WRONG"}}, guesser), "/code"),
+                "unknown_voucher");
     }
     EXPECT_EQ(send("POST", "admin/" + path, {{"code", code}}, guesser).status, 429);
   }
@@ -144,7 +145,9 @@ TEST_F(counter_products, limits_the_voucher_codes_that_staff_may_guess) {
 
 TEST_F(counter_products, refuses_a_goodwill_key_with_another_amount) {
   auto const issue = [&](int amount) {
-    return world.connect().post("/api/v1/admin/vouchers", serialize(object{{"amount", amount}, {"reason", "Delay"}}), as(staff, "once"));
+    return world.connect().post("/api/v1/admin/vouchers",
+                                serialize(object{{"amount", amount}, {"reason", "Delay"}}),
+                                as(staff, "once"));
   };
   auto const code = text_at(issue(100), "/code");
   world.restart();

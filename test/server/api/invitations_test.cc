@@ -62,7 +62,8 @@ TEST_F(invitations, give_the_role_once_also_after_a_restart) {
 
   auto const stored = send("GET", "admin/logbook", {}, staff).body;
   EXPECT_FALSE(stored.contains(token) || stored.contains("new@"));
-  EXPECT_EQ(each_of(accepted(send("GET", "admin/logbook?view=actions", {}, staff)), "/entries", "/text_en"),
+  EXPECT_EQ(each_of(accepted(send("GET", "admin/logbook?view=actions", {}, staff)), "/entries",
+                    "/text_en"),
             "carl accepted an invitation from staff into the role “Counter clerk”. "
             "staff invited carl into the role “Counter clerk”.");
 }
@@ -85,18 +86,22 @@ TEST_F(invitations, expire_and_are_renewed_replaced_and_revoked) {
   EXPECT_EQ(at(preview(second), "/invitation/expired"), "false");
   auto const third = invite("NEW@example.org");
   EXPECT_EQ(at(preview(second), "/code"), "invitation_invalid");
-  EXPECT_EQ(world.connect().request("DELETE", "/api/v1/admin/invitations/2", "", as(staff)).status, 204);
+  EXPECT_EQ(world.connect().request("DELETE", "/api/v1/admin/invitations/2", "", as(staff)).status,
+            204);
   EXPECT_EQ(text_at(accept(third), "/code"), "invitation_invalid");
 }
 
 TEST_F(invitations, give_no_more_than_the_inviter_may_grant_then_and_now) {
-  put_role("recruiter", {"inviteStaff", "resendInvitation", "revokeInvitation", "giveRole", "listJobs"});
+  put_role("recruiter",
+           {"inviteStaff", "resendInvitation", "revokeInvitation", "giveRole", "listJobs"});
   put_role("reader", {"listJobs"});
   auto const recruiter = world.hire("rita", {.username = {}, .role = "recruiter"});
   invite();
   EXPECT_EQ(invite_by(recruiter, "clerk").status, 403);
   EXPECT_EQ(send("POST", "admin/invitations/1/resend", {}, recruiter).status, 403);
-  EXPECT_EQ(world.connect().request("DELETE", "/api/v1/admin/invitations/1", "", as(recruiter)).status, 403);
+  EXPECT_EQ(
+      world.connect().request("DELETE", "/api/v1/admin/invitations/1", "", as(recruiter)).status,
+      403);
 
   auto const token = token_in(accepted(invite_by(recruiter, "reader")));
   put_role("reader", {"listJobs", "runJob"});
@@ -109,11 +114,13 @@ TEST_F(invitations, give_no_more_than_the_inviter_may_grant_then_and_now) {
 
 TEST_F(invitations, reach_an_existing_account_only_when_it_signs_in) {
   auto const email = std::string{"lena@example.com"};
-  accepted(send("POST", "accounts", {{"username", "lena"}, {"password", "correct horse"}, {"email", email}}, buyer));
+  accepted(send("POST", "accounts",
+                {{"username", "lena"}, {"password", "correct horse"}, {"email", email}}, buyer));
   auto const token = invite(email);
   EXPECT_EQ(at(preview(token), "/has_account"), "true");
   EXPECT_EQ(text_at(accept(token, "lena", "another password"), "/code"), "username_taken");
-  EXPECT_EQ(refusal_of("POST", "me/invitations", {{"token", token}}), "invitation_for_other_address");
+  EXPECT_EQ(refusal_of("POST", "me/invitations", {{"token", token}}),
+            "invitation_for_other_address");
   auto const lena = world.sign_in("lena");
   accepted(send("POST", "me/invitations", {{"token", token}}, lena));
   EXPECT_EQ(roles_of(lena), "clerk");
@@ -124,15 +131,17 @@ TEST_F(invitations, refuse_bad_input_and_are_bounded) {
   EXPECT_EQ(text_at(invite_by(staff, "king"), "/code"), "unknown_role");
   auto& accounts = world.backend().accounts.service;
   for (auto i = 0U; i < staff_invitations::kPendingMax; ++i) {
-    ASSERT_TRUE(accounts.invitations().invite({.email = std::to_string(i) + "@example.org",
-                                               .role = "gate",
-                                               .inviter = accounts.account_named("staff").value()}));
+    ASSERT_TRUE(
+        accounts.invitations().invite({.email = std::to_string(i) + "@example.org",
+                                       .role = "gate",
+                                       .inviter = accounts.account_named("staff").value()}));
   }
   EXPECT_EQ(text_at(invite_by(staff, "clerk"), "/code"), "too_many_invitations");
   world.advance(staff_invitations::kLifetime + staff_invitations::kKeptAfterExpiry);
   EXPECT_EQ(accounts.invitations().delete_expired().value().deleted, 0U);
   world.advance(std::chrono::seconds{1});
-  EXPECT_EQ(accounts.invitations().delete_expired().value().deleted, staff_invitations::kPendingMax);
+  EXPECT_EQ(accounts.invitations().delete_expired().value().deleted,
+            staff_invitations::kPendingMax);
 }
 
 TEST(permission_groups, hold_each_permission_once) {

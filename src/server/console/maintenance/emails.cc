@@ -63,6 +63,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "connection_missed";
     case letter_kind::report:
       return "report";
+    case letter_kind::staff_invitation:
+      return "staff_invitation";
     case letter_kind::agency_notice:
       return "agency_notice";
     case letter_kind::order_link:
