@@ -76,6 +76,7 @@ areas:
   - sales
   - finance
   - maintenance
+  - connections
   - agency_signed
   - agency_admin_tasks
   - agency_admin_terminals

@@ -259,6 +259,10 @@ chepiao_library(server/settings
     server/event_relay
   PRIVATE server/storage
   EXTERNAL spdlog::spdlog)
+chepiao_library(server/connections
+  PUBLIC back_office/records server/settings
+  PRIVATE server/endpoint server/storage
+  EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/jobs
   PUBLIC server/settings
   PRIVATE agency/service retail/order_notices server/storage
@@ -266,7 +270,7 @@ chepiao_library(server/jobs
 chepiao_library(server/wiring
   PUBLIC agency/service back_office/counter back_office/reports back_office/shop
     planning/catalog_drafts retail/order_notices server/compat12306 server/settings server/storage
-    server/telemetry server/v1
+    server/connections server/telemetry server/v1
   PRIVATE back_office/dashboard back_office/order_index back_office/order_notes server/agency
     server/console server/jobs server/ops
   EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)

@@ -255,7 +255,8 @@ schemas:
       reason:
         type: string
         description: "With `payment_provider_failed`: `provider_unavailable`, `provider_refused`, `amount_too_small` or `amount_too_large`. Only the
-          first is worth a retry. With `feed_unusable`: the importer's code."
+          first is worth a retry. With `feed_unusable`: the importer's code. With `connection_invalid` and `connection_test_failed`: the cause,
+          in the service's words."
       type: {type: string, description: URI reference of the kind of problem.}
       title: {type: string, description: Short text.}
       status: {type: integer, description: HTTP status.}
@@ -442,6 +443,13 @@ schemas:
             no_leader,
             outcome_unknown,
             not_leader,
+            connection_overridden,
+            connection_invalid,
+            connection_test_failed,
+            secret_required,
+            site_required,
+            provider_in_use,
+            public_demo,
             catching_up,
             node_unfit,
             guest_checkout_off,

@@ -13,6 +13,7 @@
 #include "platform/base/rng.h"
 #include "platform/http_client/caller.h"
 #include "platform/http_client/egress_rules.h"
+#include "platform/runtime/live_value.h"
 #include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/read_model/order_store.h"
@@ -43,7 +44,7 @@ struct agency_parts {
   outbound::caller& way_out;                // to addresses that strangers gave
   outbound::egress_rules callback_rules{};  // those of way_out
   outbound::letter_box* mail = nullptr;     // null: there is no mail server
-  std::string site{};                       // the web application's address, for links in email
+  live_value<std::string> site{};                       // the web application's address, for links in email
 };
 
 // Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given

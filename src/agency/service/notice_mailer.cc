@@ -41,7 +41,7 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
                               .kind = outbound::letter_kind::agency_notice,
                               .facts = {{"title", is_chinese ? words->title_zh : words->title_en},
                                         {"details", is_chinese ? words->text_zh : words->text_en},
-                                        {"link", all.with.site + "/agency/notifications"}}};
+                                        {"link", all.with.site.get() + "/agency/notifications"}}};
   if (due.notices > 1) {
     out.facts.emplace("more", std::to_string(due.notices - 1));
   }
@@ -81,7 +81,8 @@ bool send_email_batch(api::agency_cloud& all) {
 milliseconds send_notice_emails(api::agency_cloud& all) {
   try {
     // With a full disk nothing could be marked as sent, and the same emails would go out again.
-    if (!all.tasks.figures().storage_full && send_email_batch(all)) {
+    if (all.with.mail->sends_email() && !all.tasks.figures().storage_full &&
+        send_email_batch(all)) {
       return milliseconds{0};
     }
   } catch (std::exception const& e) {  // the emails stay queued

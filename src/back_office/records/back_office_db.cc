@@ -144,13 +144,19 @@ CREATE TABLE voucher_requests (
 CREATE INDEX voucher_requests_by_end ON voucher_requests (until);
 )sql";
 
+constexpr auto kConnectionTable = R"sql(
+CREATE TABLE connections (
+  section INTEGER PRIMARY KEY,
+  settings BLOB NOT NULL) STRICT;  -- JSON, encrypted
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
   return {
       .name = "back_office.db",
       .postgres_name = "back_office",
-      .loss = "order notes, cash shifts and report schedules",
+      .loss = "order notes, cash shifts and report schedules, and the go-live settings",
       .has_personal_data = true,
       .backup = backup_phase::before_journal,
       .migrations = {{1, kBackOfficeTables},
@@ -158,10 +164,12 @@ store_definition back_office_store() {
                      {3, kShopTables},
                      {4, kTenderTables},
                      {5, kWordingTables},
-                     {6, kVoucherRequestTable}},
-      .additive_migrations = {{3, 6}},
+                     {6, kVoucherRequestTable},
+                     {7, kConnectionTable}},
+      .additive_migrations = {{3, 7}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
+                    {"connections", "settings", "'connections.settings'", "section"},
                     {"cash_shifts", "note", "'cash_shifts.note'", "id"},
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
@@ -175,8 +183,8 @@ store_definition back_office_store() {
            {"rewordings", "shop_languages", "wording_revision"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
           {"configuration",
-           {"counter_tenders", "report_schedules", "settings_seen", "shop_color", "shop_images",
-            "shop_pages"}}}};
+           {"connections", "counter_tenders", "report_schedules", "settings_seen", "shop_color",
+            "shop_images", "shop_pages"}}}};
 }
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)

@@ -32,7 +32,7 @@ class report_mailer {
   };
   explicit report_mailer(dependencies deps) : deps_{std::move(deps)} {}
 
-  bool can_send() const { return deps_.mail != nullptr; }
+  bool can_send() const { return deps_.mail != nullptr && deps_.mail->sends_email(); }
   std::vector<report_schedule> list() const { return deps_.store.all(); }
   // Whether its owner may still keep schedules and read its report.
   bool is_active(report_schedule const&) const;

@@ -3,9 +3,7 @@
 #include <cstddef>
 #include <cstdio>
 #include <exception>
-#include <expected>
 #include <filesystem>
-#include <future>
 #include <initializer_list>
 #include <stdexcept>
 #include <string>
@@ -21,6 +19,7 @@
 #include "identity/oidc/sign_on.h"
 #include "notify/outbox/smtp_check.h"
 #include "planning/catalog_versions/snapshot_builder.h"
+#include "platform/http_client/blocking_caller.h"
 #include "platform/ip/trusted_proxies.h"
 #include "retail/documents/invoice_rules.h"
 #include "retail/payment/provider_check.h"
@@ -38,25 +37,6 @@
 
 namespace chepiao::app {
 namespace {
-
-// Answers each call before it returns, so that the keys that a provider fetches in the background
-// are there for its next call.
-class blocking_caller final : public outbound::caller {
- public:
-  explicit blocking_caller(outbound::caller& inner) : inner_{inner} {}
-
-  void send(outbound::call request, on_answer done) override {
-    auto promise = std::promise<std::expected<outbound::answer, outbound::no_answer>>{};
-    auto response = promise.get_future();
-    inner_.send(std::move(request), [promise = std::move(promise)](auto got) mutable {
-      promise.set_value(std::move(got));
-    });
-    done(response.get());
-  }
-
- private:
-  outbound::caller& inner_;
-};
 
 class setup_check {
  public:
@@ -219,7 +199,8 @@ class setup_check {
     if (auto const server = smtp_server_of(mail, files_, dialer_, time_)) {
       static_cast<void>(outbound::smtp_carrier{*server, dialer_});  // throws if serve would
       auto const outcome = outbound::check_smtp(*server, dialer_);
-      outcome ? print("ok", "the mail server accepts the connection") : fail(outcome.error());
+      outcome ? print("ok", "the mail server accepts the connection")
+              : fail(fmt::format("{}. {}", outcome.error().cause, outcome.error().advice));
     } else {
       warn(fmt::format("email is written to the folder {}, and not sent.", mail.server));
     }
@@ -272,7 +253,7 @@ class setup_check {
   system_rng random_;
   outbound::system_resolver resolver_;
   outbound::dialer dialer_;
-  blocking_caller caller_{dialer_};
+  outbound::blocking_caller caller_{dialer_};
   currency money_{{'C', 'N', 'Y'}};  // without a timetable: one that every provider takes
   std::string_view part_;
   int failures_ = 0;

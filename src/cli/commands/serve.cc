@@ -160,7 +160,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto backend = server{std::move(config)};
   record_stores(folder.path());
   log_recovery(backend.sales.writer.recovered());
-  if (backend.config.sandbox) {
+  if (backend.payments.counter.takes(payment_method::sandbox, {})) {
     spdlog::warn("{}", kSandboxWarning);
   }
   auto routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
@@ -177,9 +177,10 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   options.port = listener.port();
   auto peers = node ? node->accept_peers(backend, routes, options) : nullptr;
   auto const address = url_of({options.host, options.port}, options.tls.has_value());
-  auto const site = arguments.site.empty() ? address : arguments.site;
+  backend.connected.set_listen_address(address);
+  auto const site = backend.config.site.get();
   auto const others = other_servers{
-      .wire = open_wire12306(arguments, folder.path(), backend, routes, site, monitor,
+      .wire = open_wire12306(arguments, folder.path(), backend, routes, monitor,
                              node ? api::with_lease_gate : route_middleware{std::identity{}}),
       .lines = open_host_lines(arguments, folder.path(), *backend.agencies.state()),
       .grpc = open_grpc(arguments, monitor.public_routes(routes)),

@@ -53,7 +53,7 @@ bool account_desk::admit(peer_limit& limit, std::string_view peer) {
   return !limits_addresses_ || limit.admit(peer, with_.time.now());
 }
 
-void account_desk::send_letters_by(outbound::letter_box& box, std::string address) {
+void account_desk::send_letters_by(outbound::letter_box& box, live_value<std::string> address) {
   box_ = &box;
   address_ = std::move(address);
 }
@@ -283,7 +283,7 @@ void account_desk::tell(result<outcome> done, std::move_only_function<void(resul
 }
 
 void account_desk::welcome(account_id account) {
-  if (box_ != nullptr) {
+  if (box_ != nullptr && box_->sends_email()) {
     ask_confirmation(account, "", [](result<letter_receipt> const&) {});
   }
 }
@@ -375,7 +375,7 @@ outbound::letter account_desk::proof_letter(outbound::letter_kind kind,
   return {.to = std::move(to),
           .in = speaks,
           .kind = kind,
-          .facts = {{"link", fmt::format("{}/{}#{}", address_, page, said.token)},
+          .facts = {{"link", fmt::format("{}/{}#{}", address_.get(), page, said.token)},
                     {"code", said.code},
                     {"minutes", kMinutes}}};
 }
@@ -384,7 +384,7 @@ outbound::letter account_desk::proof_letter(outbound::letter_kind kind,
 void account_desk::post(letters all) {
   for (auto& each : all) {
     // Programs have no address, nor all who came by an identity provider.
-    if (box_ != nullptr && !each.to.empty()) {
+    if (box_ != nullptr && box_->sends_email() && !each.to.empty()) {
       box_->post(std::move(each), [](result<void> const&) {});
     }
   }

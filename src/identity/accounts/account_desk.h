@@ -14,6 +14,7 @@
 #include "notify/outbox/letter.h"
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
+#include "platform/runtime/live_value.h"
 #include "platform/runtime/peer_limit.h"
 
 // What people do about their own account: see it, change password and address, get back into it.
@@ -35,7 +36,7 @@ class account_desk {
 
   // Before anybody asks for one. The address is where people find the service: https://host. The
   // box outlives identity's threads.
-  void send_letters_by(outbound::letter_box&, std::string address);
+  void send_letters_by(outbound::letter_box&, live_value<std::string> address);
 
   // Turns off the limits by address on sign-ups and recovery. Call before the first request.
   void disable_address_limits() { limits_addresses_ = false; }
@@ -113,7 +114,7 @@ class account_desk {
   peer_limit sign_ups_{peer_limit::settings{}};
   bool limits_addresses_ = true;
   outbound::letter_box* box_ = nullptr;
-  std::string address_;
+  live_value<std::string> address_;
 };
 
 }  // namespace chepiao

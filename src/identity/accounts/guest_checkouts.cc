@@ -138,7 +138,7 @@ std::uint64_t guest_checkouts::address_hash(account_id account, std::string_view
 
 std::string guest_checkouts::link_for(guest_grant grant, std::string_view email) const {
   grant.sent_to = address_hash(grant.account, email);
-  return fmt::format("{}/booking#token={}", site_, token_for(grant));
+  return fmt::format("{}/booking#token={}", site(), token_for(grant));
 }
 
 void guest_checkouts::correct_email(account_id account,

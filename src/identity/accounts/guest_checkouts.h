@@ -13,6 +13,7 @@
 #include "identity/accounts/means.h"
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
+#include "platform/runtime/live_value.h"
 #include "platform/runtime/peer_limit.h"
 
 namespace chepiao {
@@ -55,8 +56,8 @@ class guest_checkouts {
   guest_checkouts(identity_means const&, guest_accounts const&);
 
   // The public address of the shop. Call before the first request.
-  void set_site(std::string site) { site_ = std::move(site); }
-  std::string const& site() const { return site_; }
+  void set_site(live_value<std::string> site) { site_ = std::move(site); }
+  std::string site() const { return site_.get(); }
 
   // The session outlasts a journey at the end of the `presale` period.
   // Refusals: invalid_field ("email"), overloaded, storage_full, stopping.
@@ -105,7 +106,7 @@ class guest_checkouts {
   guest_accounts const& accounts_;
   peer_limit link_emails_;
   peer_limit corrections_;
-  std::string site_;
+  live_value<std::string> site_;
 };
 
 }  // namespace chepiao

@@ -6,12 +6,12 @@
 #include "platform/text/toml_reader.h"
 
 namespace chepiao::oidc {
+namespace {
 
-settings settings::load(std::filesystem::path const& file) {
-  auto const source = toml_file{.name = file.string(),
-                                .dialect = {.unknown_key = "line {line}: unknown name {key}",
-                                            .wrong_type = "{key} is missing"}};
-  auto const table = source.load(file);
+constexpr auto kSignOnDialect = toml_dialect{.unknown_key = "line {line}: unknown name {key}",
+                                             .wrong_type = "{key} is missing"};
+
+settings read_sign_on(toml_file const& source, toml::table const& table) {
   auto const reader = toml_reader{source, table};
   reader.allow_keys({"title_zh", "title_en", "issuer", "client_id", "client_secret", "redirect_uri",
                      "signed_with", "scope", "may_sign_up", "role_claim", "roles", "trust_email",
@@ -41,6 +41,18 @@ settings settings::load(std::filesystem::path const& file) {
     }
   }
   return out;
+}
+
+}  // namespace
+
+settings settings::load(std::filesystem::path const& file) {
+  auto const source = toml_file{.name = file.string(), .dialect = kSignOnDialect};
+  return read_sign_on(source, source.load(file));
+}
+
+settings settings::parse(std::string const& name, std::string const& toml_text) {
+  auto const source = toml_file{.name = name, .dialect = kSignOnDialect};
+  return read_sign_on(source, source.parse(toml_text));
 }
 
 }  // namespace chepiao::oidc

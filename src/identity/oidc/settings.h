@@ -33,6 +33,7 @@ struct settings {
   // docs/operations/accounts-and-access.md describes the file. Throws std::runtime_error with the
   // line that is wrong.
   static settings load(std::filesystem::path const&);
+  static settings parse(std::string const& name, std::string const& toml_text);
 };
 
 }  // namespace chepiao::oidc

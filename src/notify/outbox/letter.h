@@ -91,6 +91,8 @@ struct letter {
 class letter_box {
  public:
   virtual ~letter_box() = default;
+  // Whether there is a mail server now. One can be added or removed while the server runs.
+  virtual bool sends_email() const { return true; }
   // The callback runs once the letter cannot get lost any more; it is sent later, and again until
   // somebody took it. Refusals: overloaded, storage_full, stopping.
   virtual void post(letter, std::move_only_function<void(result<void>)>) = 0;

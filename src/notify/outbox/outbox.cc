@@ -20,6 +20,7 @@
 #include "platform/db/sql.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
+#include "platform/runtime/live_value.h"
 #include "platform/runtime/worker_pool.h"
 #include "platform/text/hex.h"
 
@@ -120,6 +121,7 @@ struct outbox::impl {
   void send(outgoing_email&, std::vector<mail_attachment> files);
 
   outbox_options const options;
+  live_value<std::optional<mail_address>> const sender{options.from};
   letter_seal const seal;
   carrier& way;
   clock& time;
@@ -277,7 +279,7 @@ void outbox::impl::forget(std::string const& address, instant posted_until) {
 delivery outbox::impl::route(letter_row const& row, std::string_view content) {
   auto about = letter_in(content);
   // A hash of the ciphertext cannot be guessed, and is the same for every attempt.
-  auto const head = mail_head{.from = options.from,
+  auto const head = mail_head{.from = sender.get().value_or(options.from),
                               .to = recipient_of(about),
                               .at = row.posted_at,
                               .id = to_hex(sha256_of(row.content)).substr(0, 32),
@@ -363,6 +365,14 @@ outbox::outbox(std::filesystem::path const& data_folder,
 
 outbox::~outbox() {
   stop();
+}
+
+void outbox::set_sender(std::optional<mail_address> from) {
+  impl_->sender.set(std::move(from));
+}
+
+bool outbox::sends_email() const {
+  return impl_->sender.get().has_value();
 }
 
 void outbox::use_assets(email_assets assets) {

@@ -77,6 +77,10 @@ class outbox final : public letter_box {
   // Once, and only with `waits_for_assets`. They are used until stop().
   void use_assets(email_assets);
 
+  // Replaces `from` of the options. Nothing means that there is no mail server.
+  void set_sender(std::optional<mail_address>);
+  bool sends_email() const override;
+
   // Further refusal: invalid_field, naming "to" when that is no address, or the fact that is
   // missing.
   void post(letter, std::move_only_function<void(result<void>)>) override;

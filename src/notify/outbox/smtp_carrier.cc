@@ -207,6 +207,10 @@ void set_smtp_sign_in(curl_handle handle,
                       std::string const& access_token) {
   curl_easy_setopt(handle, CURLOPT_USE_SSL,
                    static_cast<long>(server.without_tls ? CURLUSESSL_NONE : CURLUSESSL_ALL));
+  if (auto pem = server.trusted_certificates; !pem.empty()) {
+    auto blob = curl_blob{.data = pem.data(), .len = pem.size(), .flags = CURL_BLOB_COPY};
+    curl_easy_setopt(handle, CURLOPT_CAINFO_BLOB, &blob);
+  }
   if (server.user.empty()) {
     return;
   }

@@ -17,6 +17,7 @@ struct smtp_server {
   // smtp:// only: nothing is encrypted, as with a relay on this machine. Else TLS is demanded.
   bool without_tls = false;
   std::shared_ptr<oauth_tokens> oauth = {};  // if set, XOAUTH2 replaces the password
+  std::string trusted_certificates = {};  // PEM; if set, it replaces the dialer's file
 };
 
 // Sets the options for TLS and for signing in. `access_token` is empty without OAuth.

@@ -20,7 +20,7 @@ constexpr auto kReplyBytesMax = std::size_t{300};
 
 class smtp_trial final : public transfer {
  public:
-  using outcome = std::expected<void, std::string>;
+  using outcome = std::expected<void, smtp_problem>;
 
   smtp_trial(smtp_server server, std::string access_token)
       : server_{std::move(server)}, access_token_{std::move(access_token)} {}
@@ -57,22 +57,22 @@ class smtp_trial final : public transfer {
   // libcurl silently skips authentication if the server does not offer it.
   outcome judge_success() const {
     if (!server_.user.empty() && !is_signed_in_) {
-      return std::unexpected{
-          "the server offers no authentication. Use its submission port, or remove --mail-user."};
+      return std::unexpected{smtp_problem{"the server offers no authentication",
+                                          "Use its submission port, or remove --mail-user."}};
     }
     return {};
   }
 
-  std::string describe_failure() const {
+  smtp_problem describe_failure() const {
     if (refusal_.starts_with("53")) {
-      return refusal_ + (server_.oauth
-                             ? ". Check --mail-user, and that the OAuth client may send as it."
-                             : ". Check --mail-user and --mail-password-file.");
+      return {refusal_, server_.oauth
+                            ? "Check --mail-user, and that the OAuth client may send as it."
+                            : "Check --mail-user and --mail-password-file."};
     }
     auto const cause = refusal_.empty() ? std::string{error_.data()} : refusal_;
-    return (cause.empty() ? "the server cannot be reached" : cause) +
-           ". Check the host and port, smtp:// (STARTTLS) or smtps:// (TLS), and "
-           "--trusted-certificates.";
+    return {cause.empty() ? "the server cannot be reached" : cause,
+            "Check the host and port, smtp:// (STARTTLS) or smtps:// (TLS), and "
+            "--trusted-certificates."};
   }
 
   smtp_server server_;
@@ -85,7 +85,7 @@ class smtp_trial final : public transfer {
 
 }  // namespace
 
-std::expected<void, std::string> check_smtp(smtp_server const& server, dialer& client) {
+std::expected<void, smtp_problem> check_smtp(smtp_server const& server, dialer& client) {
   auto token = std::expected<std::string, oauth_tokens::failure>{};
   if (server.oauth) {
     auto promise = std::promise<decltype(token)>{};
@@ -95,7 +95,7 @@ std::expected<void, std::string> check_smtp(smtp_server const& server, dialer& c
     token = fetched.get();
   }
   if (!token) {
-    return std::unexpected{token.error().message + ". Check the --mail-oauth options."};
+    return std::unexpected{smtp_problem{token.error().message, "Check the --mail-oauth options."}};
   }
   auto trial = std::make_unique<smtp_trial>(server, *std::move(token));
   auto outcome = trial->future();

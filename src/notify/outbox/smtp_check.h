@@ -8,8 +8,13 @@
 
 namespace chepiao::outbound {
 
+struct smtp_problem {
+  std::string cause;
+  std::string advice;  // names the flags to check
+};
+
 // Test of a mail server: connects, starts TLS and signs in as smtp_carrier does, and sends no
-// email. Blocks. The error says what is wrong and what to do.
-std::expected<void, std::string> check_smtp(smtp_server const&, dialer&);
+// email. Blocks.
+std::expected<void, smtp_problem> check_smtp(smtp_server const&, dialer&);
 
 }  // namespace chepiao::outbound

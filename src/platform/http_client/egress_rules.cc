@@ -6,7 +6,18 @@
 
 namespace chepiao::outbound {
 
+egress_rules administrator_rules() {
+  auto out = egress_rules{.any_port = true};
+  for (auto const* const each : {"127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "::1/128", "fc00::/7"}) {
+    out.networks.push_back(ip_network_in(each).value());
+  }
+  return out;
+}
+
 bool allows(egress_rules const& rules, destination const& to) {
+  if (rules.any_port) {
+    return to.scheme == "https" || to.scheme == "http" || to.scheme == "smtps" || to.scheme == "smtp";
+  }
   return rules.anywhere || ((to.scheme == "https" || to.scheme == "http") &&
                             std::ranges::count(rules.ports, to.port) > 0);
 }

@@ -17,7 +17,12 @@ struct egress_rules {
   bool anywhere = false;  // for what the operator wrote itself: any host and port
   std::vector<std::uint16_t> ports{80, 443, 8443};
   std::vector<ip_network> networks{};  // allowed though they are inside; never a cloud's metadata
+  bool any_port = false;  // and SMTP beside HTTP
 };
+
+// For addresses that an administrator enters in the console: also this machine and private
+// networks, on any port. Link-local and metadata addresses stay closed.
+egress_rules administrator_rules();
 
 bool allows(egress_rules const&, destination const&);  // scheme and port
 bool allows(egress_rules const&, ip_address const&);

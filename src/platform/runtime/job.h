@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "platform/base/instant.h"
@@ -16,6 +17,8 @@ struct job {
   seconds at{};  // after midnight in the operator's zone
   // Says what came of it, in one line without personal data; throws what went wrong.
   std::function<std::string()> work;
+  // If set, it replaces `at`. While it gives nothing, the job is not listed and runs only on request.
+  std::function<std::optional<seconds>()> schedule = {};
 };
 
 enum class job_outcome : std::uint8_t { never_ran, done, failed };

@@ -26,6 +26,10 @@ std::map<std::string, job_history> read(io& files, std::filesystem::path const& 
   }
 }
 
+std::optional<seconds> time_of_job(job const& what) {
+  return what.schedule ? what.schedule() : what.at;
+}
+
 }  // namespace
 
 job_board::job_board(
@@ -40,19 +44,20 @@ job_board::job_board(
 
 // The newest time at which it was to be run, where it was not; else the next one.
 instant job_board::due_at(entry const& e, instant now) const {
-  auto const today = midnight_(now, 0) + e.what.at;
-  auto const last = today <= now ? today : midnight_(now, -1) + e.what.at;
+  auto const at = time_of_job(e.what).value_or(e.what.at);
+  auto const today = midnight_(now, 0) + at;
+  auto const last = today <= now ? today : midnight_(now, -1) + at;
   if (e.history.started_at < last) {
     return last;
   }
-  return today > now ? today : midnight_(now, 1) + e.what.at;
+  return today > now ? today : midnight_(now, 1) + at;
 }
 
 job_view job_board::view(entry const& e) const {
   return {.name = e.what.name,
           .text_zh = e.what.text_zh,
           .text_en = e.what.text_en,
-          .at = e.what.at,
+          .at = time_of_job(e.what).value_or(e.what.at),
           .is_running = e.is_running || e.is_asked_for,
           .next = due_at(e, time_.now()),
           .history = e.history};
@@ -62,9 +67,17 @@ std::vector<job_view> job_board::list() const {
   auto const lock = std::lock_guard{mutex_};
   auto out = std::vector<job_view>{};
   for (auto const& e : entries_) {
-    out.push_back(view(e));
+    if (time_of_job(e.what)) {
+      out.push_back(view(e));
+    }
   }
   return out;
+}
+
+std::optional<job_view> job_board::view_of(std::string_view name) {
+  auto const lock = std::lock_guard{mutex_};
+  auto const* const e = find(name);
+  return e == nullptr ? std::nullopt : std::optional{view(*e)};
 }
 
 job_board::entry* job_board::find(std::string_view name) {
@@ -116,7 +129,7 @@ bool job_board::run_next() {
   auto lock = std::unique_lock{mutex_};
   auto const now = time_.now();
   auto const next = std::ranges::find_if(entries_, [&](entry const& e) {
-    return e.is_asked_for || (!e.history.is_paused && due_at(e, now) <= now);
+    return e.is_asked_for || (!e.history.is_paused && time_of_job(e.what) && due_at(e, now) <= now);
   });
   if (next == entries_.end()) {
     return false;
@@ -159,7 +172,7 @@ std::optional<instant> job_board::next_due() const {
     if (e.is_asked_for) {
       return now;
     }
-    if (!e.history.is_paused) {
+    if (!e.history.is_paused && time_of_job(e.what)) {
       next = std::min(next.value_or(instant::max()), due_at(e, now));
     }
   }

@@ -30,6 +30,7 @@ class job_board {
   job_board(std::vector<job>, std::filesystem::path file, io&, clock&, midnight);
 
   std::vector<job_view> list() const;
+  std::optional<job_view> view_of(std::string_view name);  // also of one that is not listed
   // Refusals: unknown_job; job_running when it runs, or was asked to.
   result<job_view> ask_for(std::string_view name);
   result<job_view> pause(std::string_view name);

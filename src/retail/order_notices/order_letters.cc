@@ -272,7 +272,7 @@ void order_letters::on_durable(std::uint64_t seq, shared_records const& records)
   auto row = row_of_news{.seq = seq, .records = {}};
   for (auto const& each : *records) {
     auto news = news_in(each);
-    if (impl_->with.only_pushed) {
+    if (!impl_->with.box.sends_email()) {
       std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
     }
     if (!news.empty()) {

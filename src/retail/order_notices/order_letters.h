@@ -43,7 +43,6 @@ class order_letters final : public durable_listener {
     // All addresses to write to; none for who wants, or can have, no such letter. Blocks on the
     // disk at the most.
     std::function<std::vector<recipient>(account_id, outbound::letter_kind)> who;
-    bool only_pushed = false;  // there is no mail, so only what goes to push channels is written
     // Called once when letters are so far behind that the rest is written after a restart. Any
     // thread; must not block.
     std::function<void()> on_given_up = {};

@@ -186,7 +186,7 @@ std::shared_ptr<channels::channel const> own_channels::opened(channel_settings s
                                                                        .files = with_.files,
                                                                        .time = with_.time,
                                                                        .chance = with_.chance},
-                                             sender_, with_.site);
+                                             sender_, with_.site.get());
 }
 
 std::vector<own_channels::known> own_channels::of(account_id account) const {
@@ -264,7 +264,7 @@ void own_channels::carry(outbound::mail what, on_receipt tell) {
   }
   try {
     opened(settings_in(kept->settings))
-        ->send(notice_of(what.about, with_.site), what.id,
+        ->send(notice_of(what.about, with_.site.get()), what.id,
                removing_if_gone(with_.kept, kept->account, *id, std::move(tell)));
   } catch (std::invalid_argument const&) {  // as an older version took it
     tell({.is = receipt::outcome::refused, .said = "the channel's settings are no longer valid"});

@@ -18,6 +18,7 @@
 #include "platform/base/rng.h"
 #include "platform/crypto/p256.h"
 #include "platform/http_client/caller.h"
+#include "platform/runtime/live_value.h"
 #include "retail/order_notices/recipient.h"
 
 namespace chepiao::channels {
@@ -37,7 +38,7 @@ class own_channels final : public outbound::carrier {
     outbound::caller& calls;       // to addresses that strangers gave: nowhere inside
     outbound::carrier* post;       // takes the other letters; null: there is no mail server
     std::filesystem::path folder;  // where the key is that browsers know us by
-    std::string site;              // where to pay; may be empty
+    live_value<std::string> site;              // where to pay; may be empty
     io& files;
     clock& time;
     rng& chance;

@@ -24,7 +24,7 @@
 namespace chepiao::payment {
 
 // By brand; those that are not in use are null.
-using providers = std::array<std::unique_ptr<provider>, kBrands>;
+using providers = std::array<std::shared_ptr<provider>, kBrands>;
 
 struct cashier_options {
   seconds look_every{20};           // at the till

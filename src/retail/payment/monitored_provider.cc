@@ -14,7 +14,7 @@ namespace {
 // Overrides every method of `provider`, also those with a default.
 class monitored_provider final : public provider {
  public:
-  monitored_provider(brand by, std::unique_ptr<provider> inner, service_failures& failures)
+  monitored_provider(brand by, std::shared_ptr<provider> inner, service_failures& failures)
       : by_{by}, inner_{std::move(inner)}, failures_{failures} {}
 
   void renew_keys() override { inner_->renew_keys(); }
@@ -56,19 +56,20 @@ class monitored_provider final : public provider {
  private:
   template <typename Value>
   told<Value> recording(std::string_view operation, told<Value> done) {
-    return [this, operation, done = std::move(done)](std::expected<Value, trouble> got) mutable {
+    return [by = by_, &failures = failures_, operation,
+            done = std::move(done)](std::expected<Value, trouble> got) mutable {
       if (!got && got.error().said != silence(outbound::no_answer::stopping).error().said) {
-        failures_.record({.service = name_of(by_),
-                          .operation = operation,
-                          .reason = reason_of(got.error()),
-                          .message = got.error().said});
+        failures.record({.service = name_of(by),
+                         .operation = operation,
+                         .reason = reason_of(got.error()),
+                         .message = got.error().said});
       }
       done(std::move(got));
     };
   }
 
   brand by_;
-  std::unique_ptr<provider> inner_;
+  std::shared_ptr<provider> inner_;
   service_failures& failures_;
 };
 
@@ -78,7 +79,7 @@ providers monitored(providers all, service_failures& failures) {
   for (auto i = std::size_t{0}; i < all.size(); ++i) {
     if (all[i]) {
       all[i] =
-          std::make_unique<monitored_provider>(static_cast<brand>(i), std::move(all[i]), failures);
+          std::make_shared<monitored_provider>(static_cast<brand>(i), std::move(all[i]), failures);
     }
   }
   return all;

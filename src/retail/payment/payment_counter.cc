@@ -36,12 +36,13 @@ payment_method method_of(payment::brand by) {
 }
 
 bool payment_counter::takes(payment_method method, currency money) const {
+  auto const now = offer_.get();
   if (auto const by = brand_of(method)) {
-    auto const* const provider = find(*by);
-    return provider != nullptr && provider->takes(money);
+    auto const& provider = now.providers[std::to_underlying(*by)];
+    return provider != nullptr && !now.only_refunds[std::to_underlying(*by)] && provider->takes(money);
   }
   return method == payment_method::balance ||
-         (method == payment_method::sandbox && play_ == sandbox::open);
+         (method == payment_method::sandbox && now.play == sandbox::open);
 }
 
 std::vector<payment_method> payment_counter::methods(currency money) const {
@@ -53,10 +54,20 @@ std::vector<payment_method> payment_counter::methods(currency money) const {
     }
   }
   // Where nothing but the sandbox is in use nobody has paid anything in.
-  if (providers_ != nullptr || play_ == sandbox::shut) {
+  if (auto const now = offer_.get(); now.providers != payment::providers{} || now.play == sandbox::shut) {
     out.push_back(balance);
   }
   return out;
+}
+
+bool payment_counter::is_free(payment_method method) const {
+  auto const by = brand_of(method);
+  auto const provider = by ? find(*by) : nullptr;
+  return provider ? provider->is_in_test_mode() : method == payment_method::sandbox;
+}
+
+bool payment_counter::is_in_test_mode(currency money) const {
+  return std::ranges::any_of(methods(money), [this](payment_method each) { return is_free(each); });
 }
 
 void payment_counter::take_top_ups(payment::top_up_book& book, sandbox play) {
@@ -67,25 +78,29 @@ void payment_counter::take_top_ups(payment::top_up_book& book, sandbox play) {
 std::vector<payment_method> payment_counter::top_up_methods(currency money) const {
   auto out = methods(money);
   std::erase_if(out, [&](payment_method each) {
-    auto const by = brand_of(each);
-    auto const is_free = by ? find(*by)->is_in_test_mode() : each == payment_method::sandbox;
-    return top_ups_ == nullptr || (is_free ? top_up_sandbox_ != sandbox::open : !by);
+    return top_ups_ == nullptr || (is_free(each) ? top_up_sandbox_ != sandbox::open : !brand_of(each));
   });
   return out;
 }
 
-payment::provider* payment_counter::find(payment::brand by) const {
-  return providers_ == nullptr ? nullptr : (*providers_)[std::to_underlying(by)].get();
+std::shared_ptr<payment::provider> payment_counter::find(payment::brand by) const {
+  return offer_.get().providers[std::to_underlying(by)];
+}
+
+payment::payout_guard* payment_counter::guard() const {
+  auto* const cashier = offer_.get().cashier;
+  return cashier == nullptr ? nullptr : &cashier->guard();
 }
 
 void payment_counter::hurry(payment_id payment, std::uint32_t payout) const {
-  if (cashier_ != nullptr) {
-    cashier_->hurry(payment, payout);
+  if (auto* const cashier = offer_.get().cashier) {
+    cashier->hurry(payment, payout);
   }
 }
 
 std::vector<payment::worry> payment_counter::worries() const {
-  return cashier_ == nullptr ? std::vector<payment::worry>{} : cashier_->worries();
+  auto const* const cashier = offer_.get().cashier;
+  return cashier == nullptr ? std::vector<payment::worry>{} : cashier->worries();
 }
 
 }  // namespace chepiao::api

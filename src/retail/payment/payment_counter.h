@@ -1,8 +1,12 @@
 #pragma once
 
+#include <array>
+#include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "platform/runtime/live_value.h"
 #include "retail/payment/cashier.h"
 #include "retail/payment/provider.h"
 #include "retail/payment/top_up_book.h"
@@ -19,29 +23,35 @@ class payment_counter {
  public:
   enum class sandbox : std::uint8_t { open, shut };
 
+  struct offer {
+    payment::providers providers{};
+    std::array<bool, payment::kBrands> only_refunds{};  // such a provider takes no new payments
+    payment::cashier* cashier = nullptr;  // outlives the counter; null: methods are only listed
+    sandbox play = sandbox::open;
+  };
+
   // Only the sandbox: no money moves.
   payment_counter() = default;
-  // No providers.
-  explicit payment_counter(sandbox play) : play_{play} {}
-  // Only for listing the methods. The providers outlive the counter.
-  payment_counter(payment::providers const& all, sandbox play) : providers_{&all}, play_{play} {}
-  // Both outlive the counter.
-  payment_counter(payment::providers const& all, payment::cashier& till, sandbox play)
-      : providers_{&all}, cashier_{&till}, play_{play} {}
+  payment_counter(payment::providers const& all, payment::cashier& till, sandbox play) {
+    replace({.providers = all, .cashier = &till, .play = play});
+  }
+
+  // Any thread.
+  void replace(offer next) { offer_.set(std::move(next)); }
 
   // Best first, for who pays in this currency.
   std::vector<payment_method> methods(currency) const;
   bool takes(payment_method, currency) const;
+  // Whether one of the methods gives tickets without money.
+  bool is_in_test_mode(currency) const;
 
   // Null: not in use here.
-  payment::provider* find(payment::brand) const;
+  std::shared_ptr<payment::provider> find(payment::brand) const;
   // Somebody waits for this payment, or had a payout's trouble seen to: it is asked about soon.
   void hurry(payment_id, std::uint32_t payout = 0) const;
   std::vector<payment::worry> worries() const;
   // Null if no provider is set up.
-  payment::payout_guard* guard() const {
-    return cashier_ == nullptr ? nullptr : &cashier_->guard();
-  }
+  payment::payout_guard* guard() const;
 
   // The book outlives the counter. `play` says whether a top-up may be made without money.
   void take_top_ups(payment::top_up_book&, sandbox play);
@@ -49,9 +59,9 @@ class payment_counter {
   std::vector<payment_method> top_up_methods(currency) const;
 
  private:
-  payment::providers const* providers_ = nullptr;
-  payment::cashier* cashier_ = nullptr;
-  sandbox play_ = sandbox::open;
+  bool is_free(payment_method) const;
+
+  live_value<offer> offer_;
   payment::top_up_book* top_ups_ = nullptr;
   sandbox top_up_sandbox_ = sandbox::shut;
 };

@@ -1,11 +1,12 @@
 #include "retail/payment/payment_office.h"
 
+#include <algorithm>
 #include <exception>
+#include <utility>
 
 #include <spdlog/spdlog.h>
 
 #include "retail/payment/monitored_provider.h"
-#include "retail/payment/set_up.h"
 
 namespace chepiao::app {
 namespace {
@@ -16,30 +17,47 @@ constexpr auto kAfterFailure = milliseconds{5'000};
 
 }  // namespace
 
-payment_office::payment_office(std::filesystem::path const& settings,
-                               std::filesystem::path const& trusted_certificates,
+payment_office::payment_office(outbound::dialer_options client,
                                service_failures& failures,
                                payment_archive sales,
                                payment::top_up_book* top_ups,
-                               io& files,
-                               clock const& time,
-                               rng& chance)
+                               clock const& time)
     : time_{time},
-      // Where providers are the operator wrote itself.
-      way_out_{{.rules = {.anywhere = true}, .trusted = trusted_certificates}, names_},
-      providers_{payment::monitored(
-          payment::load_providers(settings, files, way_out_, time, chance), failures)},
+      failures_{failures},
+      way_out_{std::move(client), names_},
       orders_{sales},
       till_{orders_, top_ups},
       cashier_{till_, providers_, time},
       worker_{"cashier", {.sleep_max = kPauseMax}} {
-  for (auto i = std::size_t{0}; i < providers_.size(); ++i) {
-    if (providers_[i] && providers_[i]->is_in_test_mode()) {
+  cashier_.on_news([this] { worker_.ring(); });
+}
+
+void payment_office::use(payment::providers next) {
+  auto const has_any = next != payment::providers{};
+  for (auto i = std::size_t{0}; i < next.size(); ++i) {
+    if (next[i] && next[i]->is_in_test_mode()) {
       spdlog::warn("{}: {}", name_of(static_cast<payment::brand>(i)), payment::kTestModeWarning);
     }
+    if (next[i] && has_started_) {  // the cashier does it at its start, and then only hours later
+      next[i]->renew_keys();
+    }
   }
-  cashier_.on_news([this] { worker_.ring(); });
-  worker_.start([this] { return work(); });
+  current_.set(payment::monitored(std::move(next), failures_));
+  if (has_any && !std::exchange(has_started_, true)) {
+    worker_.start([this] { return work(); });
+  }
+}
+
+result<bool> payment_office::has_unfinished(payment::brand by) {
+  for (auto from = std::optional{payment_id{}}; from;) {
+    auto const page = TRY(till_.read(*from));
+    if (std::ranges::count(page.open, by, &payment::open_payment::by) > 0 ||
+        std::ranges::count(page.due, by, &payment::due_payout::by) > 0) {
+      return true;
+    }
+    from = page.next;
+  }
+  return false;
 }
 
 payment_office::~payment_office() {
@@ -54,6 +72,7 @@ void payment_office::stop() {
 
 milliseconds payment_office::work() {
   try {
+    providers_ = current_.get();
     cashier_.work();
     return cashier_.next() - time_.now();
   } catch (std::exception const& e) {  // nothing is lost: the engine knows what is to be done

@@ -1,13 +1,10 @@
 #pragma once
 
-#include <filesystem>
-
 #include "platform/base/clock.h"
-#include "platform/base/io.h"
-#include "platform/base/rng.h"
 #include "platform/http_client/dialer.h"
 #include "platform/http_client/resolver.h"
 #include "platform/runtime/bell_thread.h"
+#include "platform/runtime/live_value.h"
 #include "platform/runtime/service_failures.h"
 #include "retail/payment/cashier.h"
 #include "retail/payment/combined_payment_port.h"
@@ -20,18 +17,16 @@ namespace chepiao::app {
 // is given outlives it.
 class payment_office {
  public:
-  // Throws std::runtime_error for settings that are wrong (payment/set_up.h).
-  payment_office(std::filesystem::path const& settings,
-                 std::filesystem::path const& trusted_certificates,
-                 service_failures&,
-                 payment_archive,
-                 payment::top_up_book*,
-                 io&,
-                 clock const&,
-                 rng&);
+  payment_office(outbound::dialer_options, service_failures&, payment_archive, payment::top_up_book*, clock const&);
   ~payment_office();  // stop()
 
-  payment::providers const& providers() const { return providers_; }
+  outbound::caller& client() { return way_out_; }  // for the providers
+  // Replaces the providers. Open payments and due refunds go on with the new ones. The cashier
+  // starts with the first provider. One thread at a time, and not after stop().
+  void use(payment::providers);
+  payment::providers providers() const { return current_.get(); }
+  // Whether a payment is open or a refund is due with that provider. Blocks.
+  result<bool> has_unfinished(payment::brand);
   payment::cashier& cashier() { return cashier_; }
   // While the pipeline still answers, and before what calls answer to ends. What is under way is
   // taken up after the next start.
@@ -41,12 +36,15 @@ class payment_office {
   milliseconds work();
 
   clock const& time_;
+  service_failures& failures_;
   outbound::system_resolver names_;
   outbound::dialer way_out_;
-  payment::providers providers_;
+  live_value<payment::providers> current_;
+  payment::providers providers_;  // the cashier's copy, for its thread only
   api::pipeline_till orders_;
   payment::combined_payment_port till_;
   payment::cashier cashier_;
+  bool has_started_ = false;
   bell_thread worker_;
 };
 

@@ -67,7 +67,7 @@ result<contract::AgencyNoticesLeft> mark_inbox_read(request_context const& c,
 }
 
 std::string_view email_status(request_context const& c) {
-  if (c.agencies->with.mail == nullptr) {
+  if (c.mail == nullptr) {
     return "not_configured";
   }
   auto const profile = c.accounts.accounts().profile_of(c.caller);

@@ -97,11 +97,12 @@ async_result<contract::AgencyTopUp> open_top_up(request_context const& c,
   auto const stored = TRY(store_top_up(c, requested));
   auto const brand = payment::brand_named(stored.method);
   auto const charge = charge_of(stored);
-  if (!brand || stored.state != top_up_state::open || c.time.now() >= charge.until) {
+  auto const provider = brand ? c.payments.find(*brand) : nullptr;
+  if (!provider || stored.state != top_up_state::open || c.time.now() >= charge.until) {
     return top_up_json(c, stored);
   }
   auto answer = async_result<provider_answer>::from([&](auto const& done) {
-    c.payments.find(*brand)->create(charge, payer, [done](provider_answer const& way) {
+    provider->create(charge, payer, [done](provider_answer const& way) {
       done(result<provider_answer>{std::in_place, way});
     });
   });

@@ -10,18 +10,17 @@
 
 #include "contract/service.h"
 #include "platform/http_proxy/forwarder.h"
+#include "server/cluster/followed_connections.h"
 #include "server/cluster/followed_wording.h"
 #include "server/cluster/forwarded_routes.h"
 #include "server/cluster/journal_follower.h"
 #include "server/cluster/leader_probe.h"
 #include "server/cluster/local_reads.h"
-#include "server/cluster/offered_payments.h"
 #include "server/cluster/peer_listener.h"
 #include "server/cluster/retry_after.h"
 #include "server/common/cluster_refusals.h"
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
-#include "server/settings/public_metadata_of.h"
 #include "server/v1/endpoints.h"
 #include "server/wiring/route_generations.h"
 
@@ -85,12 +84,12 @@ struct follower::impl {
   api::request_metrics metrics;
   std::function<http::server_figures()> listener_figures;
 
-  offered_payments const payments{env};
+  followed_connections connections{env};
   live_feed feed;
   api::position_waiter waiter{kPositionTimeout, kPositionWaitersMax};
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};
-  journal_follower journal{env, feed, waiter};
+  journal_follower journal{env, feed, waiter, [this] { connections.refresh(); }};
   followed_wording wording{config.folder};
   leader_probe probe{peer_key_of(config.folder), [this] { return member.leader_address(); },
                      [this] { return journal.status().age; }};
@@ -106,14 +105,14 @@ struct follower::impl {
                          config.abuse_rules.rates,
                          random};
   route_generations generations{catalog, [this](shared_catalog const& version) {
-                                  return std::make_unique<catalog_resources>(
-                                      version, public_metadata_of(config), feed, random);
+                                  return std::make_unique<catalog_resources>(version, config.facts,
+                                                                             feed, random);
                                 }};
   std::vector<http::route> const routes = all_routes();
 };
 
 api::endpoint_environment follower::impl::environment() {
-  return {.node = {time, journal.sales(), payments.counter},
+  return {.node = {time, journal.sales(), connections.payments},
           .leader = std::nullopt,
           .current_version = [this] { return generations.current(); },
           .enqueue =

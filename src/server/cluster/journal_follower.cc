@@ -77,10 +77,12 @@ struct journal_follower::local_stores {
 
 journal_follower::journal_follower(module_environment const& env,
                                    live_feed& feed,
-                                   api::position_waiter& waiter)
+                                   api::position_waiter& waiter,
+                                   std::function<void()> after_pull)
     : env_{env},
       feed_{feed},
       waiter_{waiter},
+      after_pull_{std::move(after_pull)},
       log_{journal::open_journal(env.config.folder)},
       replica_{env.catalog.current(), *log_, env.time, local_files(), made_snapshot_folder(env)},
       stores_{std::make_unique<local_stores>(env)},
@@ -249,6 +251,7 @@ milliseconds journal_follower::pull() {
   }
   try {
     pull_files(env_.config.folder);
+    after_pull_();
   } catch (sql::error const& e) {  // poll() reports an outage
     spdlog::debug("files were not pulled: {}", e.what());
   } catch (std::exception const& e) {

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <exception>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -27,7 +28,11 @@ namespace chepiao::app {
 // of the replica and the two stores.
 class journal_follower final : public server_module {
  public:
-  journal_follower(module_environment const&, live_feed&, api::position_waiter&);
+  // `after_pull` runs every few seconds, when the files have been pulled.
+  journal_follower(module_environment const&,
+                   live_feed&,
+                   api::position_waiter&,
+                   std::function<void()> after_pull);
   ~journal_follower() override;  // stop()
 
   void start() override;
@@ -56,6 +61,7 @@ class journal_follower final : public server_module {
   module_environment const& env_;
   live_feed& feed_;
   api::position_waiter& waiter_;
+  std::function<void()> const after_pull_;
   std::unique_ptr<journal::log> log_;
   replica replica_;
   mutable std::mutex stores_mutex_;  // for closing the stores, and for their metrics

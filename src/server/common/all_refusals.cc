@@ -23,6 +23,7 @@
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 #include "server/common/cluster_refusals.h"
+#include "server/common/connection_refusals.h"
 #include "server/common/refusals.h"
 #include "server/common/task_refusals.h"
 
@@ -37,7 +38,7 @@ std::span<refusal_id const> all_refusals() {
              kTerminals,       kAbuse,         kFare,     kInventory,     kSales,
              kCatalogVersions, kCatalogDrafts, kCounter,  kCounterSales,  kOrderNotes,
              kPayment,         kReports,       kWatch,    kTaskActions,   kPromo,
-             kProducts,        kApi,           kFollower}) {
+             kProducts,        kApi,           kFollower, kConnections}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -3,11 +3,19 @@
 #include <string>
 #include <vector>
 
+#include "platform/runtime/live_value.h"
+
 namespace chepiao::api {
 
 struct demo_account {
   std::string username;
   std::string password;
+};
+
+struct connected_services {
+  bool has_mail = false;
+  std::string provider_zh = {};  // the single sign-on provider; empty: none
+  std::string provider_en = {};
 };
 
 // What the web application is told about this service.
@@ -17,10 +25,8 @@ struct public_facts {
   bool sample_data = false;  // the timetable is no operator's
   bool demo = false;
   std::vector<demo_account> demo_accounts;  // shown to everybody: only those of a demo
-  std::string provider_zh = {};             // who else one can sign in with; empty: nobody
-  std::string provider_en = {};
   bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
-  bool has_mail = false;
+  live_value<connected_services> connected = {};
 };
 
 }  // namespace chepiao::api

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "platform/http_server/server.h"
+#include "platform/runtime/live_value.h"
 #include "server/common/answers.h"
 #include "server/compat12306/asked.h"
 #include "server/compat12306/dependencies.h"
@@ -25,7 +26,7 @@ enum class dialect : std::uint8_t {
 enum class sign_in_check : std::uint8_t { none, message, slider };
 
 struct settings {
-  std::string site = {};  // "https://HOST" of the web application, where people confirm and pay
+  live_value<std::string> site = {};  // "https://HOST" of the web application, where people confirm and pay
   std::optional<dialect> spoken = {};  // none: as each client asks
   char letter = 0;                     // of the only query that is answered; 0: any will do
   sign_in_check check = sign_in_check::none;

@@ -191,7 +191,7 @@ void payment_gate(desk const& d, asked const& a, reply_to reply) {
   auto answer = html("");
   answer.status = kSeeOther;
   answer.headers.emplace_back("Location",
-                              d.with.site + "/orders" + (id ? '/' + to_text(*id) : std::string{}));
+                              d.with.site.get() + "/orders" + (id ? '/' + to_text(*id) : std::string{}));
   reply->respond(std::move(answer));
 }
 

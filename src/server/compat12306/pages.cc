@@ -62,7 +62,7 @@ void front_page(desk const& d, asked const& a, reply_to reply) {
 <script src="./script/core/common/station_name_new_v1.js"></script></head>
 <body><a href="{}">{}</a></body></html>
 )",
-                                  d.with.site, d.with.site)));
+                                  d.with.site.get(), d.with.site.get())));
 }
 
 // An id is for who wants one; nothing is decided by it.

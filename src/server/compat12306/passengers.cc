@@ -148,7 +148,7 @@ void with_list(desk const& d, asked const& a, reply_to reply, Tell tell) {
 void passengers(desk const& d, asked const& a, reply_to reply) {
   with_list(d, a, std::move(reply), [&d](json::array all) {
     auto const why =
-        all.empty() ? "账户中还没有乘车人，请先在 " + d.with.site + "/account 添加" : std::string{};
+        all.empty() ? "账户中还没有乘车人，请先在 " + d.with.site.get() + "/account 添加" : std::string{};
     auto const is_there = !all.empty();
     auto data = json::object{{"notify_for_gat", ""},
                              {"isExist", is_there},

@@ -202,8 +202,7 @@ std::vector<http::route> routes(dependencies const& c,
 }
 
 http::handler elsewhere(settings with) {
-  return [page = fmt::format("<!DOCTYPE html><html><body><a href=\"{0}\">{0}</a></body></html>",
-                             with.site)](http::request const& request,
+  return [site = std::move(with.site)](http::request const& request,
                                          std::unique_ptr<http::responder> reply) {
     constexpr auto kNotHere = std::string_view{"本站没有这个功能"};
     auto const& path = request.path;
@@ -213,7 +212,7 @@ http::handler elsewhere(settings with) {
     // A page there means to clients that they are signed in no longer.
     auto const is_step = path.starts_with("/otn/") || path.starts_with("/index/otn/") ||
                          path.starts_with("/lcquery/");
-    reply->respond(is_step ? failed(kNotHere) : html(page));
+    reply->respond(is_step ? failed(kNotHere) : html(fmt::format("<!DOCTYPE html><html><body><a href=\"{0}\">{0}</a></body></html>", site.get())));
   };
 }
 

@@ -55,7 +55,7 @@ void begin_qr(desk const& d, asked const& a, reply_to reply) {
          }
          auto const id = got.text("sign_in_id");
          auto const link = fmt::format(
-             "{}/confirm-sign-in#{}.{}", d.with.site, id,
+             "{}/confirm-sign-in#{}.{}", d.with.site.get(), id,
              sign_in_code(d.c.accounts.signature(), id, got.body.at("number").to_number<int>()));
          auto const png = qr_png(link, kQrDots);
          reply->respond(flat({{"image", to_base64(std::as_bytes(std::span{png}))},
@@ -159,7 +159,7 @@ void sign_in_facts(desk const& d, asked const& a, reply_to reply) {
                             {"stu_control", d.c.limits.presale_days},
                             {"other_control", d.c.limits.presale_days},
                             // Not in 12306's protocol: the watch client links to orders with it.
-                            {"orders_url", d.with.site + "/orders"}};
+                            {"orders_url", d.with.site.get() + "/orders"}};
   if (!is_known(d, a)) {
     return reply->respond(told(std::move(facts)));
   }

@@ -27,8 +27,7 @@ void add_any_order_endpoints(endpoint_table&);
 void add_audit_log_endpoints(endpoint_table&);
 void add_balance_endpoints(endpoint_table&);
 void add_boarding_endpoints(endpoint_table&);
-// `site` is the shop's address, or empty.
-void add_catalog_export_endpoints(endpoint_table&, std::string site);
+void add_catalog_export_endpoints(endpoint_table&);
 void add_catalog_version_endpoints(endpoint_table&);
 void add_counter_after_sale_endpoints(endpoint_table&);
 void add_counter_printing_endpoints(endpoint_table&);

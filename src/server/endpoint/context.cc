@@ -1,5 +1,7 @@
 #include "server/endpoint/context.h"
 
+#include "notify/outbox/outbox.h"
+
 namespace chepiao::api {
 
 public_context::public_context(std::shared_ptr<endpoint_environment const> environment,
@@ -38,6 +40,8 @@ request_context::request_context(std::shared_ptr<endpoint_environment const> con
                                  http::request received)
     : public_context{environment, called, std::move(received)},
       leader_services{environment->leader.value()},
-      caller{request.caller.account} {}
+      caller{request.caller.account} {
+  if (mail != nullptr && !mail->sends_email()) mail = nullptr;
+}
 
 }  // namespace chepiao::api

@@ -62,7 +62,7 @@ struct leader_services {
   erasure_hooks const& erasure;
   logbook& audit_log;
   abuse_filter& abuse;
-  outbound::outbox* mail;  // null without a mail server
+  outbound::outbox* mail;  // in a request's context: null without a mail server
   payment_counter& payments;
   ticket_seal const& ticket_signer;
   rail_seal const& rail_signer;

@@ -63,11 +63,16 @@ std::string look_at_new_day(daily_work const& with) {
 }
 
 std::string make_backup(daily_work const& with) {
-  auto const all = backup_folder{*with.arguments.backups};
+  auto const plan = with.backups.get();
+  auto const all = backup_folder{plan.folder};
   all.remove_unfinished();
-  auto const place = all.place_for(with.time.now());
+  auto at = with.time.now();
+  while (exists(all.place_for(at))) {  // the second one within a second
+    at += seconds{1};
+  }
+  auto const place = all.place_for(at);
   with.back_up(place, all.newest());
-  all.keep_days(with.arguments.backups_kept, place);
+  all.keep_days(plan.days_kept, place);
   return place.filename().string();
 }
 
@@ -116,13 +121,13 @@ std::vector<job> daily_jobs(daily_work with) {
                    .at = std::chrono::minutes{150},  // after the agencies' data is deleted
                    .work = logged("erasure", with.rewrite_tables)});
   }
-  if (with.check_bills) {
+  static constexpr auto kBillsAt = seconds{std::chrono::hours{14}};  // they are ready by noon
     out.push_back({.name = "payments",
                    .text_zh = "与支付机构对账",
                    .text_en = "Reconciles the ledger with the payment providers' bills",
-                   .at = std::chrono::hours{14},  // the bills are ready by noon
-                   .work = logged("payments", with.check_bills)});
-  }
+                   .at = kBillsAt,
+                   .work = logged("payments", with.check_bills),
+.schedule = [with] { return with.has_providers() ? std::optional{kBillsAt} : std::nullopt; }});
   if (with.archive) {
     out.push_back({.name = "archive",
                    .text_zh = "归档销售与代理日志",
@@ -130,13 +135,11 @@ std::vector<job> daily_jobs(daily_work with) {
                    .at = std::chrono::minutes{165},  // so that the backup has few rows to copy
                    .work = logged("archive", with.archive)});
   }
-  if (with.arguments.backups) {
     out.push_back({.name = "backup",
                    .text_zh = "备份数据",
                    .text_en = "Makes and verifies a backup",
-                   .at = std::chrono::hours{3},
-                   .work = logged("backup", [with] { return make_backup(with); })});
-  }
+                   .work = logged("backup", [with] { return make_backup(with); }),
+.schedule = [with] { return with.backups.get().daily_at; }});
   out.push_back({.name = "forecasts",
                  .text_zh = "更新收益管理的需求预测",
                  .text_en = "Updates the demand forecasts for bid prices",

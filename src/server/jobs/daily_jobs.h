@@ -7,8 +7,9 @@
 
 #include "platform/base/clock.h"
 #include "platform/runtime/job.h"
+#include "platform/runtime/live_value.h"
 #include "sales/live_catalog/live_catalog.h"
-#include "server/settings/commands.h"
+#include "server/settings/backup_plan.h"
 
 namespace chepiao::app {
 
@@ -16,7 +17,7 @@ namespace chepiao::app {
 struct daily_work {
   live_catalog const& catalog;
   clock const& time;
-  serve_arguments const& arguments;
+  live_value<backup_plan> backups;
   std::function<void(std::filesystem::path const& target, std::filesystem::path const& earlier)>
       back_up;
   std::function<std::string()> checkpoint;  // of the logbook
@@ -24,7 +25,8 @@ struct daily_work {
   std::function<std::string()> delete_expired;
   std::function<std::string()> refresh_forecasts;
   std::function<std::string()> mail_reports;
-  std::function<std::string()> check_bills = {};     // of payment providers; empty: there are none
+  std::function<std::string()> check_bills;  // of payment providers
+  std::function<bool()> has_providers;
   std::function<std::string()> rewrite_tables = {};  // empty on SQLite
   std::function<std::string()> archive = {};         // empty in a cluster without --archive
 };

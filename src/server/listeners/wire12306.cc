@@ -9,7 +9,7 @@
 namespace chepiao::app {
 namespace {
 
-api::wire12306::settings settings_of(serve_arguments const& a, std::string const& site) {
+api::wire12306::settings settings_of(serve_arguments const& a, live_value<std::string> const& site) {
   using namespace api::wire12306;
   auto out = settings{.site = site};
   if (a.wire12306_dialect != "auto") {
@@ -28,8 +28,7 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                                              std::filesystem::path const& data_folder,
                                              server& backend,
                                              std::vector<http::route> const& api,
-                                             std::string const& site,
-                                             monitoring& monitor,
+                                                                                          monitoring& monitor,
                                              route_middleware const& outermost) {
   if (arguments.wire12306.empty()) {
     return nullptr;
@@ -44,7 +43,7 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                                        "12306-rail-id-v2.pjialin.com", "localhost"})
                     : http::tls_files{.certificate_chain = arguments.wire12306_certificate,
                                       .private_key = arguments.wire12306_key};
-  auto const with = settings_of(arguments, site);
+  auto const with = settings_of(arguments, backend.config.site);
   auto listener = std::make_unique<http::server>(
       options,
       monitor.public_routes(outermost(with_known_clients(compat_routes(backend, api, with),

@@ -16,13 +16,12 @@ namespace chepiao::app {
 using route_middleware = std::function<std::vector<http::route>(std::vector<http::route>)>;
 
 // The server for existing 12306 clients, started; null when there is to be none. `api` are the
-// routes of the API, `site` is where people find the web application. Throws as http::server.
+// routes of the API. Throws as http::server.
 std::unique_ptr<http::server> open_wire12306(serve_arguments const&,
                                              std::filesystem::path const& data_folder,
                                              server&,
                                              std::vector<http::route> const& api,
-                                             std::string const& site,
-                                             monitoring&,
+                                                                                          monitoring&,
                                              route_middleware const& outermost);
 
 }  // namespace chepiao::app

@@ -14,6 +14,7 @@
 #include "identity/oidc/sign_on.h"
 #include "platform/http_client/egress_rules.h"
 #include "platform/ip/ip_address.h"
+#include "platform/runtime/live_value.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/common/public_facts.h"
@@ -41,8 +42,8 @@ struct server_config {
   api::public_facts facts = {};
   demo_policy demo = demo_policy::ignore;
   std::optional<oidc::settings> sign_on = {};
-  bool sandbox = true;    // buyers may pay without money
-  std::string site = {};  // the web application's address, for links in messages
+  bool sandbox = true;                // buyers may pay without money
+  live_value<std::string> site = {};  // the web application's address, for links in messages
   std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
   std::vector<std::uint16_t> callback_ports = outbound::egress_rules{}.ports;
   // For settings that are used as they were given. Only derived values need a member above.
@@ -53,7 +54,7 @@ struct server_config {
 bool has_sandbox(serve_arguments const&);
 inline constexpr auto kSandboxWarning = std::string_view{
     "the payment sandbox is on: anyone can get test tickets without paying. Before you sell, set "
-    "--payments or --sandbox off"};
+    "--payments or --sandbox off, or connect a provider under Go live in the console"};
 
 // Reads the arguments of `chepiao serve`, the files that they name, and the catalog in the data
 // folder. Throws what reading those throws.

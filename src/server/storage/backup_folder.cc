@@ -45,8 +45,17 @@ std::filesystem::path backup_folder::place_for(instant now) const {
 }
 
 std::filesystem::path backup_folder::newest() const {
-  auto const names = newest_first(folder_);
-  return names.empty() ? std::filesystem::path{} : folder_ / names.front();
+  auto const all = names();
+  return all.empty() ? std::filesystem::path{} : folder_ / all.front();
+}
+
+std::vector<std::string> backup_folder::names() const {
+  return newest_first(folder_);
+}
+
+instant backup_folder::time_of(std::string name) {
+  name.insert(kDayLength + 5, ":").insert(kDayLength + 3, ":");
+  return parse_rfc3339(name.substr(name.find('-') + 1)).value_or(instant{});
 }
 
 void backup_folder::remove_unfinished() const {

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <filesystem>
+#include <string>
+#include <vector>
 
 #include "platform/base/instant.h"
 
@@ -14,6 +16,8 @@ class backup_folder {
 
   std::filesystem::path place_for(instant) const;
   std::filesystem::path newest() const;  // empty if there is none
+  std::vector<std::string> names() const;  // of the finished ones, newest first
+  static instant time_of(std::string name);  // of one of names()
   // Removes what interrupted ones left.
   void remove_unfinished() const;
   // The newest of each day stays, for so many days that have one: who makes many on one day does

@@ -1,5 +1,9 @@
 #pragma once
 
+#include <memory>
+
+#include "platform/runtime/live_value.h"
+
 // The passengers' endpoints. Each function binds one area's handlers to their operations.
 
 namespace chepiao {
@@ -41,7 +45,9 @@ void add_device_sign_in_endpoints(endpoint_table&);
 void add_erasure_endpoints(endpoint_table&);
 void add_own_account_endpoints(endpoint_table&);
 void add_personal_data_endpoints(endpoint_table&);
-void add_provider_sign_in_endpoints(endpoint_table&, oidc::sign_on*);  // null: there is no provider
+void add_provider_sign_in_endpoints(
+    endpoint_table&,
+    live_value<std::shared_ptr<oidc::sign_on>> const&);  // null: there is no provider
 void add_realtime_endpoints(endpoint_table&, gtfs_rt::alert_board const&);
 void add_session_endpoints(endpoint_table&);
 void add_sign_up_endpoints(endpoint_table&, account_keys&);

@@ -104,6 +104,7 @@ void add_product_kinds(contract::Settings& out,
 
 result<contract::Settings> get_settings(public_context const& c) {
   auto const& facts = c.version.facts;
+  auto const connected = facts.connected.get();
   auto const& limits = c.catalog.limits;
   auto const now = c.time.now();
   auto const today = c.schedule.today(now);
@@ -138,7 +139,8 @@ result<contract::Settings> get_settings(public_context const& c) {
       .demo = facts.demo,
       .agency_only = facts.agency_only,
       .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
-      .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && facts.has_mail,
+      .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && connected.has_mail,
+      .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
   out.languages = contract::list_of(current_wording()->languages, language_code);
   add_passenger_types(out, c.catalog);
@@ -148,9 +150,9 @@ result<contract::Settings> get_settings(public_context const& c) {
       out.demo_accounts.push_back({.username = each.username, .password = each.password});
     }
   }
-  if (!facts.provider_zh.empty()) {
-    out.sign_in_provider = contract::SettingsSignInProvider{.title_zh = facts.provider_zh,
-                                                            .title_en = facts.provider_en};
+  if (!connected.provider_zh.empty()) {
+    out.sign_in_provider = contract::SettingsSignInProvider{.title_zh = connected.provider_zh,
+                                                            .title_en = connected.provider_en};
   }
   return out;
 }

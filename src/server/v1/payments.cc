@@ -92,9 +92,10 @@ result<payment_input> read_payment(request_context const& c) {
 async_result<contract::Payment> open_with_provider(request_context const& c,
                                                    open_payment_view const& p,
                                                    payment::buyer::device device) {
-  auto const create = [&c, p, device](auto const& done) {
-    auto& provider = *c.payments.find(*brand_of(p.method));
-    provider.create(
+  auto const provider = c.payments.find(*brand_of(p.method));
+  if (!provider) return refuse(refusal_code::invalid_field, "method");  // it was just removed
+  auto const create = [&c, provider, p, device](auto const& done) {
+    provider->create(
         charge_of(p), {.on = device, .address = c.request.peer},
         [done](auto const& way) { way ? done(*way) : done.fail(payment_failure(way.error())); });
   };
@@ -234,7 +235,7 @@ pipeline::on_done or_with_archived(request_context const& c,
 
 void take_payment_notice(request_context const& c, reply_to reply) {
   auto const by = payment::brand_named(c.path());
-  auto* const provider = by ? c.payments.find(*by) : nullptr;
+  auto const provider = by ? c.payments.find(*by) : nullptr;
   if (provider == nullptr) {
     return reply->respond(refused(refusal_code::not_found));
   }

@@ -1,4 +1,5 @@
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -38,7 +39,8 @@ result<contract::ProviderSession> provider_session_json(linked_session const& li
                                    .username = linked.username};
 }
 
-async_result<contract::ProviderSignIn> begin_provider_sign_in(oidc::sign_on* provider) {
+async_result<contract::ProviderSignIn> begin_provider_sign_in(
+    std::shared_ptr<oidc::sign_on> const& provider) {
   if (provider == nullptr) return refuse(refusal_code::unknown_sign_in);
   return async_result<oidc::sign_on::beginning>::from(
              [&](auto done) { provider->begin(std::move(done)); })
@@ -49,7 +51,7 @@ async_result<contract::ProviderSignIn> begin_provider_sign_in(oidc::sign_on* pro
 
 async_result<contract::ProviderSession> finish_provider_sign_in(
     request_context const& c,
-    oidc::sign_on* provider,
+    std::shared_ptr<oidc::sign_on> const& provider,
     result<contract::ProviderReturn> const& input) {
   if (provider == nullptr) return refuse(refusal_code::unknown_sign_in);
   auto const body = TRY(input);
@@ -60,7 +62,7 @@ async_result<contract::ProviderSession> finish_provider_sign_in(
       .state = body.state, .code = code, .secret = *body.secret, .error = body.error.value_or("")};
   return async_result<oidc::claims>::from(
              [&](auto done) { provider->finish(returned, std::move(done)); })
-      .then([&c, &settings = provider->with()](oidc::claims const& who) {
+      .then([&c, settings = provider->with()](oidc::claims const& who) {
         return async_result<linked_session>::from([&](auto done) {
           c.accounts.sign_in(person_of(settings, who), visitor_of(c.request), settings.may_sign_up,
                              std::move(done));
@@ -71,12 +73,13 @@ async_result<contract::ProviderSession> finish_provider_sign_in(
 
 }  // namespace
 
-void add_provider_sign_in_endpoints(endpoint_table& table, oidc::sign_on* provider) {
+void add_provider_sign_in_endpoints(endpoint_table& table,
+                                    live_value<std::shared_ptr<oidc::sign_on>> const& provider) {
   table.add<op::beginProviderSignIn>(
-      [provider](request_context const&) { return begin_provider_sign_in(provider); });
+      [provider](request_context const&) { return begin_provider_sign_in(provider.get()); });
   table.add<op::finishProviderSignIn>(
       [provider](request_context const& c, result<contract::ProviderReturn> const& input) {
-        return finish_provider_sign_in(c, provider, input);
+        return finish_provider_sign_in(c, provider.get(), input);
       });
 }
 

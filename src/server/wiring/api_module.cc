@@ -1,7 +1,5 @@
 #include "server/wiring/api_module.h"
 
-#include "server/settings/public_metadata_of.h"
-
 namespace chepiao::app {
 
 api_resources::api_resources(module_environment const& env,
@@ -27,8 +25,8 @@ api_module::api_module(module_environment const& env,
                        identity const& accounts)
     : generations{env.catalog,
                   [&env, &feed](shared_catalog const& version) {
-                    return std::make_unique<catalog_resources>(
-                        version, public_metadata_of(env.config), feed, env.random);
+                    return std::make_unique<catalog_resources>(version, env.config.facts, feed,
+                                                               env.random);
                   }},
       env_{env},
       sales_{sales},

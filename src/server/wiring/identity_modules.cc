@@ -24,8 +24,8 @@ void sign_in_module::start() {
     accounts_.devices().disable_address_limit();
   }
   if (auto const& settings = env_.config.sign_on) {
-    provider_ =
-        std::make_unique<oidc::sign_on>(*settings, client_, env_.time, env_.random, failures_);
+    provider.set(
+        std::make_shared<oidc::sign_on>(*settings, client_, env_.time, env_.random, failures_));
   }
   if (env_.config.demo == demo_policy::create) {
     demo_accounts{accounts_}.create();

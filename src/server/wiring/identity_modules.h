@@ -6,6 +6,7 @@
 #include "identity/accounts/identity.h"
 #include "identity/audit_log/logbook.h"
 #include "identity/oidc/sign_on.h"
+#include "platform/runtime/live_value.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/middleware/abuse_filter.h"
 #include "server/wiring/server_module.h"
@@ -33,14 +34,13 @@ class sign_in_module final : public server_module {
       : env_{env}, accounts_{accounts}, client_{client}, failures_{failures} {}
   void start() override;
 
-  oidc::sign_on* provider() const { return provider_.get(); }  // after start(); null: none
+  live_value<std::shared_ptr<oidc::sign_on>> const provider{};  // null: none
 
  private:
   module_environment const& env_;
   identity& accounts_;
   outbound::caller& client_;
   service_failures& failures_;
-  std::unique_ptr<oidc::sign_on> provider_;
 };
 
 // Rate limits and bot mitigation. Threads: delayed requests, picture challenges.

@@ -29,12 +29,10 @@ notify_module::notify_module(module_environment const& env,
             .failures = &failures,
             .waits_for_assets = true}},
       accounts_{accounts},
-      mail_{post.has_mail() ? &post.box() : env.overrides.mail} {
+      mail_{post.has_mail() || env.overrides.mail == nullptr ? &post.box() : env.overrides.mail} {
   auto* const account_mail =
       env.overrides.account_mail != nullptr ? env.overrides.account_mail : mail_;
-  if (account_mail != nullptr) {
-    accounts.accounts().send_letters_by(*account_mail, env.config.site);
-  }
+  accounts.accounts().send_letters_by(*account_mail, env.config.site);
   accounts.checkouts().set_site(env.config.site);
 }
 

@@ -19,7 +19,7 @@ class notify_module final : public server_module {
                 service_failures&);
   void stop() override { post.stop(); }
 
-  outbound::outbox* mail() const { return mail_; }  // null: there is no mail server
+  outbound::outbox* mail() const { return mail_; }  // see sends_email()
   own_channels& channels() { return post.channels(); }
   // The account's push channels, and its email address if that is confirmed. Reads the database.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);

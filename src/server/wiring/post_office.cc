@@ -29,16 +29,16 @@ std::unique_ptr<outbound::carrier> carrier_of(mail_settings const& s, post_offic
 
 post_office::post_office(mail_settings const& settings, parts with)
     : seal_{rotated_keys(with.key, with.key_rotations), with.chance},
-      mail_{carrier_of(settings, with)},
       channels_{{.kept = with.kept,
                  .calls = with.strangers,
-                 .post = mail_.get(),
+                 .post = &mail_,
                  .folder = with.folder,
                  .site = with.site,
                  .files = with.files,
                  .time = with.time,
                  .chance = with.chance}} {
   static constexpr auto kColumn = std::string_view{"outbox"};
+  mail_.inner.set(carrier_of(settings, with));
   auto options = outbound::outbox_options{.from = sender_of(settings),
                                           .operator_name = std::move(with.current_operator_name),
                                           .waits_for_assets = with.waits_for_assets};
@@ -51,6 +51,21 @@ post_office::post_office(mail_settings const& settings, parts with)
           .seal = [this](auto plain, auto row) { return seal_.seal(plain, {kColumn, row}); },
           .open = [this](auto sealed, auto row) { return seal_.open(sealed, {kColumn, row}); }},
       channels_, with.time);
+  if (settings.server.empty()) {
+    box_->set_sender(std::nullopt);
+  }
+}
+
+void post_office::use_mail(std::shared_ptr<outbound::carrier> const& next, outbound::mail_address const& from) {
+  mail_.inner.set(next);
+  box_->set_sender(next ? std::optional{from} : std::nullopt);
+}
+
+void post_office::current_carrier::carry(outbound::mail email, on_receipt done) {
+  if (auto const now = inner.get()) {
+    return now->carry(std::move(email), std::move(done));
+  }
+  done({.is = outbound::receipt::outcome::refused, .said = "there is no mail server"});
 }
 
 std::uint64_t post_office::letters_end(std::uint64_t journal_end) {

@@ -14,6 +14,7 @@
 #include "platform/base/rng.h"
 #include "platform/crypto/cipher.h"
 #include "platform/http_client/dialer.h"
+#include "platform/runtime/live_value.h"
 #include "platform/runtime/service_failures.h"
 #include "retail/order_notices/own_channels.h"
 #include "server/settings/mail_settings.h"
@@ -32,7 +33,7 @@ class post_office {
     outbound::dialer& way;        // to the mail server
     outbound::caller& strangers;  // to where people want to be told
     notification_book& kept;
-    std::string site;  // where people find the service
+    live_value<std::string> site;  // where people find the service
     io& files;
     clock& time;
     rng& chance;
@@ -46,7 +47,9 @@ class post_office {
 
   outbound::outbox& box() { return *box_; }
   own_channels& channels() { return channels_; }
-  bool has_mail() const { return mail_ != nullptr; }
+  bool has_mail() const { return box_->sends_email(); }
+  // Replaces the mail server, also for emails that wait. Null: there is none. Any thread.
+  void use_mail(std::shared_ptr<outbound::carrier> const&, outbound::mail_address const& from);
   // The place in the journal up to which letters were written: its end where there never were any,
   // or where an older journal was put back. Durably noted when this returns, so that a crash before
   // the first letter loses none. Throws std::runtime_error when it cannot be.
@@ -54,8 +57,13 @@ class post_office {
   void stop() { box_->stop(); }
 
  private:
+  struct current_carrier final : outbound::carrier {
+    void carry(outbound::mail, on_receipt) override;
+    live_value<std::shared_ptr<outbound::carrier>> inner;  // null: there is no mail server
+  };
+
   cipher const seal_;
-  std::unique_ptr<outbound::carrier> mail_;  // null: there is no mail server
+  current_carrier mail_;
   own_channels channels_;
   std::unique_ptr<outbound::outbox> box_;
 };

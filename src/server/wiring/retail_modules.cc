@@ -120,7 +120,7 @@ bool watch_module::notify(timetable const& schedule, News const& news, outbound:
     auto all_stored = true;
     for (auto const& to : notify_.recipients(news.account, kind)) {
       auto const stored = await_result<void>([&](auto done) {
-        notify_.post.box().post(letter_about(schedule, news, to, env_.config.site),
+        notify_.post.box().post(letter_about(schedule, news, to, env_.config.site.get()),
                                 std::move(done));
       });
       all_stored = (stored || stored.error().code == refusal_code::invalid_field) && all_stored;
@@ -149,7 +149,6 @@ order_notices_module::order_notices_module(module_environment const& env,
               .time = env.time,
               .box = notify.post.box(),
               .who = std::bind_front(&notify_module::recipients, &notify),
-              .only_pushed = !notify.post.has_mail(),
               .on_given_up = log_notices_given_up,
               .buyers = buyers_with_voucher_codes(accounts),
               .sales = &sales},
@@ -165,33 +164,30 @@ void order_notices_module::start() {
 
 void payments_module::start() {
   using sandbox = api::payment_counter::sandbox;
-  auto const play = env_.config.sandbox ? sandbox::open : sandbox::shut;
-  counter = api::payment_counter{play};
-  if (auto const& settings = env_.config.arguments.payments) {
-    providers_ = std::make_unique<payment_office>(*settings, env_.config.arguments.trusted,
-                                                  failures_, sales_, top_ups_.get(), env_.files,
-                                                  env_.time, env_.random);
-    counter = {providers_->providers(), providers_->cashier(), play};
-  }
+  auto const& arguments = env_.config.arguments;
+  office_ = std::make_unique<payment_office>(
+      outbound::dialer_options{.rules = arguments.payments
+                                            ? outbound::egress_rules{.anywhere = true}
+                                            : outbound::administrator_rules(),
+                               .trusted = arguments.trusted},
+      failures_, sales_, top_ups_.get(), env_.time);
   if (top_ups_) {
     // The sandbox is on by default without providers, but a balance buys real work at terminals.
     auto const is_demo = env_.config.demo == demo_policy::create;
-    counter.take_top_ups(*top_ups_, is_demo ? play : sandbox::shut);
+    counter.take_top_ups(*top_ups_, is_demo && env_.config.sandbox ? sandbox::open : sandbox::shut);
   }
 }
 
 void payments_module::stop() {
-  if (providers_) {
-    providers_->stop();
+  if (office_) {
+    office_->stop();
   }
 }
 
 std::function<std::string()> payments_module::bill_checker(order_store& orders) {
-  if (!providers_) {
-    return {};
-  }
   return [this, &orders] {
-    return bill_check{providers_->providers(), orders, env_.time, top_ups_.get()}.run();
+    auto const providers = office_->providers();
+    return bill_check{providers, orders, env_.time, top_ups_.get()}.run();
   };
 }
 

@@ -73,7 +73,7 @@ class order_notices_module final : public server_module {
   email_asset_source const assets_;
 };
 
-// Payment providers. Threads, if there are any providers: the reconciler and its HTTP client.
+// Payment providers. Threads: an HTTP client, and the reconciler once there is a provider.
 class payments_module final : public server_module {
  public:
   payments_module(module_environment const& env, payment_archive sales, service_failures& failures)
@@ -83,17 +83,18 @@ class payments_module final : public server_module {
   void start() override;
   void stop() override;
 
-  // The daily comparison with the providers' bills; empty without providers. After start().
+  // The daily comparison with the providers' bills. After start().
   std::function<std::string()> bill_checker(order_store&);
+  payment_office& office() { return *office_; }  // after start()
 
-  api::payment_counter counter;  // the sandbox until start()
+  api::payment_counter counter;  // connections::service sets what it offers
 
  private:
   module_environment const& env_;
   payment_archive sales_;
   service_failures& failures_;
   std::unique_ptr<payment::top_up_book> top_ups_;
-  std::unique_ptr<payment_office> providers_;
+  std::unique_ptr<payment_office> office_;
 };
 
 // Waiting rooms. Thread: "hall".

@@ -6,6 +6,7 @@
 #include "agency/service/cloud.h"
 #include "platform/base/check.h"
 #include "server/agency/endpoints.h"
+#include "server/connections/endpoints.h"
 #include "server/console/endpoints.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/middleware_chain.h"
@@ -102,7 +103,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_own_account_endpoints(table);
   v1::add_payment_endpoints(table);
   v1::add_personal_data_endpoints(table);
-  v1::add_provider_sign_in_endpoints(table, s.sign_in.provider());
+  v1::add_provider_sign_in_endpoints(table, s.sign_in.provider);
   v1::add_realtime_endpoints(table, s.realtime.alerts);
   v1::add_search_endpoints(table);
   v1::add_session_endpoints(table);
@@ -127,7 +128,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_audit_log_endpoints(table);
   console::add_balance_endpoints(table);
   console::add_boarding_endpoints(table);
-  console::add_catalog_export_endpoints(table, s.config.site);
+  console::add_catalog_export_endpoints(table);
   console::add_catalog_version_endpoints(table);
   console::add_counter_after_sale_endpoints(table);
   console::add_counter_printing_endpoints(table);
@@ -185,6 +186,8 @@ std::vector<http::route> api_routes(server& s) {
                            .enqueue = pools_of(s)}};
   add_passenger_endpoints(table, s);
   add_console_endpoints(table, s);
+  connections::add_endpoints(table, s.connected);
+  connections::add_backup_endpoints(table, s.connected, [&s] { s.jobs.wake(); });
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
   api::ops::add_static_endpoints(table);
   auto const more_metrics = [&s,

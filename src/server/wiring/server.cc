@@ -70,6 +70,8 @@ server::server(server_config settings, server_overrides overrides)
           {.rules = {.ports = config.callback_ports, .networks = config.callback_networks},
            .trusted = config.arguments.trusted}},
       trusted_client{{.rules = {.anywhere = true}, .trusted = config.arguments.trusted}},
+      console_client{
+          {.rules = outbound::administrator_rules(), .trusted = config.arguments.trusted}},
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer), failures},
       sales{env, journal_},
@@ -99,6 +101,14 @@ server::server(server_config settings, server_overrides overrides)
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
               failures},
       payments{env, {sales.writer, read_model.projection, *read_model.orders}, failures},
+      connected{{.with = {config, catalog, env.time, env.random},
+                 .store = {back_office.records, back_office.note_cipher},
+                 .client = console_client.dialer,
+                 .failures = failures,
+                 .payments = payments.counter,
+                 .sign_on = sign_in.provider,
+                 .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
+                 .wake_jobs = [this] { jobs.wake(); }}},
       agencies{env,           sales.writer,
                read_model,    accounts,
                notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},
@@ -140,8 +150,10 @@ void server::start() {
   erasures.start();
   trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
-  for (auto* const each : module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers,
-                                      &drafts, &events, &store_sizes}) {
+  payments.start();
+  connected.start(payments.office());
+  for (auto* const each :
+       module_list{&jobs, &waiting_rooms, &realtime, &handlers, &drafts, &events, &store_sizes}) {
     each->start();
   }
 }
@@ -150,6 +162,7 @@ void server::start() {
 // `accounts` submit commands to `sales`, and the last replies of `sales` still use `handlers`,
 // `agencies` and the read model.
 void server::stop() {
+  connected.stop();
   events.stop();
   erasures.stop();
   store_sizes.stop();
@@ -160,7 +173,8 @@ void server::stop() {
   }
   trips.stop();
   agencies.close();
-  for (auto* const each : module_list{&external_client, &read_model, &trusted_client}) {
+  for (auto* const each :
+       module_list{&external_client, &read_model, &trusted_client, &console_client}) {
     each->stop();
   }
 }
@@ -246,7 +260,7 @@ std::vector<job> server::list_daily_jobs() {
   return daily_jobs(
       {.catalog = catalog,
        .time = env.time,
-       .arguments = config.arguments,
+       .backups = connected.backups,
        .back_up = [this](auto const& target, auto const& earlier) { backup_to(target, earlier); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
@@ -259,6 +273,7 @@ std::vector<job> server::list_daily_jobs() {
            },
        .mail_reports = [this] { return reports.mailer.send_due(); },
        .check_bills = payments.bill_checker(*read_model.orders),
+       .has_providers = [this] { return payments.office().providers() != payment::providers{}; },
        .rewrite_tables = table_rewrite_job(config.folder, jobs.stopping()),
        .archive = archive_job()});
 }

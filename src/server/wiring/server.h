@@ -11,6 +11,7 @@
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
 #include "platform/journal/archived_log.h"
+#include "server/connections/service.h"
 #include "server/middleware/request_metrics.h"
 #include "server/storage/file_mirror.h"
 #include "server/wiring/agency_module.h"
@@ -81,6 +82,7 @@ class server {
   accounts_module accounts;
   client_module external_client;  // to addresses that users gave: never an internal one
   client_module trusted_client;   // to addresses that the operator gave
+  client_module console_client;   // to addresses that an administrator entered in the console
   notify_module notify;
   sales_module sales;
   events_module events;
@@ -95,6 +97,7 @@ class server {
   order_notices_module order_notices;
   sign_in_module sign_in;
   payments_module payments;
+  connections::service connected;
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,
                           notify.mail(), agencies,         sales.writer, read_model};

@@ -56,6 +56,7 @@ class authz : public testing::TestWithParam<row> {
       replace(path, "{id}", session_named(client, world.sign_in("owner")));
     }
     replace(path, "{n}", "1");
+    replace(path, "/connections/{name}", "/connections/sandbox");
     if (path.contains("/clients/")) {
       world.connect_client("kiosk");
       replace(path, "{name}", "kiosk");

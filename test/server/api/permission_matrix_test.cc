@@ -233,6 +233,12 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
     return r.method == "PUT" ? std::vector<object>{{"a page", "luggage", "anybody"}}
                              : std::vector<object>{{"something that is not there", "nothing", ""}};
   }
+  if (r.pattern.contains("/connections/{name}")) {
+    return {{"a section", "sandbox", "anybody"}, {"a section that is not there", "nothing", ""}};
+  }
+  if (r.pattern.contains("/backups/") || (r.pattern.ends_with("/backups") && r.method == "POST")) {
+    return {{"a backup, where there is no backup job", "nothing", ""}};
+  }
   if (r.pattern.contains("/promo-codes/{id}")) {
     return {{"a promo code that is not there", "NOTHING", ""}};
   }

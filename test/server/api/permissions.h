@@ -733,6 +733,13 @@ inline constexpr auto kRows = std::to_array<row>({
      "dispatcher finance auditor"},
     {"POST", "/api/v1/admin/catalog/drafts/{draft}/activation", access::staff, 404},
     {"DELETE", "/api/v1/admin/catalog/drafts/{draft}/activation", access::staff, 404},
+    {"GET", "/api/v1/admin/connections", access::staff},
+    {"PUT", "/api/v1/admin/connections/{name}", access::staff, 200, R"({"values":{}})"},
+    {"POST", "/api/v1/admin/connections/{name}/test", access::staff, 204, R"({"values":{}})"},
+    {"DELETE", "/api/v1/admin/connections/{name}", access::staff},
+    {"GET", "/api/v1/admin/backups", access::staff},
+    {"POST", "/api/v1/admin/backups", access::staff, 404},  // this server has no backup job
+    {"GET", "/api/v1/admin/backups/{name}/archive", access::staff, 404},
     {"GET", "/api/v1/admin/jobs", access::staff, 200, {}, {}, "technician auditor"},
     {"POST", "/api/v1/admin/jobs/{name}/run", access::staff, 200, {}, {}, "technician"},
     {"POST", "/api/v1/admin/jobs/{name}/pause", access::staff, 200, {}, {}, "technician"},

@@ -14,6 +14,7 @@
 #include "catalog/export/gtfs_export_trips.h"
 #include "catalog/export/native_export.h"
 #include "contract/catalog_versions.h"
+#include "identity/accounts/guest_checkouts.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
@@ -41,10 +42,8 @@ result<http::response> export_catalog_version(request_context const& c) {
 // public cannot fill the catalog service's queue.
 class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
  public:
-  published_gtfs(std::shared_ptr<endpoint_environment const> environment, std::string site)
-      : environment_{std::move(environment)},
-        service_{environment_->leader.value().catalogs},
-        site_{std::move(site)} {}
+  explicit published_gtfs(std::shared_ptr<endpoint_environment const> environment)
+      : environment_{std::move(environment)}, service_{environment_->leader.value().catalogs} {}
 
   void serve(http::request const& request, reply_to reply) {
     auto const wanted = edition_of(*environment_->current_version()->catalog);
@@ -69,7 +68,12 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
  private:
   static constexpr auto kWaitingMax = std::size_t{256};
 
-  using edition_key = std::pair<catalog_version, service_day>;
+  struct edition_key {
+    catalog_version version{};
+    service_day day{};
+    std::string site{};
+    bool operator==(edition_key const&) const = default;
+  };
   struct built_feed {
     edition_key edition{};
     std::string tag{};
@@ -78,7 +82,8 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
 
   edition_key edition_of(catalog_snapshot const& catalog) const {
     return {catalog.version,
-            gtfs_edition_day(catalog.schedule().today(environment_->node.time.now()))};
+            gtfs_edition_day(catalog.schedule().today(environment_->node.time.now())),
+            environment_->leader.value().accounts.checkouts().site()};
   }
 
   static http::response answer_with(built_feed const& feed, http::request const& request) {
@@ -93,10 +98,10 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
   built_feed build() const {
     auto const catalog = environment_->current_version()->catalog;
     auto const edition = edition_of(*catalog);
-    auto bytes = zip_archive(
-        export_gtfs(catalog->content, {.site_url = site_,
-                                       .version = std::to_string(std::to_underlying(edition.first)),
-                                       .today = edition.second}));
+    auto bytes = zip_archive(export_gtfs(
+        catalog->content, {.site_url = edition.site,
+                           .version = std::to_string(std::to_underlying(edition.version)),
+                           .today = edition.day}));
     auto tag = '"' + to_hex(first_half(sha256_of(std::as_bytes(std::span{bytes})))) + '"';
     return {edition, std::move(tag), std::make_shared<std::string const>(std::move(bytes))};
   }
@@ -119,7 +124,6 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
 
   std::shared_ptr<endpoint_environment const> environment_;
   catalog_service& service_;
-  std::string site_;
   std::mutex mutex_;
   built_feed feed_;
   std::vector<std::pair<http::request, reply_to>> waiting_;  // not empty: a build is queued
@@ -127,9 +131,9 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
 
 }  // namespace
 
-void add_catalog_export_endpoints(endpoint_table& table, std::string site) {
+void add_catalog_export_endpoints(endpoint_table& table) {
   table.add<op::exportCatalogVersion>(export_catalog_version);
-  auto const gtfs = std::make_shared<published_gtfs>(table.environment, std::move(site));
+  auto const gtfs = std::make_shared<published_gtfs>(table.environment);
   table.add_raw<op::getGtfsFeed>([gtfs](http::request const& request, reply_to reply) {
     gtfs->serve(request, std::move(reply));
   });

@@ -1,0 +1,163 @@
+defaults:
+  tag: staff
+  priority: money
+  pool: console
+  access: person
+
+operations:
+  listConnections:
+    route: GET /api/v1/admin/connections
+    summary: The site's address, payment providers, mail, sign-on and backups, and the go-live checklist
+    permission: {zh: 查看上线设置, en: View the go-live settings, roles: []}
+    responses:
+      200: {description: Secrets are never included., schema: Connections}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  saveConnection:
+    route: PUT /api/v1/admin/connections/{name}
+    summary: Test a section, store it and put it in force
+    description: If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it.
+      Saving a payment provider turns the sandbox off.
+    permission: {zh: 修改支付、邮件、登录和备份设置（可取得全部权限）, en: "Change payments, mail, sign-on and backups (gives full control)", roles: []}
+    audit: with_summary
+    parameters:
+      - &section {name: name, in: path, required: true, description: "A `name` of the list.", schema: {type: string}}
+    body: ConnectionInput
+    responses:
+      200: {description: All sections., schema: Connections}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, Unprocessable, Unavailable]
+
+  testConnection:
+    route: POST /api/v1/admin/connections/{name}/test
+    summary: Test a section against its service without storing it
+    permission: {zh: 测试上线设置, en: Test the go-live settings, roles: []}
+    audit: with_summary
+    askedAgain: another
+    parameters: [*section]
+    body: ConnectionInput
+    responses:
+      204: {description: The test passed.}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, Unprocessable, Unavailable]
+
+  removeConnection:
+    route: DELETE /api/v1/admin/connections/{name}
+    summary: Delete a section with its secrets
+    description: A payment provider is refused while it has open payments or due refunds. To stop new payments and keep refunding, save
+      `only_refunds` instead.
+    permission: {zh: 删除上线设置, en: Remove go-live settings, roles: []}
+    audit: with_summary
+    parameters: [*section]
+    responses:
+      200: {description: All sections., schema: Connections}
+    errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
+
+  listBackups:
+    route: GET /api/v1/admin/backups
+    summary: List the backups in the backup folder
+    permission: {zh: 查看备份, en: List backups, roles: []}
+    responses:
+      200: {description: "The newest 100, newest first.", schema: Backups}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  startBackup:
+    route: POST /api/v1/admin/backups
+    summary: Start a backup now
+    permission: {zh: 立即备份, en: Back up now, roles: []}
+    audit: with_summary
+    askedAgain: another
+    responses:
+      202: {description: "It is done when the list no longer says `running`.", schema: Backups}
+    errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
+
+  downloadBackup:
+    route: GET /api/v1/admin/backups/{name}/archive
+    summary: Download a part of a backup as a tar archive
+    description: The archive holds all data and its keys. Append the parts until you have the backup's `size`.
+    permission: {zh: 下载备份（含全部数据和密钥）, en: Download a backup (all data and its keys), roles: []}
+    audit: by_handler
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+      - {name: offset, in: query, description: The number of bytes that you already have., schema: {type: integer, minimum: 0, default: 0}}
+    responses:
+      200: {description: "Up to 2 MiB, and nothing after the end.", content: {application/x-tar: {schema: {type: string, format: binary}}}}
+    errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unprocessable, Unavailable]
+
+schemas:
+  ConnectionInput:
+    type: object
+    required: [values]
+    additionalProperties: false
+    properties:
+      values:
+        type: object
+        description: Texts by field name. A field that is left out keeps its value, and an empty text clears it.
+        additionalProperties: {type: string, minLength: 0, maxLength: 16384}
+      send_to: {type: string, maxLength: 254, description: "For `mail`: the test also sends an email to this address."}
+
+  Connections:
+    type: object
+    required: [site, sections, checklist]
+    additionalProperties: false
+    properties:
+      site: {type: string, description: The address that links use now.}
+      sections: {type: array, items: {$ref: ConnectionSection}}
+      checklist: {type: array, items: {$ref: GoLiveStep}}
+
+  GoLiveStep:
+    type: object
+    required: [name, done]
+    additionalProperties: false
+    properties:
+      name: {type: string, enum: [timetable, site, https, mail, payments, test_mode, backups]}
+      done: {type: boolean}
+
+  ConnectionSection:
+    type: object
+    required: [name, active, stored, fields, warnings]
+    additionalProperties: false
+    properties:
+      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups]}
+      active: {type: boolean, description: It is in use.}
+      stored: {type: boolean, description: It was saved in the console.}
+      fields: {type: array, items: {$ref: ConnectionField}}
+      warnings:
+        type: array
+        items:
+          type: string
+          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused]
+      overridden_by: {type: string, description: The flag that takes precedence over the stored values.}
+      problem: {type: string, description: Why the stored values could not be put in force.}
+      callback_url: {type: string, description: The webhook or redirect address for the provider.}
+
+  ConnectionField:
+    type: object
+    required: [name, type, secret, required, advanced, choices, value, is_set]
+    additionalProperties: false
+    properties:
+      name: {type: string}
+      type: {type: string, enum: [text, url, lines, flag, choice, number, time], description: "A flag is `true` or `false`, and a time is HH:MM."}
+      secret: {type: boolean}
+      required: {type: boolean}
+      advanced: {type: boolean}
+      choices: {type: array, items: {type: string}}
+      value: {type: string, description: "The stored value, or else the default. Empty for a secret."}
+      is_set: {type: boolean}
+
+  Backups:
+    type: object
+    required: [folder, running, backups]
+    additionalProperties: false
+    properties:
+      folder: {type: string, description: "On the server; in a cluster, on the leader."}
+      running: {type: boolean}
+      backups: {type: array, items: {$ref: Backup}}
+      failure: {type: string, description: Why the last backup failed.}
+
+  Backup:
+    type: object
+    required: [name, made_at, size]
+    additionalProperties: false
+    properties:
+      name: {type: string}
+      made_at: {type: string, format: date-time}
+      size: {type: integer, description: "Of its archive, in bytes."}

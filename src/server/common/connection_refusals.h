@@ -1,0 +1,34 @@
+#pragma once
+
+#include "platform/base/refusal.h"
+
+// The error codes of the connections that are set in the console.
+
+namespace chepiao::refusal_code {
+
+inline constexpr auto kConnections = std::to_array<refusal_row>({
+    {"connection_overridden", 409, "此项由启动参数或配置文件设定，请在那里修改",
+     "A flag or the settings file sets this. Change it there"},
+    {"connection_invalid", 422, "设置有误，未保存",
+     "These settings are invalid, and were not saved"},
+    {"connection_test_failed", 422, "测试未通过，原有设置保持不变",
+     "The test failed. The previous settings stay in force"},
+    {"secret_required", 422, "连接目标已更改，请重新输入密钥或密码",
+     "The destination has changed. Enter the key or password again"},
+    {"site_required", 409, "支付和单点登录需要网站地址",
+     "Payments and single sign-on need the site's address"},
+    {"provider_in_use", 409, "该支付账户还有未完成的付款或退款，请先停止收款，待其完成后再试",
+     "This provider account has open payments or refunds. Stop new payments, and try again once "
+     "they have ended"},
+    {"public_demo", 409, "公开演示站不提供此功能", "This is not available in a public demo"},
+});
+
+inline constexpr auto connection_overridden = refusal_id{kConnections, "connection_overridden"};
+inline constexpr auto connection_invalid = refusal_id{kConnections, "connection_invalid"};
+inline constexpr auto connection_test_failed = refusal_id{kConnections, "connection_test_failed"};
+inline constexpr auto secret_required = refusal_id{kConnections, "secret_required"};
+inline constexpr auto site_required = refusal_id{kConnections, "site_required"};
+inline constexpr auto provider_in_use = refusal_id{kConnections, "provider_in_use"};
+inline constexpr auto public_demo = refusal_id{kConnections, "public_demo"};
+
+}  // namespace chepiao::refusal_code

@@ -1,0 +1,89 @@
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "contract/connections.h"
+#include "platform/runtime/job_board.h"
+#include "server/connections/endpoints.h"
+#include "server/connections/service.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/middleware/view_audit.h"
+#include "server/storage/backup_folder.h"
+#include "server/storage/tar_archive.h"
+
+namespace chepiao::app::connections {
+namespace {
+
+constexpr auto kBackupsListedMax = std::size_t{100};
+// Small enough for a slow connection to take within the server's write deadline.
+constexpr auto kArchivePartBytes = std::size_t{2} << 20U;
+
+std::vector<std::string> backups_in(std::filesystem::path const& folder) {
+  return is_directory(folder) ? backup_folder{folder}.names() : std::vector<std::string>{};
+}
+
+api::contract::Backups backups_json(api::request_context const& c,
+                                    std::filesystem::path const& folder) {
+  // Read first, so that a backup that has ended is in the list.
+  auto const run = c.jobs.view_of("backup").value_or(job_view{});
+  auto out =
+      api::contract::Backups{.folder = folder.string(), .running = run.is_running, .backups = {}};
+  if (run.history.outcome == job_outcome::failed) out.failure = run.history.said;
+  for (auto const& name : backups_in(folder)) {
+    if (out.backups.size() == kBackupsListedMax) break;
+    try {
+      out.backups.push_back({.name = name,
+                             .made_at = c.local(backup_folder::time_of(name)),
+                             .size = tar_archive{folder / name}.size()});
+    } catch (std::filesystem::filesystem_error const& e) {  // the job may be deleting it
+      if (e.code() != std::errc::no_such_file_or_directory) throw;
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_backup_endpoints(api::endpoint_table& table,
+                          service const& settings,
+                          std::function<void()> const& wake_jobs) {
+  using context = api::request_context;
+  table.add<api::op::listBackups>([&settings](context const& c) -> result<api::contract::Backups> {
+    return backups_json(c, settings.backups.get().folder);
+  });
+  table.add<api::op::startBackup>(
+      [&settings, wake_jobs](context const& c) -> result<api::contract::Backups> {
+        TRY(settings.require_private());
+        TRY(c.jobs.ask_for("backup"));
+        wake_jobs();
+        return backups_json(c, settings.backups.get().folder);
+      });
+  // The parts of a download share one entry, whichever part is requested first.
+  auto const audit = std::make_shared<api::view_audit>(table.environment->leader.value().audit_log);
+  table.add<api::op::downloadBackup>(
+      [&settings, audit](
+          context const& c,
+          api::contract::DownloadBackupQuery const& query) -> result<http::response> {
+        TRY(settings.require_private());
+        auto const folder = settings.backups.get().folder;
+        if (std::ranges::count(backups_in(folder), c.path()) == 0)
+          return refuse(refusal_code::not_found);
+        audit->record({.at = c.time.now(),
+                       .who = c.caller,
+                       .peer = c.request.peer,
+                       .what = c.request.method + " " + c.request.path,
+                       .asked = {},
+                       .status = 200,
+                       .outcome = {}},
+                      {});
+        return api::file_response(tar_archive{folder / c.path()}.read(
+                                      query.offset.as<std::uint64_t>(), kArchivePartBytes),
+                                  "application/x-tar", c.path() + ".tar");
+      });
+}
+
+}  // namespace chepiao::app::connections

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <filesystem>
+#include <optional>
+
+#include "platform/base/instant.h"
+
+namespace chepiao::app {
+
+// Where the server's own backups go, and when it makes them.
+struct backup_plan {
+  std::filesystem::path folder;
+  int days_kept = 0;
+  std::optional<seconds> daily_at;  // after the operator's midnight; nothing: only on request
+};
+
+}  // namespace chepiao::app
