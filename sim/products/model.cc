@@ -366,6 +366,7 @@ void model::on(tickets_changed const& e) {
   pay_back(e.order, count(e.returned));
   moved_[ledger_account::fees] += fees;
   totals_["change_fees"] += fees;
+  o.fees += fees - count(change.reclaimed);
   auto const given_back = std::ssize(ticket_ids_in(change.parts()));
   totals_["changed_tickets"] += change.keeps_places ? 0 : given_back;
   totals_["net_change_tickets"] += std::ssize(o.tickets) - given_back;
@@ -393,6 +394,7 @@ void model::on(tickets_refunded const& e) {
   add_refund(count(e.amount), count(e.fee));
   totals_["refunded_tickets"] += std::ssize(e.tickets);
   booking.reclaimed += count(e.reclaimed);
+  orders_.at(e.order).fees += count(e.fee - e.reclaimed);
   booking.is_excused |= e.cause != refund_cause::asked || e.amount == minor_units{};
   touched_.push_back(e.order);
 }
@@ -402,6 +404,20 @@ void model::on(discount_returned const& e) {
          "{} returns a discount that nobody paid back", e.order);
   pay_back(e.order, count(e.amount), e.voucher);
   add_refund(count(e.amount), -count(e.amount));
+}
+
+void model::on(fee_returned const& e) {
+  demand((orders_.at(e.order).fees -= count(e.amount)) >= 0, "{} returns more fees than it kept",
+         e.order);
+  pay_back(e.order, count(e.amount));
+  add_refund(count(e.amount), -count(e.amount));
+}
+
+void model::on(sale_voided const& e) const {
+  auto const& o = order(e.order);
+  demand(!o.replaces && std::ranges::all_of(o.tickets, &sold_ticket::is_live) &&
+             rides_of(e.order).empty(),
+         "{} is voided after it was used", e.order);
 }
 
 // --- cards
@@ -476,6 +492,17 @@ void model::pay_back(order_id id, cents amount, voucher_id credit) {
 void model::on(payment_begun const& e) {
   payments_.emplace(e.payment, e);
   orders_.at(e.order).open_payment = e;
+  if (!e.tender.is_cash()) {
+    moved_[ledger_account::counter_tenders] -= count(e.amount);
+    moved_[ledger_account::counter] += count(e.amount);
+  }
+}
+
+// Only voids settle payouts here.
+void model::on(payout_settled const& e) {
+  auto const is_cash = payments_.at(e.payment).tender.is_cash();
+  moved_[is_cash ? ledger_account::counter : ledger_account::counter_tenders] += count(e.amount);
+  moved_[ledger_account::payouts] -= count(e.amount);
 }
 
 void model::on(payment_received const& e) {

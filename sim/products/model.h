@@ -43,6 +43,7 @@ struct sold_order {
   cents price = 0;  // what is to be paid, vouchers included
   cents redeemed = 0;
   cents reclaimed = 0;  // the part of a change's fee that is for lost discounts
+  cents fees = 0;       // kept, without those for lost discounts
   cents card_used = 0;  // of a refunded pass
   voucher_id gift_voucher{};
   std::vector<funds> paid_with{};  // without the sandbox
@@ -124,6 +125,9 @@ class model {
   void on(tickets_changed const&);
   void on(tickets_refunded const&);
   void on(discount_returned const&);
+  void on(fee_returned const&);
+  void on(sale_voided const&) const;
+  void on(payout_settled const&);
   void on(card_ordered const&);
   void on(card_issued const&);
   void on(card_refunded const&);

@@ -56,19 +56,21 @@ class command_source {
       : sales_{sales}, today_{day_of(now)}, random_{random} {}
 
   maybe_command any() {
-    auto const roll = random_.below(100);
-    return roll < 23   ? hold()
-           : roll < 27 ? buy_card()
-           : roll < 32 ? join()
-           : roll < 42 ? pay()
-           : roll < 47 ? notify_payment()
-           : roll < 49 ? cancel()
-           : roll < 64 ? refund()
-           : roll < 67 ? refund_card()
-           : roll < 83 ? change()
-           : roll < 95 ? change_of_extras()
-           : roll < 98 ? adjust_voucher()
-                       : disrupt();
+    auto const roll = random_.below(104);
+    return roll < 23    ? hold()
+           : roll < 27  ? buy_card()
+           : roll < 32  ? join()
+           : roll < 42  ? pay()
+           : roll < 47  ? notify_payment()
+           : roll < 49  ? cancel()
+           : roll < 64  ? refund()
+           : roll < 67  ? refund_card()
+           : roll < 83  ? change()
+           : roll < 95  ? change_of_extras()
+           : roll < 98  ? adjust_voucher()
+           : roll < 100 ? disrupt()
+           : roll < 102 ? void_any()
+                        : return_any_fee();
   }
 
  private:
@@ -332,6 +334,22 @@ class command_source {
     return drawn_command{std::move(asked), std::move(text)};
   }
 
+  maybe_command void_any() {
+    auto const id =
+        pick_order([](sold_order const& o) { return o.status == order_status::ticketed; });
+    if (!id) return std::nullopt;
+    return drawn_command{void_sale{*id, kClerk, instant::max()}, fmt::format("void {}", *id)};
+  }
+
+  maybe_command return_any_fee() {
+    auto const id = pick_order([](sold_order const& o) { return o.fees > 0; });
+    if (!id) return std::nullopt;
+    auto const kept = sales_.order(*id).fees;
+    auto const amount = random_.percent(30) ? kept + 1 : random_.percent(50) ? kept : kept / 2;
+    return drawn_command{return_fee{*id, minor_units{amount}, {kClerk}},
+                         fmt::format("return {} of the fees of {}", amount, *id)};
+  }
+
   maybe_command adjust_voucher() {
     if (auto const id = pick_voucher(sales_, random_); id && random_.percent(25)) {
       return drawn_command{void_voucher{*id, kClerk},
@@ -383,8 +401,11 @@ drawn_command draw_payment(model const& sales, order_id id, dice& random) {
             fmt::format("begin to pay {}", id)};
   }
   if (random.percent(50)) {
-    return {pay_order{id, kBuyer, payment_method::counter, payment, kClerk},
-            fmt::format("pay {} at the counter", id)};
+    auto asked = pay_order{id, kBuyer, payment_method::counter, payment, kClerk};
+    auto const due = sales.order(id).price - sales.order(id).redeemed;
+    auto const by_card = due * static_cast<cents>(random.below(3)) / 2;
+    asked.tenders = {{{}, minor_units{due - by_card}}, {{"card"}, minor_units{by_card}}};
+    return {std::move(asked), fmt::format("pay {} at the counter, {} by card", id, by_card)};
   }
   return {pay_order{id, kBuyer}, fmt::format("pay {}", id)};
 }

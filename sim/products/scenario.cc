@@ -39,6 +39,8 @@ struct sight_of {
     return e.reclaimed > minor_units{} ? "refunds that reclaim a discount" : "other refunds";
   }
   std::string_view operator()(discount_returned const&) const { return "discounts returned"; }
+  std::string_view operator()(fee_returned const&) const { return "fees returned"; }
+  std::string_view operator()(sale_voided const&) const { return "sales voided"; }
   std::string_view operator()(card_issued const&) const { return "cards issued"; }
   std::string_view operator()(card_refunded const&) const { return "cards refunded"; }
   std::string_view operator()(voucher_redeemed const&) const { return "vouchers redeemed"; }

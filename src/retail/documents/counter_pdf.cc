@@ -1,7 +1,9 @@
 #include "retail/documents/counter_pdf.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "platform/i18n/translator.h"
 #include "retail/documents/card_pdf.h"
 #include "retail/documents/slip_layout.h"
 #include "retail/documents/ticket_pdf.h"
@@ -9,31 +11,13 @@
 namespace chepiao {
 namespace {
 
-struct receipt_labels {
-  char const* title;
-  char const* paid;
-  char const* paid_back;
-  char const* tendered;
-  char const* change;
-  char const* note;
-  char const* unavailable;
-};
-
-constexpr auto kReceiptChinese = receipt_labels{"现金收据",
-                                                "现金收款",
-                                                "现金退款",
-                                                "实收",
-                                                "找零",
-                                                "本收据不是车票，也不是发票。",
-                                                "收据暂时无法生成，请稍后重新打印。"};
-constexpr auto kReceiptEnglish =
-    receipt_labels{"Cash receipt",
-                   "Paid in cash",
-                   "Refunded in cash",
-                   "Cash tendered",
-                   "Change",
-                   "This receipt is not a ticket or an invoice.",
-                   "The receipt is not available yet. Print it again in a moment."};
+std::string receipt_label(translator const& t, cash_receipt::line const& line) {
+  if (line.tender.empty()) return t(line.is_payout ? "receipt.refunded_cash" : "receipt.paid_cash");
+  if (line.tender_name.empty())
+    return t(line.is_payout ? "receipt.refunded_card" : "receipt.paid_card");
+  return t(line.is_payout ? "receipt.refunded_tender" : "receipt.paid_tender",
+           {{"tender", line.tender_name}});
+}
 
 void add_roll_ticket(slip_layout& slip,
                      paper_ticket const& t,
@@ -77,25 +61,30 @@ void add_receipt(slip_layout& slip,
                  paper_order const& order,
                  cash_receipt const& receipt,
                  paper_language language) {
-  auto const& l = language == paper_language::zh ? kReceiptChinese : kReceiptEnglish;
-  slip.add_text(l.title, 13, true);
+  auto const t = translator{language};
+  auto const is_cash =
+      std::ranges::all_of(receipt.lines, [](auto const& each) { return each.tender.empty(); });
+  slip.add_text(t(is_cash ? "receipt.cash_title" : "receipt.title"), 13, true);
   slip.add_text(order.operator_name);
   slip.add_pair(ticket_labels_in(language).reference, order.reference, 10, true);
   slip.add_rule();
   if (receipt.is_unavailable) {
-    return slip.add_text(l.unavailable, 9, true);
+    return slip.add_text(t("receipt.unavailable"), 9, true);
   }
   for (auto const& line : receipt.lines) {
-    slip.add_pair(line.is_payout ? l.paid_back : l.paid, line.amount, 10, true);
+    slip.add_pair(receipt_label(t, line), line.amount, 10, true);
     slip.add_text(line.time, 8);
+  }
+  if (receipt.is_void) {
+    slip.add_text(t("receipt.voided"), 10, true);
   }
   if (!receipt.tendered.empty()) {
     slip.add_rule();
-    slip.add_pair(l.tendered, receipt.tendered);
-    slip.add_pair(l.change, receipt.change);
+    slip.add_pair(t("receipt.tendered"), receipt.tendered);
+    slip.add_pair(t("receipt.change"), receipt.change);
   }
   slip.add_rule();
-  slip.add_text(l.note, 7.5);
+  slip.add_text(t("receipt.note"), 7.5);
 }
 
 }  // namespace

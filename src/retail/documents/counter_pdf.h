@@ -8,20 +8,23 @@
 
 namespace chepiao {
 
-// The cash that changed hands for an order. Amounts and times are ready to print.
+// The money that changed hands at the counter for an order. Amounts and times are ready to print.
 struct cash_receipt {
   struct line {
     std::string time;
     bool is_payout = false;
     std::string amount;
+    std::string tender{};       // its code; empty: cash
+    std::string tender_name{};  // empty for cash and card
   };
   std::vector<line> lines;  // none: no receipt is printed
-  std::string tendered;     // for the last payment; empty if unknown, like `change`
+  std::string tendered;     // for the last cash payment; empty if unknown, like `change`
   std::string change;
   bool is_unavailable = false;  // the cash records could not be read in time
+  bool is_void = false;
 };
 
-// An order's usable tickets, its card and its cash receipt as a PDF. On a roll each has a page
+// An order's usable tickets, its card and its receipt as a PDF. On a roll each has a page
 // of its own. Throws std::runtime_error.
 std::string counter_pdf(paper_order const&, cash_receipt const&, paper_language, paper_size);
 

@@ -27,6 +27,7 @@ std::string shift_report_pdf(shift_report const& r, paper_language language, pap
       slip.add_pair(label("结账人", "Closed by"), r.closed_by);
     }
     slip.add_pair(label("收支笔数", "Movements"), std::to_string(r.movement_count));
+    slip.add_pair(label("作废笔数", "Voided sales"), std::to_string(r.voids));
     slip.add_rule();
     slip.add_pair(label("备用金", "Opening float"), r.opening_float, 10);
     slip.add_pair(label("现金收款", "Cash taken"), r.taken, 10);
@@ -35,6 +36,17 @@ std::string shift_report_pdf(shift_report const& r, paper_language language, pap
     if (is_closed) {
       slip.add_pair(label("实点现金", "Counted cash"), r.counted, 10, true);
       slip.add_pair(label("差额", "Difference"), r.difference, 10, true);
+    }
+    for (auto const& each : r.tenders) {
+      slip.add_rule();
+      slip.add_text(each.name, 10, true);
+      slip.add_pair(label("收款", "Taken"), each.taken, 10);
+      slip.add_pair(label("退款", "Paid out"), each.paid_out, 10);
+      slip.add_pair(label("应有金额", "Expected"), each.expected, 10, true);
+      slip.add_pair(label("实点金额", "Counted"), each.counted, 10, true);
+      slip.add_pair(label("差额", "Difference"), each.difference, 10, true);
+    }
+    if (is_closed) {
       slip.add_space(4);
       slip.add_text(r.note.empty() ? "" : label("备注：", "Note: ") + r.note);
       for (auto const* const signer :

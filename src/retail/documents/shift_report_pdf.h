@@ -15,6 +15,15 @@ struct shift_report {
     std::string description;
     std::string amount;
   };
+  // Other than cash.
+  struct tender {
+    std::string name;
+    std::string taken;
+    std::string paid_out;
+    std::string expected;
+    std::string counted;
+    std::string difference;
+  };
   std::string operator_name;
   std::int64_t number = 0;
   std::string clerk;
@@ -31,6 +40,8 @@ struct shift_report {
   std::string note = {};
   std::int64_t movement_count = 0;
   std::vector<movement> movements = {};  // the last ones, oldest first
+  std::vector<tender> tenders = {};
+  std::int64_t voids = 0;
 };
 
 // Throws std::runtime_error.

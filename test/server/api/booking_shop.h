@@ -64,6 +64,8 @@ class booking_shop : public testing::Test {
   explicit booking_shop(sale_limits::guest_rule guests = sale_limits::guest_rule::on,
                         small_world catalog = network())
       : world{with_guests(guests), std::move(catalog)} {}
+  booking_shop(sale_limits const& limits, small_world catalog)
+      : world{limits, std::move(catalog)} {}
 
   // A ride on the whole of that train, by default tomorrow.
   object ride(std::string const& number, int days = 1, char const* place_class = "second") const {

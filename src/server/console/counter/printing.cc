@@ -7,6 +7,7 @@
 
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
+#include "back_office/counter/tenders.h"
 #include "contract/counter.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
@@ -68,8 +69,11 @@ result<cash_receipt> receipt_of(request_context const& c,
     out.lines.push_back({.time = printed_time(c, each.at),
                          .is_payout = is_payout,
                          .amount = printed_amount(
-                             is_payout ? minor_units{} - each.amount : each.amount, each.money)});
-    if (!is_payout) {
+                             is_payout ? minor_units{} - each.amount : each.amount, each.money),
+                         .tender = each.tender.code,
+                         .tender_name = each.tender.name});
+    out.is_void = out.is_void || each.kind == cash_kind::voided;
+    if (!is_payout && each.tender.is_cash()) {
       paid = each.amount;
     }
   }
@@ -105,7 +109,7 @@ std::string_view kind_title(cash_kind kind, paper_language language) {
   std::unreachable();
 }
 
-shift_report shift_report_of(request_context const& c, shift_view const& view) {
+shift_report shift_report_of(request_context const& c, shift_view const& view, bool is_chinese) {
   auto const& s = view.shift;
   auto const name = [&](account_id id) { return c.accounts.username_of(id).value_or("–"); };
   auto out = shift_report{.operator_name = c.version.facts.operator_name,
@@ -116,7 +120,20 @@ shift_report shift_report_of(request_context const& c, shift_view const& view) {
                           .taken = printed_amount(view.totals.taken, s.money),
                           .paid_out = printed_amount(view.totals.paid_out, s.money),
                           .expected = printed_amount(view.expected(), s.money),
-                          .movement_count = view.totals.movements};
+                          .movement_count = view.totals.movements,
+                          .voids = view.voids};
+  auto const amount = [&](std::optional<minor_units> value) {
+    return value ? printed_amount(*value, s.money) : "–";
+  };
+  for (auto const& each : view.tenders) {
+    out.movement_count += each.totals.movements;
+    out.tenders.push_back({.name = std::string{tender_title(each.tender, is_chinese)},
+                           .taken = amount(each.totals.taken),
+                           .paid_out = amount(each.totals.paid_out),
+                           .expected = amount(each.totals.net()),
+                           .counted = amount(each.counted),
+                           .difference = amount(each.difference())});
+  }
   if (s.closed) {
     out.closed_at = printed_time(c, s.closed->at);
     out.closed_by = name(s.closed->by);
@@ -167,11 +184,13 @@ result<http::response> print_shift_report(request_context const& c,
   auto const view = with_totals(c, TRY(visible_shift_in(c)));
   auto const options = print_options_of(TRY(input));
   if (!view.is_current) return refuse(refusal_code::cash_not_up_to_date);
-  auto report = shift_report_of(c, view);
+  auto const is_chinese = options.language == paper_language::zh;
+  auto report = shift_report_of(c, view, is_chinese);
   auto const& shift = view.shift;
   auto const shows_amounts = may_see_totals(c, shift);
   if (!shows_amounts) {
     report.taken = report.paid_out = report.expected = "–";
+    report.tenders.clear();
   }
   if (shows_amounts && options.paper == paper_size::a4) {
     auto const movements = c.reporting.read([&](sql::connection& db) {
@@ -179,9 +198,10 @@ result<http::response> print_shift_report(request_context const& c,
     });
     for (auto const& each : movements | std::views::reverse) {
       report.movements.push_back(
-          {.description = fmt::format("{}   {}   {}", printed_time(c, each.at),
+          {.description = fmt::format("{}   {}   {}   {}", printed_time(c, each.at),
                                       kind_title(each.kind, options.language),
-                                      each.order ? to_text(reference_of(*each.order)) : ""),
+                                      each.order ? to_text(reference_of(*each.order)) : "",
+                                      tender_title(each.tender, is_chinese)),
            .amount = printed_amount(each.amount, each.money)});
     }
   }
