@@ -1,5 +1,6 @@
 import type { Component } from 'vue'
 import type { RouteRecordRaw } from 'vue-router'
+import type { Schemas } from '@/api/types'
 
 declare module 'vue-router' {
   interface RouteMeta {
@@ -16,6 +17,8 @@ declare module 'vue-router' {
 
 export type NavGroup = 'overview' | 'sales' | 'operations' | 'timetable' | 'pricing' | 'tasks' | 'organisation' | 'finance' | 'integration' | 'system'
 
+export type Feature = Schemas['Features']['used'][number]
+
 // A link in the sidebar. Its text and permission are the `title` and `needs` of the route at `path`.
 export interface NavEntry {
   group: NavGroup
@@ -25,6 +28,8 @@ export interface NavEntry {
   order: number
   // Left out for those with this permission, who reach the page by a tab of another one.
   unless?: string
+  // Under "More" in a long sidebar: always, or while the operator does not use this feature.
+  more?: true | Feature
 }
 
 // One area of a console: the default export of modules/NAME/index.ts. The default exports of en.ts and

@@ -3,6 +3,7 @@ import type zh from './zh'
 export default {
   name: 'Console',
   menu: 'Menu',
+  more: 'More',
   navigation: 'Console navigation',
   groups: {
     overview: 'Overview', sales: 'Sales', operations: 'Operations', timetable: 'Timetable', pricing: 'Seats and fares',

@@ -1,6 +1,7 @@
 export default {
   name: '管理后台',
   menu: '菜单',
+  more: '更多',
   navigation: '后台导航',
   groups: {
     overview: '概览', sales: '销售', operations: '运营', timetable: '时刻表', pricing: '席位与票价',

@@ -1,10 +1,24 @@
 <script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import { ChevronDown, ChevronRight } from 'lucide-vue-next'
 import LogoMark from '@/app/LogoMark.vue'
 import { useSettingsStore } from '@/stores/settings'
+import SidebarGroups from './SidebarGroups.vue'
 import { useNavigation } from './useNavigation'
 
 const store = useSettingsStore()
-const { groups, current } = useNavigation()
+const { groups, moreGroups, current } = useNavigation()
+
+const isCurrentFolded = computed(() => moreGroups.value.some(({ entries }) => entries.some(({ path }) => path === current.value)))
+const showsMore = ref(isCurrentFolded.value)
+watch(isCurrentFolded, (now) => (showsMore.value = now))
+
+// The button comes last, so what it opens would be below the window's edge.
+async function toggleMore({ currentTarget }: Event) {
+  showsMore.value = !showsMore.value
+  await nextTick()
+  if (showsMore.value) (currentTarget as HTMLElement).scrollIntoView({ block: 'start' })
+}
 </script>
 
 <template>
@@ -14,23 +28,19 @@ const { groups, current } = useNavigation()
       <span class="truncate text-lg font-semibold text-[#fff]">{{ store.settings?.operator_name || $t('app.name') }}</span>
     </div>
     <div class="grow overflow-y-auto px-2 pb-4 [scrollbar-color:#47705f_transparent] [scrollbar-width:thin]">
-      <div v-for="group in groups" :key="group.name" class="mt-3">
-        <p :id="`nav-${group.name}`" class="px-2 pb-0.5 text-xs font-medium text-[#a3c4b6]" :class="{ 'sr-only': group.name === 'overview' }">
-          {{ $t(`c.ui.groups.${group.name}`) }}
-        </p>
-        <ul :aria-labelledby="`nav-${group.name}`">
-          <li v-for="entry in group.entries" :key="entry.path">
-            <RouterLink
-              :to="entry.path"
-              :aria-current="entry.path === current ? 'page' : undefined"
-              class="flex min-h-8 items-center gap-2.5 rounded-md px-2 -outline-offset-2 outline-stripe hover:bg-[#ffffff14] aria-[current=page]:bg-[#ffffff26] aria-[current=page]:font-semibold aria-[current=page]:text-[#fff] pointer-coarse:min-h-11"
-            >
-              <component :is="entry.icon" class="size-4 shrink-0" aria-hidden="true" />
-              {{ $t(entry.title) }}
-            </RouterLink>
-          </li>
-        </ul>
-      </div>
+      <SidebarGroups :groups="groups" :current="current" />
+      <template v-if="moreGroups.length">
+        <button
+          type="button"
+          :aria-expanded="showsMore"
+          class="mt-3 flex min-h-8 w-full items-center gap-2.5 rounded-md px-2 -outline-offset-2 outline-stripe hover:bg-[#ffffff14] pointer-coarse:min-h-11"
+          @click.stop="toggleMore"
+        >
+          <component :is="showsMore ? ChevronDown : ChevronRight" class="size-4 shrink-0" aria-hidden="true" />
+          {{ $t('c.ui.more') }}
+        </button>
+        <SidebarGroups v-if="showsMore" :groups="moreGroups" :current="current" />
+      </template>
     </div>
   </nav>
 </template>

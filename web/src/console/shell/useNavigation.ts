@@ -2,6 +2,11 @@ import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAccessStore } from '@/stores/access'
 import { useApplication } from '../application'
+import type { NavEntry } from '../module'
+import { useFeatureStore } from './features'
+
+// A sidebar of up to this many links is shown whole.
+const unfoldedMax = 12
 
 // The sidebar's links that the user may open, and the one that the current page belongs to.
 export function useNavigation() {
@@ -9,6 +14,7 @@ export function useNavigation() {
   const router = useRouter()
   const route = useRoute()
   const access = useAccessStore()
+  const features = useFeatureStore()
 
   const entries = computed(() =>
     modules
@@ -18,9 +24,11 @@ export function useNavigation() {
       .map(({ meta, ...entry }) => ({ ...entry, title: meta.title ?? '' }))
       .sort((a, b) => navGroups.indexOf(a.group) - navGroups.indexOf(b.group) || a.order - b.order),
   )
-  const groups = computed(() =>
-    navGroups.map((name) => ({ name, entries: entries.value.filter(({ group }) => group === name) })).filter(({ entries }) => entries.length),
-  )
+  const isFolded = ({ more }: NavEntry) => entries.value.length > unfoldedMax && more !== undefined && (more === true || !features.used.includes(more))
+  const grouped = (folded: boolean) =>
+    navGroups.map((name) => ({ name, entries: entries.value.filter((entry) => entry.group === name && isFolded(entry) === folded) })).filter(({ entries }) => entries.length)
+  const groups = computed(() => grouped(false))
+  const moreGroups = computed(() => grouped(true))
   const current = computed(
     () =>
       entries.value
@@ -28,5 +36,5 @@ export function useNavigation() {
         .filter((path) => route.path === path || route.path.startsWith(`${path}/`))
         .sort((a, b) => b.length - a.length)[0],
   )
-  return { entries, groups, current }
+  return { entries, groups, moreGroups, current }
 }

@@ -18,11 +18,11 @@ export default {
     { path: '/catalog/history/:number(\\d+)', component: () => import('./history/VersionPage.vue'), props: true, meta: { title: 'c.catalog.history.title', needs: 'compareCatalogVersions' } },
   ],
   nav: [
-    { group: 'timetable', path: '/catalog/stations', icon: MapPin, order: 10 },
+    { group: 'timetable', path: '/catalog/stations', icon: MapPin, order: 10, more: true },
     { group: 'timetable', path: '/catalog/services', icon: Route, order: 20 },
-    { group: 'timetable', path: '/catalog/calendars', icon: CalendarDays, order: 30 },
-    { group: 'timetable', path: '/catalog/diagram', icon: ChartNoAxesGantt, order: 40 },
+    { group: 'timetable', path: '/catalog/calendars', icon: CalendarDays, order: 30, more: 'calendars' },
+    { group: 'timetable', path: '/catalog/diagram', icon: ChartNoAxesGantt, order: 40, more: 'diagram' },
     { group: 'timetable', path: '/catalog', icon: FilePen, order: 50 },
-    { group: 'timetable', path: '/catalog/history', icon: History, order: 60 },
+    { group: 'timetable', path: '/catalog/history', icon: History, order: 60, more: true },
   ],
 } satisfies ConsoleModule

@@ -18,8 +18,8 @@ export default {
     },
   ],
   nav: [
-    { group: 'finance', path: '/accounting', icon: BookOpen, order: 20 },
-    { group: 'finance', path: '/payouts', icon: Undo2, order: 30 },
+    { group: 'finance', path: '/accounting', icon: BookOpen, order: 20, more: true },
+    { group: 'finance', path: '/payouts', icon: Undo2, order: 30, more: true },
     { group: 'finance', path: '/payouts/failed-payments', icon: Undo2, order: 31, unless: 'listPayouts' },
     { group: 'system', path: '/payouts/provider-errors', icon: PlugZap, order: 65, unless: 'listPayouts' },
   ],

@@ -16,11 +16,11 @@ export default {
     { path: '/catalog/quotas', component: () => import('./quotas/QuotasPage.vue'), meta: { title: 'c.pricing.quotas.title', needs } },
   ],
   nav: [
-    { group: 'pricing', path: '/catalog/seat-maps', icon: Armchair, order: 10 },
-    { group: 'pricing', path: '/catalog/formations', icon: Columns3, order: 20 },
+    { group: 'pricing', path: '/catalog/seat-maps', icon: Armchair, order: 10, more: 'vehicles' },
+    { group: 'pricing', path: '/catalog/formations', icon: Columns3, order: 20, more: 'vehicles' },
     { group: 'pricing', path: '/catalog/fares', icon: Tags, order: 30 },
-    { group: 'pricing', path: '/catalog/products', icon: Tickets, order: 35 },
+    { group: 'pricing', path: '/catalog/products', icon: Tickets, order: 35, more: 'products' },
     { group: 'pricing', path: '/catalog/rules', icon: Scale, order: 40 },
-    { group: 'pricing', path: '/catalog/quotas', icon: ChartPie, order: 50 },
+    { group: 'pricing', path: '/catalog/quotas', icon: ChartPie, order: 50, more: 'quotas' },
   ],
 } satisfies ConsoleModule

@@ -10,7 +10,7 @@ export default {
     { path: '/shop/pages/:slug', component: () => import('./PageEditorPage.vue'), props: true, meta: { title: 'c.shop.pages.edit', needs: 'putShopPage' } },
   ],
   nav: [
-    { group: 'system', path: '/shop/appearance', icon: Palette, order: 12 },
-    { group: 'system', path: '/shop/pages', icon: FileText, order: 14 },
+    { group: 'system', path: '/shop/appearance', icon: Palette, order: 12, more: true },
+    { group: 'system', path: '/shop/pages', icon: FileText, order: 14, more: true },
   ],
 } satisfies ConsoleModule

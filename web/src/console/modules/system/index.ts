@@ -8,8 +8,8 @@ export default {
     { path: '/audit-log', component: () => import('./AuditLogPage.vue'), meta: { title: 'c.system.audit.title', needs: 'getLogbook' } },
   ],
   nav: [
-    { group: 'system', path: '/emails', icon: Mail, order: 50 },
-    { group: 'system', path: '/jobs', icon: Timer, order: 60 },
-    { group: 'system', path: '/audit-log', icon: ScrollText, order: 70 },
+    { group: 'system', path: '/emails', icon: Mail, order: 50, more: true },
+    { group: 'system', path: '/jobs', icon: Timer, order: 60, more: true },
+    { group: 'system', path: '/audit-log', icon: ScrollText, order: 70, more: true },
   ],
 } satisfies ConsoleModule
