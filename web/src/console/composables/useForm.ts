@@ -1,6 +1,7 @@
 import { computed, nextTick, reactive, ref } from 'vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
+import { withoutPath } from './fieldError'
 
 export type FieldErrors<Values> = Partial<Record<keyof Values, string | false | undefined>>
 
@@ -32,7 +33,7 @@ export function useForm<Values extends object>(initial: Values, { validate, subm
   const errors = computed(() => {
     const all = Object.fromEntries(ownErrors.value) as Partial<Record<keyof Values, string>>
     const name = refusedField.value
-    if (name && refusal.value && JSON.stringify(values[name]) === sent.value[name]) all[name] ??= problemText(refusal.value)
+    if (name && refusal.value && JSON.stringify(values[name]) === sent.value[name]) all[name] ??= withoutPath(problemText(refusal.value), refusal.value.field)
     return all
   })
 

@@ -52,6 +52,7 @@ export interface Values {
   'selling-settings': TomlDocument
 }
 
+export type Mode = Schemas['TransportMode']
 export type Collection = keyof Values
 export type EditKind = DraftChange['edit']
 export type Entity<C extends Collection> = Values[C] & { key: string; etag: string; edit: EditKind | null; station_names?: Record<string, string> }

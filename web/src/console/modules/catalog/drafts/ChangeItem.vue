@@ -2,38 +2,24 @@
 // One edit of a draft, with the old and new value of each field that it changes.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useFormat } from '../../../composables/useFormat'
+import { useAccessStore } from '@/stores/access'
+import { useResource } from '../../../composables/useResource'
 import StatusTag from '../../../ui/StatusTag.vue'
+import { settingsApi } from '../../settings/api'
 import { keyParts } from '../api'
-import { weekdaysText } from '../days/days'
 import EditTag from '../EditTag.vue'
 import type { DraftChange } from '../types'
-import { changeLines, stopTimes, type Wording } from './changeLines'
+import { changeLines } from './changeLines'
+import { useChangeWording } from './changeWording'
 
 const { change } = defineProps<{ change: DraftChange }>()
 
 const { t, te, locale } = useI18n()
-const format = useFormat()
+const wordingOf = useChangeWording()
+const access = useAccessStore()
+const settings = useResource(async (signal) => (change.collection === 'selling-settings' && access.may('getOperatorSettings') ? (await settingsApi.get(signal)).settings : []))
 
-const wording: Wording = {
-  field: (name) => (te(`c.catalog.fields.${name}`) ? t(`c.catalog.fields.${name}`) : name),
-  value(name, value) {
-    if (typeof value === 'boolean') return t(value ? 'c.ui.yes' : 'c.ui.no')
-    if (typeof value === 'number' && ['amount', 'minimum', 'rounding_step', 'minor_per_1000_km'].includes(name)) return format.money(value)
-    if (typeof value === 'string' && ['from', 'to', 'station'].includes(name)) return change.station_names[value]
-    if (change.collection === 'products' && (name === 'kind' || name === 'category')) return t(name === 'kind' ? `c.pricing.products.${String(value)}.title` : `c.pricing.option.category.${String(value)}`)
-    return name === 'weekdays' && Array.isArray(value) && value.every(Number.isInteger) ? weekdaysText(value as number[]) : undefined
-  },
-  stop: (stop) =>
-    [
-      stopTimes(stop),
-      typeof stop.distance_m === 'number' && `${stop.distance_m / 1000} km`,
-      stop.boards === false && t('c.catalog.stops.noBoarding'),
-      stop.alights === false && t('c.catalog.stops.noAlighting'),
-    ].filter(Boolean).join(' · '),
-}
-
-const lines = computed(() => changeLines(change, wording))
+const lines = computed(() => changeLines(change, wordingOf(change, settings.data)))
 const title = computed(() => {
   const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = change.after ?? change.before ?? {}
   if (Array.isArray(numbers)) return numbers.join('/')

@@ -10,10 +10,10 @@ export interface ChangeLine {
 }
 
 export interface Wording {
-  // The label of a field, or its name if it has none.
-  field: (name: string) => string
+  // The label of a field, which lies within the field `parent`.
+  field: (name: string, parent: string) => string
   // The text of a value, for those that need more than String gives.
-  value: (name: string, value: unknown) => string | undefined
+  value: (name: string, value: unknown, parent: string) => string | undefined
   stop: (stop: Stop) => string
 }
 
@@ -35,14 +35,14 @@ function addStops(out: Fields, stops: Stop[], names: Record<string, string>, wor
 
 function flatten(entity: unknown, names: Record<string, string>, wording: Wording): Fields {
   const out: Fields = new Map()
-  const add = (path: string[], name: string, value: unknown) => {
+  const add = (path: string[], name: string, value: unknown, parent = '') => {
     if (value === null || value === undefined) return
-    const text = wording.value(name, value)
+    const text = wording.value(name, value, parent)
     if (text !== undefined) out.set(path.join(' › '), text)
     else if (name === 'stops' && Array.isArray(value)) addStops(out, value as Stop[], names, wording)
     else if (Array.isArray(value) && !value.some(isRecord)) out.set(path.join(' › '), value.join(', '))
-    else if (Array.isArray(value)) value.forEach((item, index) => add([...path.slice(0, -1), `${path.at(-1)} ${index + 1}`], '', item))
-    else if (isRecord(value)) for (const [inner, item] of Object.entries(value)) add([...path, wording.field(inner)], inner, item)
+    else if (Array.isArray(value)) value.forEach((item, index) => add([...path.slice(0, -1), `${path.at(-1)} ${index + 1}`], name, item, parent))
+    else if (isRecord(value)) for (const [inner, item] of Object.entries(value)) add([...path, wording.field(inner, name)], inner, item, name)
     else out.set(path.join(' › '), String(value))
   }
   add([], '', entity)

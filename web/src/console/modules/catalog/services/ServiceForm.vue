@@ -4,6 +4,7 @@ import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { onBeforeRouteLeave, useRouter } from 'vue-router'
 import { useEventListener } from '@vueuse/core'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { confirmAction } from '../../../composables/confirm'
@@ -19,9 +20,10 @@ import { serviceLink } from '../links'
 import StopGrid from '../StopGrid.vue'
 import { plainText } from '../stops/cells'
 import { blankRows, rowsOf } from '../stops/rows'
-import type { Entity } from '../types'
+import type { Entity, Mode } from '../types'
 import { useWorkingDraft } from '../workingDraft'
 import ZoneField from '../ZoneField.vue'
+import ModeSelect from './ModeSelect.vue'
 import { titleOf, type Service } from './serviceActions'
 
 const props = defineProps<{ service?: Service; formations: string[]; usualFormation: string; calendars: Entity<'calendars'>[]; reload: () => Promise<void> }>()
@@ -35,10 +37,15 @@ const base = shallowRef<Service>()
 const rows = ref(blankRows(0))
 const savedState = ref('')
 
+// A vehicle that the operator has drawn does not always show that it is a bus or a ferry.
+const [mainMode = 'rail', ...otherModes] = useSettingsStore().settings?.modes ?? []
+const usualMode = mainMode !== 'rail' && otherModes.length === 0 ? mainMode : ''
+
 const valuesOf = (service?: Service) => ({
   numbers: service ? titleOf(service) : '',
   key: '',
   kind: service?.kind ?? '',
+  mode: (service ? (service.mode ?? '') : usualMode) as Mode | '',
   route: service?.route ?? '',
   zone: service?.zone ?? '',
   formation: service?.formation ?? props.usualFormation,
@@ -51,11 +58,11 @@ const numbersIn = (typed: string) => (base.value && typed === titleOf(base.value
 
 const form = useForm(valuesOf(), {
   validate: ({ numbers, calendar, days }) => ({ numbers: numbersIn(numbers).length === 0 && t('c.ui.required'), days: !calendar && daysError(days) }),
-  async submit({ key: typedKey, numbers: typedNumbers, calendar, days, ...fields }) {
+  async submit({ key: typedKey, numbers: typedNumbers, mode, calendar, days, ...fields }) {
     const ready = await grid.value?.check()
     if (!ready) return
     const numbers = numbersIn(typedNumbers)
-    const value = { ...fields, numbers, stops: ready.stops, ...(calendar ? { calendar } : { days }) }
+    const value = { ...fields, mode: mode || undefined, numbers, stops: ready.stops, ...(calendar ? { calendar } : { days }) }
     const key = base.value?.key ?? keyOf(typedKey.trim() || numbers[0])
     const saved = (await draft.apply([...ready.newStations, { collection: 'services', key, value, etag: base.value?.etag }])).at(-1) as Service
     fill(saved)
@@ -97,7 +104,8 @@ const label = (name: string) => t(`c.catalog.fields.${name}`)
       <div class="grid grid-cols-2 gap-3 lg:grid-cols-4">
         <FormField v-model="form.values.numbers" :label="label('numbers')" :error="form.errors.numbers" :hint="$t('c.catalog.service.numbersHint')" autocomplete="off" />
         <FormField v-model="form.values.kind" :label="label('kind')" :error="form.errors.kind" :hint="$t('c.catalog.service.kindHint')" autocomplete="off" />
-        <UiSelect v-model="form.values.formation" :label="label('formation')" :error="form.errors.formation" :options="formations.map((value) => ({ value, text: value }))" class="col-span-2" />
+        <UiSelect v-model="form.values.formation" :label="label('formation')" :error="form.errors.formation" :options="formations.map((value) => ({ value, text: value }))" />
+        <ModeSelect v-model="form.values.mode" :error="form.errors.mode" optional />
       </div>
       <details class="mt-2" :open="Boolean(base?.zone || form.errors.zone || form.errors.key || form.errors.route) || form.problem?.code === 'precondition_required' || undefined">
         <summary class="py-1 text-muted">{{ $t('c.catalog.service.more') }}</summary>

@@ -2,6 +2,7 @@ import { computed, inject, nextTick, onScopeDispose, provide, reactive, ref, sha
 import type { Problem } from '@/api/problem'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
+import { withoutPath } from '../../../composables/fieldError'
 
 // Forms for documents with lists inside lists. Each input registers itself with its path, such as
 // `refund.tiers[1].percent`, and shows its own error or the API's refusal of that path.
@@ -17,14 +18,6 @@ const formKey: InjectionKey<{ fields: Set<Field>; tried: Ref<boolean>; refusal: 
 function isRefused(field: Field, problem: Problem | undefined): boolean {
   const path = field.path()
   return path !== undefined && (problem?.field === path || problem?.field?.replace(/\[\d+\]$/, '') === path)
-}
-
-// The API's texts begin with the path or the name of the field, which says nothing to someone who sees the field.
-function withoutPath(text: string, path = ''): string {
-  const start = [path, path.split('.').at(-1) ?? ''].find((each) => text.startsWith(each))
-  const after = start === undefined ? '' : text.slice(start.length)
-  const rest = /^(?:[:：] ?| (?=must |[\u4e00-\u9fff]))(.*)/su.exec(after)?.[1] ?? (/^ (?:is|lies|cannot) /.test(after) ? `This${after}` : undefined)
-  return (rest ?? text).replace(/^[a-z]/, (first) => first.toUpperCase())
 }
 
 export function provideForm(save: () => Promise<unknown>) {
