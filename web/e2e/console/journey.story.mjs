@@ -29,7 +29,7 @@ export default async function ({ open, step, t, language, server }) {
   let counterSale
 
   await step('builds a three-stop coach line from the printed link', async () => {
-    const line = { number: 'C1', seats: 40, fare: '20', stops: [[from, '', '14:00'], [via, '15:00', '15:05'], [to, '16:30', '']] }
+    const line = { number: 'C1', seats: 40, fare: '20', returnAt: '17:00', stops: [[from, '', '14:00'], [via, '15:00', '15:05'], [to, '16:30', '']] }
     await setUpCoachLine(owner, server, { operator: { name: 'Coast Coaches', currency: 'EUR', zone }, line })
     await owner.inspect('on-sale')
   })

@@ -29,10 +29,11 @@ export async function describeOperator({ t, field, button }, { name, currency, z
 }
 
 // Each stop is [name, arrival, departure]. They are pasted as from a spreadsheet.
-export async function fillLine(person, { number, stops, seats, fare }) {
+export async function fillLine(person, { number, stops, seats, fare, returnAt = '' }) {
   const { t, field } = person
   await field(t('c.setup.line.number')).fill(number)
   await pasteStops(person, stops.map((stop) => stop.join('\t')).join('\n'))
+  await field(t('c.setup.line.returnAt')).fill(returnAt)
   await field(t('c.setup.line.seats')).fill(String(seats))
   await field(t('c.setup.line.fare')).fill(fare)
 }
@@ -44,14 +45,14 @@ export async function continueToReview({ t, button }) {
 
 export async function activate({ t, button, page }) {
   await button(t('c.setup.review.action')).click()
-  await page.getByText(t('c.setup.done.text')).waitFor()
+  await page.waitForURL('**/console/go-live')
 }
 
 export const coastCoaches = { name: 'Coast Coaches', currency: 'EUR', zone: 'Europe/Lisbon' }
-export const firstLine = { number: 'C1', seats: 50, fare: '19.90', stops: [['Lisboa', '', '08:00'], ['Coimbra', '10:00', '10:10'], ['Porto', '11:15', '']] }
+export const firstLine = { number: 'C1', seats: 50, fare: '19.90', returnAt: '14:00', stops: [['Lisboa', '', '08:00'], ['Coimbra', '10:00', '10:10'], ['Porto', '11:15', '']] }
 
-// Goes from the printed link to a daily line on sale, and leaves `person` signed in as `administrator`
-// on the last step. `operator` and `line` override parts of coastCoaches and firstLine.
+// Goes from the printed link to a daily line on sale in both directions, and leaves `person` signed in as `administrator`
+// on the go-live page. `operator` and `line` override parts of coastCoaches and firstLine.
 export async function setUpCoachLine(person, server, { operator, line } = {}) {
   await openSetupLink(person, server)
   await createAdministrator(person)

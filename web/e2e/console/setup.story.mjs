@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { zip } from '../../../test/drill/zip-writer.mjs'
 import { signInToApi } from './harness.mjs'
 import { activate, administrator, coastCoaches, continueToReview, createAdministrator, describeOperator, fillLine, firstLine, openSetupLink } from './setup.steps.mjs'
+import { followSidebar, sidebar } from './sidebar.steps.mjs'
 
 export const server = { empty: true }
 export const variants = ['en-phone', 'zh-desktop']
@@ -62,6 +63,7 @@ export default async function ({ open, step, t, server, language }) {
     await button(t('c.setup.back')).click()
     await describeOperator(owner, coastCoaches)
     await fillLine(owner, line)
+    await field(t('c.catalog.fields.mode')).selectOption('bus')
     await page.reload()
     assert.equal(await field(t('c.setup.line.fare')).inputValue(), '19.90')
     await owner.inspect('line')
@@ -77,5 +79,18 @@ export default async function ({ open, step, t, server, language }) {
     assert.equal(settings.presale_days, 180)
     const { journeys } = await owner.api('GET', `/journeys?from=${names[1]}&to=${names[2]}&date=${settings.last_date}`)
     assert.deepEqual(journeys.map(({ legs, classes, fares_assumed }) => [legs[0].service, classes[0].available, classes[0].price.amount, fares_assumed]), [['C1', 50, 670, false]])
+    const back = await owner.api('GET', `/journeys?from=${names[2]}&to=${names[1]}&date=${settings.last_date}`)
+    assert.deepEqual(back.journeys.map(({ legs: [leg], classes }) => [leg.service, leg.mode, leg.departs_at.slice(11, 16), classes[0].price.amount]), [['C2', 'bus', '14:00', 670]])
+    await owner.goto(`/departures/${back.journeys[0].legs[0].departure_id}`)
+    await page.getByRole('heading', { name: t('c.departures.chart.seats') }).waitFor()
+    assert.doesNotMatch(await page.locator('body').innerText(), /train|coach \d|\d 车|列车|车次|车厢/i)
+    await owner.inspect('departure')
+  })
+  await step('the sidebar has what one bus line needs, and the rest under More', async () => {
+    const links = await (await sidebar(owner)).getByRole('link').allInnerTexts()
+    assert(links.length >= 12 && links.length <= 15, String(links))
+    await page.keyboard.press('Escape')
+    await followSidebar(owner, '/console/catalog/quotas')
+    await owner.inspect('more')
   })
 }

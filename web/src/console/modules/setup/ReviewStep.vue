@@ -9,6 +9,7 @@ import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import DataTable from '../../ui/DataTable.vue'
 import DetailList from '../../ui/DetailList.vue'
+import { shownTime } from '../catalog/stops/cells'
 import { useWorkingDraft } from '../catalog/workingDraft'
 import { clearTimetable, draftCurrency, saveSellerCountry, type DraftStep } from './setupDraft'
 import StepCard from './StepCard.vue'
@@ -25,12 +26,13 @@ const summary = useResource(async (signal) => {
     draft.get('network', undefined, signal),
     draftCurrency(signal),
     draft.list('stations', { limit: 200 }, signal),
-    draft.list('services', { limit: 1 }, signal),
+    draft.list('services', { limit: 2 }, signal),
     draft.list('fares', { limit: faresShown, sort: '-amount' }, signal),
   ])
   const nameOf = (code?: string) => stations.items.find(({ key }) => key === code)?.name ?? code
   const rows = fares.items.map(({ from, to, amount }) => ({ trip: `${nameOf(from)} → ${nameOf(to)}`, amount: money({ amount, ...currency }) }))
-  return { network, stations: stations.total, services: services.total, fares: draft.current?.feed ? [] : rows, moreFares: fares.total - rows.length }
+  const runs = services.items.map(({ numbers, stops }) => `${numbers.join('/')} ${nameOf(stops[0]?.station)} ${shownTime(stops[0]?.depart)} → ${nameOf(stops.at(-1)?.station)}`)
+  return { network, stations: stations.total, services: services.total > runs.length ? String(services.total) : runs.join('; '), fares: draft.current?.feed ? [] : rows, moreFares: fares.total - rows.length }
 })
 
 const activation = useAsyncAction(async () => {

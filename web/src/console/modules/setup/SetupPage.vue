@@ -11,7 +11,6 @@ import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import AdministratorStep from './AdministratorStep.vue'
 import { getSetup } from './api'
-import DoneStep from './DoneStep.vue'
 import NeedsLinkStep from './NeedsLinkStep.vue'
 import OperatorStep from './OperatorStep.vue'
 import ReviewStep from './ReviewStep.vue'
@@ -32,7 +31,7 @@ async function firstOpenStep(signal: AbortSignal): Promise<Step | 'forbidden' | 
   if (session.signedIn) await access.refresh()
   if (!session.signedIn) return void router.replace({ name: 'sign-in', query: { next: '/setup' } })
   store.settings = await api.settings()
-  if (store.settings.has_trains) return 'done'
+  if (store.settings.has_trains) return void router.replace('/go-live')
   return access.may('activateDraft') ? resumeSetup(signal) : 'forbidden'
 }
 
@@ -57,7 +56,6 @@ watch(() => state.data, () => (chosen.value = undefined))
         <OperatorStep v-else-if="step === 'operator'" @done="chosen = $event" />
         <TimetableStep v-else-if="step === 'timetable'" @back="chosen = 'operator'" @done="chosen = 'review'" />
         <ReviewStep v-else-if="step === 'review'" :done="state.reload" @back="chosen = $event" />
-        <DoneStep v-else-if="store.settings" :settings="store.settings" />
       </template>
     </AsyncContent>
   </div>

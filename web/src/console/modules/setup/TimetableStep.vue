@@ -17,7 +17,10 @@ const draft = useWorkingDraft()
 const isImporting = computed(() => draft.current?.state === 'importing')
 const hasFeed = computed(() => Boolean(draft.current?.feed))
 const way = ref(hasFeed.value || isImporting.value ? 'upload' : 'byHand')
-const currency = useResource(draftCurrency)
+const defaults = useResource(async (signal) => {
+  const [currency, { preset }] = await Promise.all([draftCurrency(signal), draft.get('network', undefined, signal)])
+  return { ...currency, usualMode: preset === 'coach' ? ('bus' as const) : ('rail' as const) }
+})
 
 const acceptFeed = useAsyncAction(async () => {
   await mergeOperatorWithFeed()
@@ -25,7 +28,7 @@ const acceptFeed = useAsyncAction(async () => {
 })
 const dropFeed = useAsyncAction(async () => {
   await clearTimetable()
-  await currency.reload()
+  await defaults.reload()
 })
 </script>
 
@@ -38,7 +41,7 @@ const dropFeed = useAsyncAction(async () => {
         {{ $t(`c.setup.timetable.${each}`) }}
       </label>
     </fieldset>
-    <AsyncContent v-if="way === 'byHand'" v-slot="{ data }" :of="currency">
+    <AsyncContent v-if="way === 'byHand'" v-slot="{ data }" :of="defaults">
       <LineForm v-bind="data" @back="emit('back')" @done="emit('done')" />
     </AsyncContent>
     <template v-else>

@@ -2,7 +2,7 @@ import type zh from './zh'
 
 export default {
   title: 'Set up',
-  steps: { label: 'Setup steps', administrator: 'Administrator', operator: 'Operator', timetable: 'Timetable', review: 'Activate', done: 'First sale' },
+  steps: { label: 'Setup steps', administrator: 'Administrator', operator: 'Operator', timetable: 'Timetable', review: 'Activate', done: 'Go live' },
   continue: 'Continue',
   back: 'Back',
   banner: { text: 'There are no services yet, so nothing is on sale.', action: 'Continue the setup' },
@@ -32,7 +32,7 @@ export default {
   },
   preset: {
     label: 'Preset',
-    names: { coach: 'Coach', rail: 'Rail', 'china-railway': 'China Railway' },
+    names: { coach: 'Coach or ferry', rail: 'Rail', 'china-railway': 'China Railway' },
     hints: {
       coach: 'Adult and child fares, with free refunds and changes until departure',
       rail: 'The same rules, with first and second class',
@@ -47,6 +47,12 @@ export default {
     days: 'Runs on',
     noDays: 'Choose at least one day',
     stops: 'Stops',
+    hasReturn: 'Also run the other way',
+    hasReturnHint: 'With the same stops, travel times and fares',
+    returnNumber: 'Return number',
+    sameNumber: 'The return needs a number of its own',
+    returnAt: 'Return leaves at',
+    returnAtHint: 'If empty, 30 minutes after arrival',
     seats: 'Seats',
     seatsHint: 'Four in a row; you can edit the seat map later',
     seatsInvalid: 'Enter a whole number from 1 to {max}',
@@ -58,7 +64,7 @@ export default {
   },
   review: {
     heading: 'Check and activate',
-    text: 'Sales start as soon as you activate. You can still change times and fares afterwards.',
+    text: 'Sales start as soon as you activate. You can still change times, fares and refund rules afterwards.',
     fromFeed: "The uploaded timetable's time zone, and the currency of its fares, replace your earlier choice. Please check them.",
     change: 'Change',
     stations: 'Stations',
@@ -69,20 +75,5 @@ export default {
     moreFares: 'and {count} more',
     action: 'Activate and start selling',
     redo: 'Redo the timetable',
-  },
-  done: {
-    heading: '{name} is open for sales',
-    text: 'Now sell the first ticket.',
-    shop: 'Buy in the shop',
-    shopText: 'Search and book as a passenger does.',
-    counter: 'Sell at the counter',
-    counterText: 'Open a shift, take cash and print the ticket.',
-    sandbox: 'Online payments use the sandbox, which issues tickets without taking money. Configure a payment provider before you open to the public.',
-    noPayments: 'No online payment provider is configured, so only the counter can take money.',
-    next: 'What to do next',
-    services: 'Add the return trip and more services',
-    rules: 'Check the refund and change rules, which come from the preset',
-    settings: 'Set the days on sale and the time to pay, and check the seller and country on invoices',
-    console: 'Go to the console',
   },
 } satisfies typeof zh

@@ -1,25 +1,30 @@
-// The draft edits for a line that is built by hand: its coach, its service and its fares.
+// The draft edits for a line that is built by hand: its vehicle, its services and its fares.
 import { keyOf } from '../catalog/api'
-import { secondsOf } from '../catalog/stops/cells'
-import type { Edit, Stop, Values } from '../catalog/types'
+import { daySeconds, secondsOf, timeText } from '../catalog/stops/cells'
+import { lastTime, numberAfter, returnStops } from '../catalog/stops/variants'
+import type { Edit, Mode, Stop, Values } from '../catalog/types'
 
 export const seatsMax = 200
 // A fare for each pair of stops must fit into one batch of edits.
-export const lineStopsMax = 50
+export const lineStopsMax = (hasReturn: boolean) => (hasReturn ? 40 : 50)
 
 const seatClass = 'seat'
+const turnaroundSeconds = 30 * 60
 const letters = ['A', 'B', 'C', 'D']
 
 export type Pricing = 'by-time' | 'flat'
 
 export interface FirstLine {
   number: string
+  mode: Mode
   weekdays: number[]
   stops: Stop[]
   seats: number
   // For the whole line, in minor units.
   fare: number
   pricing: Pricing
+  // The run in the other direction, if there is one. Its time is in seconds of the day.
+  back?: { number?: string; departs?: number }
 }
 
 export function coachLayout(seats: number): Values['coach-layouts'] {
@@ -51,13 +56,25 @@ export function pairFares({ stops, fare, pricing }: Pick<FirstLine, 'stops' | 'f
   return fares
 }
 
+function runsOf({ number, stops, weekdays, back }: FirstLine) {
+  const outward = { number, stops, weekdays }
+  if (!back) return [outward]
+  // The return of a night service leaves on the next day.
+  const departs = back.departs ?? lastTime(stops) + turnaroundSeconds
+  const days = weekdays.map((day) => ((day - 1 + Math.floor(departs / daySeconds)) % 7) + 1)
+  return [outward, { number: back.number || numberAfter(number, 1), stops: returnStops(stops, timeText(departs % daySeconds)), weekdays: days }]
+}
+
 export function lineEdits(line: FirstLine): Edit[] {
-  const type = `COACH${line.seats}`
+  const type = `${line.mode === 'ferry' ? 'FERRY' : line.mode === 'rail' ? 'RAIL' : 'COACH'}${line.seats}`
   const formation = type.toLowerCase()
+  const runs = runsOf(line)
+  // On a loop both runs serve the same pairs, and the outward fare counts.
+  const fares = new Map([...runs].reverse().flatMap(({ stops }) => [...pairFares({ ...line, stops })]))
   return [
     { collection: 'coach-layouts', key: type, value: coachLayout(line.seats) },
     { collection: 'formations', key: formation, value: { coaches: [{ type, number: '1' }] } },
-    { collection: 'services', key: keyOf(line.number), value: { numbers: [line.number], formation, days: { weekdays: [...line.weekdays].sort() }, stops: line.stops } },
-    ...[...pairFares(line)].map(([key, amount]): Edit => ({ collection: 'fares', key, value: { amount } })),
+    ...runs.map(({ number, stops, weekdays }): Edit => ({ collection: 'services', key: keyOf(number), value: { numbers: [number], mode: line.mode, formation, days: { weekdays: [...weekdays].sort() }, stops } })),
+    ...[...fares].map(([key, amount]): Edit => ({ collection: 'fares', key, value: { amount } })),
   ]
 }
