@@ -24,10 +24,23 @@ const list = useList({
     return { rows: days, next: next_cursor }
   },
 })
-const columns = computed<Column<ClosedDay['books'][number]>[]>(() => [
+
+type Book = ClosedDay['books'][number]
+
+// The ledger counts credits as positive. Here every account is positive on its usual side.
+const sides = ['received', 'earned', 'owed', 'spent'] as const
+const sideByAccount: Partial<Record<Book['account'], (typeof sides)[number]>> = {
+  revenue: 'earned', fees: 'earned', balances: 'owed', customer_funds: 'owed', payouts: 'owed', vouchers: 'owed', goodwill: 'spent', reversals: 'spent',
+}
+const sideOf = ({ account }: Book) => sideByAccount[account] ?? 'received'
+const bySide = (books: Book[]) => sides.flatMap((side) => books.filter((book) => sideOf(book) === side))
+const amountText = (book: Book, value: Book['balance']) => money(['received', 'spent'].includes(sideOf(book)) ? { ...value, amount: 0 - value.amount } : value)
+
+const columns = computed<Column<Book>[]>(() => [
   { id: 'account', header: t('c.finance.accounting.account'), text: ({ account }) => t(`c.finance.accounting.accounts.${account}`) },
-  { id: 'change', header: t('c.finance.accounting.change'), text: ({ change }) => money(change), numeric: true },
-  { id: 'balance', header: t('c.finance.accounting.balance'), text: ({ balance }) => money(balance), numeric: true },
+  { id: 'side', header: t('c.finance.accounting.side'), text: (book) => t(`c.finance.accounting.sides.${sideOf(book)}`) },
+  { id: 'change', header: t('c.finance.accounting.change'), text: (book) => amountText(book, book.change), numeric: true },
+  { id: 'balance', header: t('c.finance.accounting.balance'), text: (book) => amountText(book, book.balance), numeric: true },
 ])
 
 const { run: exportCsv, pending: exporting, problem: exportProblem } = useAsyncAction(async () => {
@@ -50,7 +63,7 @@ const { run: exportCsv, pending: exporting, problem: exportProblem } = useAsyncA
     <template v-if="list.rows?.length && !list.problem">
       <div class="grid items-start gap-4 xl:grid-cols-2">
         <PageSection v-for="{ day, books } in list.rows" :key="day" :heading="dayText(day, 'long')" flush>
-          <DataTable :label="dayText(day, 'long')" :columns="columns" :rows="books" />
+          <DataTable :label="dayText(day, 'long')" :columns="columns" :rows="bySide(books)" />
         </PageSection>
       </div>
       <ListPager :list="list" :label="t('c.finance.accounting.title')" />

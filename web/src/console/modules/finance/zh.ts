@@ -9,8 +9,10 @@ export default {
   attempts: '已尝试 {count} 次，下次 {time}',
   accounting: {
     title: '日结账目',
-    description: '各科目在每日结束时的余额。每天的余额之和为零。',
+    description: '每日结束时的收款、收入和应付款项，均已扣除退款。',
     account: '科目',
+    side: '类别',
+    sides: { received: '收款', earned: '收入', owed: '应付', spent: '支出' },
     change: '当日变动',
     balance: '余额',
     export: '导出 CSV',

@@ -31,6 +31,7 @@ export default {
     lastWeek: 'Last week', thisMonth: 'This month', lastMonth: 'Last month', thisYear: 'This year', custom: 'Custom',
   },
   groupBy: 'Group by',
+  givenBack: '{amount} given back',
   groupings: { period: 'Time', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', train: 'Service', pair: 'Stations', departure: 'Departure', product: 'Product', passenger_type: 'Passenger type' },
   period: 'Period',
   periods: { day: 'Day', week: 'Week', month: 'Month' },

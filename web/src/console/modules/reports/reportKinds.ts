@@ -21,7 +21,7 @@ const salesFilters: Filter[] = ['channel', 'method', 'class']
 export const reportKinds: Record<ReportName, ReportKind> = {
   'sales': { permission: 'getSalesReport', groupings: ['period', 'train', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue'], line: 'tickets' },
   'revenue': { permission: 'getRevenueReport', groupings: ['period', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue', 'fees'] },
-  'refunds': { permission: 'getRefundsReport', groupings: ['period', 'cause', 'class', 'channel', 'method'], filters: salesFilters, bars: ['refunded', 'refund_fees'], line: 'refunded_tickets' },
+  'refunds': { permission: 'getRefundsReport', groupings: ['period', 'cause', 'class', 'channel', 'method'], filters: salesFilters, bars: ['refunded'], line: 'refunded_tickets' },
   'channels': { permission: 'getChannelsReport', groupings: ['channel', 'method'], filters: salesFilters, bars: ['revenue'] },
   'origin-destination': { permission: 'getOriginDestinationReport', groupings: ['pair'], filters: ['origin', 'destination'], bars: ['tickets'] },
   'segment-load': { permission: 'getSegmentLoadReport', groupings: ['departure', 'period'], filters: ['train'], bars: ['load_permille'] },

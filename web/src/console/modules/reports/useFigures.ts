@@ -20,6 +20,8 @@ export function useFigures() {
     if (value === null || value === undefined) return '–'
     if (typeof value === 'number') return field.endsWith('_permille') ? format.percent(value / 1000) : format.number(value)
     if (typeof value === 'string') return field === 'from' && row.until !== value ? `${value} – ${row.until}` : value
+    // A day can give back more of earlier fees than it charges.
+    if ('amount' in value && field.endsWith('fees') && value.amount < 0) return t('c.reports.givenBack', { amount: money({ ...value, amount: -value.amount }) })
     if ('amount' in value) return money(value)
     return locale.value === 'zh' ? value.name : value.name_en
   }

@@ -29,6 +29,7 @@ export default {
     lastWeek: '上周', thisMonth: '本月', lastMonth: '上月', thisYear: '今年', custom: '自定义',
   },
   groupBy: '分组',
+  givenBack: '退还 {amount}',
   groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', pair: '起讫站', departure: '班次', product: '产品', passenger_type: '票种' },
   period: '周期',
   periods: { day: '按日', week: '按周', month: '按月' },
