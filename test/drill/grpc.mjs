@@ -78,6 +78,7 @@ async function checkSales(check, { grpc, http, token, call, departureOn }) {
 
   const bought = allocated.body.orderId
   const paid = await call('Inventory.Confirm', sandbox(bought))
+  check('its ticket and leg have the mode', [paid.body?.order?.tickets[0].mode, paid.body?.order?.legs[0].mode].every((mode) => mode === 'TRANSPORT_MODE_RAIL'), shown(paid))
   check('Confirm issues the ticket', paid.body?.order?.tickets[0].status === 'ORDER_STATUS_TICKETED', shown(paid))
   await same('GetOrder', await call('Orders.GetOrder', { order_id: bought }), 'GET', `orders/${bought}`)
   await same('QuoteOrder', await call('Orders.QuoteOrder', hold(departure, 5)), 'POST', 'order-quotes', order(departure, 'S0', 'S2', 5))

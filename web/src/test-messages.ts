@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { i18n, type Locale } from '@/i18n'
 
-const flat = (tree: object, at = ''): [string, string][] =>
+export const flat = (tree: object, at = ''): [string, string][] =>
   Object.entries(tree).flatMap(([key, value]) => (typeof value === 'string' ? [[at + key, value] as [string, string]] : flat(value, `${at}${key}.`)))
 const placeholders = (text = '') => [...new Set(text.match(/\{\w+\}/g))].sort()
 

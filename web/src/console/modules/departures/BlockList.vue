@@ -34,7 +34,7 @@ const groups = computed(() => {
     <ul class="-my-2 divide-y divide-line">
       <li v-for="[key, group] in groups" :key="key" class="flex items-center justify-between gap-3 py-2">
         <div class="min-w-0">
-          <p>{{ coachName(group.coach) }} · {{ rangeText(chart.stops, group) }}</p>
+          <p>{{ coachName(chart, group.coach) }} · {{ rangeText(chart.stops, group) }}</p>
           <p class="text-sm text-muted">{{ group.seats.map(({ seat }) => seat).join(' ') }}</p>
         </div>
         <UiButton v-if="chart.operable && access.may('releaseSeats')" :disabled="pending" @click="run('release', group.seats, group)">{{ $t('c.departures.block.release') }}</UiButton>

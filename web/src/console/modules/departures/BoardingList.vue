@@ -65,7 +65,7 @@ const columns = computed((): Column<ChartTicket>[] => [
     <p role="status" class="text-muted">{{ $t('c.departures.boarding.count', { count: checkedIn, all: matching.length }) }}</p>
     <DataTable :label="$t('c.departures.tabs.passengers')" :columns="columns" :rows="matching.slice(0, shownMax)" :row-key="(row) => row.ticket_id" :empty-heading="$t('c.ui.noMatch')">
       <template #seat="{ row }">
-        <span class="font-medium">{{ placeText(row) }}</span>
+        <span class="font-medium">{{ placeText({ ...row, mode: chart.departure.mode }) }}</span>
         <span class="block text-sm text-muted sm:hidden">{{ [rangeText(chart.stops, row), typeName(row), extrasText(row)].filter(Boolean).join(' · ') }}</span>
       </template>
       <template #name="{ row }">

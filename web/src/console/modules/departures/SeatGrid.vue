@@ -7,7 +7,6 @@ import type { BoardStop, PassengerNames } from './api'
 import SeatGridRow from './SeatGridRow.vue'
 import { cellsOf, type Coach } from './seatRows'
 import { type StopRange, stopTime } from './stops'
-import { useChartText } from './useChartText'
 
 // With more segments, the names of the stops are set vertically.
 const roomySegmentsMax = 10
@@ -16,10 +15,9 @@ const rowsPerPage = 10
 const labelColumn = -1
 
 // `range` is given if seats can be selected.
-const { coach, stops, range } = defineProps<{ coach: Coach; stops: BoardStop[]; names?: PassengerNames; range?: StopRange }>()
+const { coach, stops, range } = defineProps<{ coach: Coach; name: string; stops: BoardStop[]; names?: PassengerNames; range?: StopRange }>()
 const selected = defineModel<ReadonlySet<string>>('selected', { required: true })
 
-const { coachName } = useChartText()
 const grid = useTemplateRef<HTMLElement>('grid')
 const segments = computed(() => stops.length - 1)
 const isDense = computed(() => segments.value > roomySegmentsMax)
@@ -75,7 +73,7 @@ async function navigate(event: KeyboardEvent) {
     <table
       ref="grid"
       role="grid"
-      :aria-label="$t('c.departures.chart.grid', { coach: coachName(coach.number) })"
+      :aria-label="$t('c.departures.chart.grid', { coach: name })"
       class="w-full table-fixed border-separate border-spacing-0 text-sm"
       :style="{ minWidth: `${7 + (segments + 1) * (isDense ? 2 : 6)}rem` }"
     >

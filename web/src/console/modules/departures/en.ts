@@ -60,6 +60,8 @@ export default {
   chart: {
     coaches: 'Parts of the vehicle',
     coach: 'Coach {coach}',
+    unit: 'Unit {coach}',
+    seats: 'All seats',
     unseated: 'No seat',
     tickets: '1 ticket | {count} tickets',
     seat: 'Seat',

@@ -12,6 +12,10 @@ export function useChartText() {
       return found ? nameOfClass({ name: found.class_name, name_en: found.class_name_en }) : code
     },
     typeName: ({ passenger_type: type, passenger_type_name }: ChartTicket) => (passenger_type_name ? nameOf(passenger_type_name) : t(`passenger.types.${type}`)),
-    coachName: (number: string) => (number ? t('c.departures.chart.coach', { coach: number }) : t('c.departures.chart.unseated')),
+    coachName({ departure: { mode = 'rail' }, coaches }: Chart, coach: string) {
+      if (!coach) return t('c.departures.chart.unseated')
+      if (mode === 'rail') return t('c.departures.chart.coach', { coach })
+      return coaches?.length === 1 ? t('c.departures.chart.seats') : t('c.departures.chart.unit', { coach })
+    },
   }
 }

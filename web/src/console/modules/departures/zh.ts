@@ -58,6 +58,8 @@ export default {
   chart: {
     coaches: '车辆各单元',
     coach: '{coach} 车',
+    unit: '单元 {coach}',
+    seats: '全部座位',
     unseated: '无席位',
     tickets: '{count} 张',
     seat: '席位',

@@ -23,7 +23,7 @@ function ticketOf(claims: TicketClaims, lists: readonly BoardingList[]): Boardin
   const station = (code: string) => known.flatMap(({ from, to }) => [from, to]).find((each) => each?.code === code) ?? { code, name: code, name_en: code }
   const { name = claims.classCode, name_en = '' } = known.find((each) => each.class === claims.classCode) ?? {}
   return {
-    ticket_id: claims.ticketId, departure_id: claims.departureId, passenger_type: claims.passengerType, service: claims.service,
+    ticket_id: claims.ticketId, departure_id: claims.departureId, passenger_type: claims.passengerType, service: claims.service, mode: (known.find((each) => each.service === claims.service) ?? known[0])?.mode,
     departs_at: new Date(claims.departsAt).toISOString(), from: station(claims.from), to: station(claims.to), class: claims.classCode, name, name_en,
     place: claims.seat ? 'seat' : 'standing', coach: claims.coach, seat: claims.seat, checked_in: false,
   }

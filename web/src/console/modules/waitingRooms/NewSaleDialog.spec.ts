@@ -24,7 +24,7 @@ it("reads times in the operator's zone, and means all trains if none is named", 
 })
 
 it('takes train numbers and counts as people type them', async () => {
-  const { sent } = await submitted({ Trains: 'G1, g3，K9 Ｄ5、Z7', 'Admitted at the start': '５０', 'Admitted per minute': '1,200' })
+  const { sent } = await submitted({ Services: 'G1, g3，K9 Ｄ5、Z7', 'Admitted at the start': '５０', 'Admitted per minute': '1,200' })
   expect(sent).toMatchObject({ services: ['G1', 'G3', 'K9', 'D5', 'Z7'], at_once: 50, per_minute: 1200 })
 })
 
