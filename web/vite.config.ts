@@ -62,8 +62,8 @@ export default defineConfig({
   },
   server: {
     proxy: { '/openapi.json': backend, '/api': backend, '/manifest.webmanifest': backend, '/theme.css': backend },
-    // The agency console shows samples from these folders.
-    fs: { allow: ['.', '../clients/python/examples', '../docs/agencies'] },
+    // The catalogs, and the samples that the agency console shows.
+    fs: { allow: ['.', '../locales', '../clients/python/examples', '../docs/agencies'] },
   },
   test: {
     environment: 'jsdom',

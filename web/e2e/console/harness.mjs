@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fetchWithRetry } from '../../../test/drill/retry-overloaded.mjs'
 import { devices, fitWidth, open } from '../browser.mjs'
-import { shopSections } from './messages.mjs'
+import { languages, shopSections } from './messages.mjs'
 
 export const demoPassword = 'demo-password'
 
@@ -13,7 +13,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 
 // A missing message is shown as its key.
 const consoleKey = /\b[acw]\.[a-z][a-zA-Z]+\.[\w.-]+/g
-const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')}|product)\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
+const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')})\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
 
 // Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
 export function apiClient(url, token) {
@@ -51,7 +51,7 @@ async function checkAccessibility(page, strict) {
 
 // A browser of its own, signed in as `username` if that is given.
 export async function openPerson({ application, browser, url, name, language, device, t }, { username, password, options } = {}) {
-  const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
+  const locale = languages[language].tag
   const { context, page, complaints, picture, failurePicture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
 
   // The shop and the watch client's console are at the root of their servers, and may have no axe finding at all.
@@ -59,7 +59,10 @@ export async function openPerson({ application, browser, url, name, language, de
   const person = {
     context, page, picture, failurePicture, t, language, url,
     api: apiClient(url),
-    goto: (path) => page.goto(isForPassengers ? url + path : `${url}/${application}${path}`),
+    async goto(path) {
+      if (application !== 'watch') await t.followModes(url)
+      return page.goto(isForPassengers ? url + path : `${url}/${application}${path}`)
+    },
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
     field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
     // Until no placeholder of loading content is left.

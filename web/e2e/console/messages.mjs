@@ -1,4 +1,4 @@
-// The application's own messages, so that a story finds controls by their text in either language.
+// The application's own messages, so that a story finds controls by their text in any language.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { transformWithEsbuild } from 'vite'
 
@@ -18,20 +18,31 @@ async function messagesOf(application, language) {
   return messages
 }
 
-export const shopSections = readdirSync(new URL('i18n/messages', source)).map((file) => file.replace(/\.ts$/, ''))
+const { commonMode, flatten, render } = await load('i18n/catalog.ts')
+const shopCatalog = (language) => JSON.parse(readFileSync(new URL(`../../locales/${language}/shop.json`, source), 'utf8'))
 
-async function shopMessages(language) {
-  const sections = await Promise.all(shopSections.map(async (name) => [name, (await load(`i18n/messages/${name}.ts`))[language]]))
-  return { ...Object.fromEntries(sections), product: (await load('i18n/productMessages.ts'))[language] }
-}
+export const { languages } = await load('i18n/languages.ts')
+export const shopSections = Object.keys(shopCatalog('en'))
 
-// Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.
+// Returns t(key, values). Of a console's message with plural forms it takes the last, or the first for a count of 1.
+// The shop's texts follow `values.mode`, or else the modes that t.followModes(url) last read from the server.
 export async function translator(language) {
-  const messages = { ...(await shopMessages(language)), c: await messagesOf('console', language), a: await messagesOf('agency', language), w: (await load(`watch/i18n/${language}.ts`)).default }
-  return (key, values = {}) => {
+  const locale = language === 'zh' ? 'zh' : 'en'
+  const texts = flatten(shopCatalog(language))
+  const messages = { c: await messagesOf('console', locale), a: await messagesOf('agency', locale), w: (await load(`watch/i18n/${locale}.ts`)).default }
+  let mode = 'rail'
+  const t = (key, values = {}) => {
+    const text = render(texts, language, key, { mode, ...values })
+    if (text !== undefined) return text
     const message = key.split('.').reduce((node, name) => node?.[name], messages)
     if (typeof message !== 'string') throw new Error(`there is no message ${key}`)
     const form = message.split(' | ').at((values.count ?? values.n) === 1 ? 0 : -1)
     return form.replace(/\{'([^']*)'\}|\{(\w+)\}/g, (_, literal, name) => literal ?? values[name] ?? '')
   }
+  t.followModes = async (url) => {
+    // Some stories open pages while their server is stopped.
+    const settings = await fetch(`${url}/api/v1/settings`).then((response) => response.json()).catch(() => undefined)
+    if (settings?.modes) mode = commonMode(settings.modes)
+  }
+  return t
 }

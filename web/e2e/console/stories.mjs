@@ -49,6 +49,7 @@ async function play({ application, browser, checks, server }, story, name, varia
       step: (text, action) => checks.step(text, action),
       async open(who) {
         const setting = { application: who?.application ?? application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t }
+        if (who?.language) Object.assign(setting, { language: who.language, t: await translator(who.language) })
         people.push(await openPerson(setting, who))
         return people.at(-1)
       },

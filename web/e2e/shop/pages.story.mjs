@@ -5,7 +5,7 @@ import { visible } from '../browser.mjs'
 
 const scriptBudgetBytes = 120_000
 // Names that Chinese pages write in Latin letters, the devices of this story, and the demo's operator and accounts.
-const allowedWords = /English|Demo Railway|chepiao|JSON|PDF|Chrome|Linux|demo-password|demo(@example\.\w+)?|staff/g
+const allowedWords = /English|Deutsch|Français|Español|Demo Railway|chepiao|JSON|PDF|Chrome|Linux|demo-password|demo(@example\.\w+)?|staff/g
 
 export default async function ({ open, step, t, language, device, server }) {
   const date = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)

@@ -26,7 +26,6 @@ const notices = useNoticeStore()
 const challenge = useChallengeStore()
 const failure = shallowRef<Problem>()
 
-void settings.load()
 void nameDevice()
 
 onErrorCaptured((error) => {

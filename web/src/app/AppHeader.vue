@@ -3,7 +3,7 @@ import AccountMenu from '@/features/account/AccountMenu.vue'
 import OrdersLink from '@/features/notice/OrdersLink.vue'
 import ShopBrand from '@/features/shop/ShopBrand.vue'
 import { useShopStore } from '@/features/shop/store'
-import LanguageSwitch from './LanguageSwitch.vue'
+import LanguageMenu from './LanguageMenu.vue'
 import SandboxWarning from './SandboxWarning.vue'
 
 const store = useShopStore()
@@ -22,7 +22,7 @@ const store = useShopStore()
       <nav :aria-label="$t('app.navigation')" class="ms-auto flex shrink-0 items-center whitespace-nowrap max-sm:text-sm sm:gap-2">
         <OrdersLink />
         <AccountMenu />
-        <LanguageSwitch />
+        <LanguageMenu />
       </nav>
     </div>
     <div class="h-[3px] bg-[var(--header-stripe,var(--color-stripe))]" />

@@ -1,9 +1,10 @@
 import { createApp } from 'vue'
 import { createPinia } from 'pinia'
 import { START_LOCATION } from 'vue-router'
+import { startShopLanguage } from '@/i18n/shopLanguage'
 import '@/styles/main.css'
 import { followRelease } from '@/features/offline/followRelease'
-import { i18n, locale, setLocale } from '@/i18n'
+import { i18n } from '@/i18n'
 import App from './App.vue'
 import { focusPageHeadings } from './pageFocus'
 import { router } from './router'
@@ -20,13 +21,13 @@ function nextTask(): Promise<void> {
 
 // The set-up, the frame and the first page each get a task, since one long task freezes a slow phone.
 async function start(): Promise<void> {
-  setLocale(locale.value)
+  const app = createApp(App).use(createPinia()).use(i18n)
+  const texts = startShopLanguage()
   useTheme()
   await nextTask()
   focusPageHeadings(router)
   followRelease(router)
-  const app = createApp(App).use(createPinia()).use(i18n)
-  const mounted = nextTask().then(() => app.mount('#app'))
+  const mounted = texts.then(nextTask).then(() => app.mount('#app'), () => document.querySelector('#load-failure')?.removeAttribute('hidden'))
   router.beforeResolve((_to, from) => (from === START_LOCATION ? mounted.then(nextTask) : undefined))
   app.use(router)
 }

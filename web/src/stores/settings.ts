@@ -3,11 +3,16 @@ import { defineStore } from 'pinia'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import type { Settings } from '@/api/types'
+import { operatorMode } from '@/i18n'
+import { commonMode } from '@/i18n/catalog'
 
 export const useSettingsStore = defineStore('settings', () => {
   const settings = shallowRef<Settings>()
   const { run: load, problem } = useAsyncAction(async () => {
-    settings.value = await api.settings()
+    const loaded = await api.settings()
+    // During an upgrade, a node of the previous release names no modes.
+    operatorMode.value = commonMode((loaded as { modes?: string[] }).modes ?? ['rail'])
+    settings.value = loaded
   })
 
   const passengersMax = computed(() => settings.value?.passengers_max ?? 1)

@@ -4,7 +4,7 @@ import { createRouter, createWebHistory } from 'vue-router'
 import './watch.css'
 import { focusPageHeadings } from '@/app/pageFocus'
 import { useTheme } from '@/app/theme'
-import { i18n, locale, setLocale } from '@/i18n'
+import { i18n, locale, operatorMode, setLocale } from '@/i18n'
 import AccountsPage from './accounts/AccountsPage.vue'
 import ChannelsPage from './channels/ChannelsPage.vue'
 import { addWatchMessages } from './i18n'
@@ -28,6 +28,7 @@ const router = createRouter({
 })
 
 addWatchMessages()
+operatorMode.value = 'rail'
 setLocale(locale.value)
 useTheme()
 focusPageHeadings(router)

@@ -2,6 +2,7 @@ import shellEn from '@/console/i18n/en'
 import { moduleMessages } from '@/console/i18n/moduleMessages'
 import shellZh from '@/console/i18n/zh'
 import { i18n, type Locale } from '@/i18n'
+import { addBundledTexts } from '@/i18n/bundledTexts'
 import en from './en'
 import zh from './zh'
 
@@ -17,5 +18,6 @@ export function agencyMessages(language: Locale): Record<'a' | 'c', object> {
 }
 
 export function addAgencyMessages(): void {
+  addBundledTexts()
   for (const language of ['en', 'zh'] as const) i18n.global.mergeLocaleMessage<Record<string, object>>(language, agencyMessages(language))
 }

@@ -1,4 +1,5 @@
 import { i18n, type Locale } from '@/i18n'
+import { addBundledTexts } from '@/i18n/bundledTexts'
 import en from './en'
 import { moduleMessages } from './moduleMessages'
 import zh from './zh'
@@ -12,5 +13,6 @@ export function consoleMessages(language: Locale): Record<string, object> {
 
 // They go under `c`, beside the shop's messages, which shared components use.
 export function addConsoleMessages() {
+  addBundledTexts()
   for (const language of ['en', 'zh'] as const) i18n.global.mergeLocaleMessage<Record<string, object>>(language, { c: consoleMessages(language) })
 }

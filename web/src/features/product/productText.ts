@@ -1,12 +1,7 @@
-// Texts about products. Their messages come with this module, so the search page does not load them.
+// Texts about products.
 import { i18n, locale } from '@/i18n'
-import { en, zh } from '@/i18n/productMessages'
 
-i18n.global.mergeLocaleMessage('zh', { product: zh })
-i18n.global.mergeLocaleMessage('en', { product: en })
-
-// `values.count` selects the plural form.
-export const productText = (key: string, values: Record<string, unknown> = {}): string => i18n.global.t(`product.${key}`, values, Number(values['count'] ?? 1))
+export const productText = (key: string, values: Record<string, unknown> = {}): string => i18n.global.t(`product.${key}`, values)
 
 export const nameOf = ({ name, name_en }: { name: string; name_en: string }): string => (locale.value === 'en' && name_en) || name || name_en
 

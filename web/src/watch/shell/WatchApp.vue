@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import LanguageSwitch from '@/app/LanguageSwitch.vue'
 import LogoMark from '@/app/LogoMark.vue'
 import ThemeSwitch from '@/app/ThemeSwitch.vue'
 import { signOut, token } from '../api'
 import { state } from '../state'
+import LanguageSwitch from './LanguageSwitch.vue'
 import LivePages from './LivePages.vue'
 import SignInForm from './SignInForm.vue'
 
