@@ -224,7 +224,29 @@ actions:
   replayMemberCallback: {en: "{resend/resent} the callback of task {path.0}", zh: "重发任务 {path.0} 的回调"}
   replayMemberCallbacks: {en: "{resend/resent} the callbacks of {path.0}", zh: "重发 {path.0} 的回调"}
 
+  # Drivers
+  assignDrivers: {en: "{change/changed} the drivers of {path.0:departure}", zh: "调整 {path.0:departure} 的司机"}
+  getDriverDeparture: {en: "{open/opened} the driver’s passenger list of {path.0:departure}", zh: "查看 {path.0:departure} 的司机旅客名单"}
+  markBoarding:
+    en: "{record/recorded} [{request.action=check_in}a check-in|{request.action=undo_check_in}an undone check-in|{request.action=no_show}a no-show|\
+      {request.action=undo_no_show}an undone no-show|a passenger’s boarding][ for booking {booking}]"
+    zh: "[{request.action=check_in}按名单检票|{request.action=undo_check_in}撤销检票|{request.action=no_show}登记旅客未到|\
+      {request.action=undo_no_show}撤销未到登记|登记乘车情况][，预订 {booking}]"
+  reportOwnDelay:
+    en: "{report/reported} a delay[ of {request.minutes} min] on {path.0:departure}"
+    zh: "报告 {path.0:departure} 晚点[ {request.minutes} 分钟]"
+  sellOnBoard:
+    en: "{sell/sold} tickets on board {path.0:departure}[ for {result.total:money}, booking {booking}]"
+    zh: "在 {path.0:departure} 车上售票[，预订 {booking}，金额 {result.total:money}]"
+  voidOnBoardSale:
+    en: "{void/voided} a sale on board {path.0:departure}[ of {result.total:money}, booking {booking}]"
+    zh: "作废 {path.0:departure} 的一笔车上售票[，预订 {booking}，金额 {result.total:money}]"
+
 routine:
+  getDepartureDrivers: {en: "{view/viewed} the drivers of {path.0:departure}", zh: "查看 {path.0:departure} 的司机"}
+  listDriverDepartures: {en: "{list/listed} their own departures", zh: "查看自己的班次"}
+  scanOnBoard: {en: "{scan/scanned} a ticket on board {path.0:departure}", zh: "在 {path.0:departure} 扫码检票"}
+  quoteOnBoardSale: {en: "{quote/quoted} a sale on board {path.0:departure}", zh: "在 {path.0:departure} 车上询价"}
   getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}
   getOrderTimeline: {en: "{view/viewed} the timeline of booking {booking}", zh: "查看预订 {booking} 的动态"}
   listOrderNotes: {en: "{view/viewed} the notes of booking {booking}", zh: "查看预订 {booking} 的备注"}

@@ -62,6 +62,7 @@ areas:
   - catalog_versions
   - drafts
   - boarding
+  - driver
   - staff_orders
   - customers
   - counter

@@ -3,7 +3,7 @@
 counter: {zh: 窗口售票和当班, en: Counter and shifts, areas: [counter], operations: [takeCash]}
 orders: {zh: 订单和退改, en: "Orders, refunds and changes", areas: [staff_orders, bookings]}
 customers: {zh: 客户, en: Customers, areas: [customers], operations: [listWatched, excuseAccount]}
-boarding: {zh: 检票和司机, en: Boarding and drivers, areas: [boarding]}
+boarding: {zh: 检票和司机, en: Boarding and drivers, areas: [boarding, driver]}
 departures: {zh: 班次运行, en: Departures, areas: [departures, departure_board]}
 catalog: {zh: 时刻表和票价, en: Timetable and fares, areas: [catalog_versions, drafts, draft_editors]}
 promotions: {zh: 优惠码、代金券和开售排队, en: "Promo codes, vouchers and waiting rooms", areas: [promo_codes, products, sales]}

@@ -160,6 +160,7 @@ chepiao_library(back_office/shop
   EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/counter
   PUBLIC platform/crypto platform/runtime back_office/records sales/pipeline back_office/reporting)
+chepiao_library(back_office/drivers PUBLIC catalog/timetable PRIVATE back_office/records)
 chepiao_library(back_office/settings
   PUBLIC back_office/records planning/catalog_drafts
   EXTERNAL Boost::json)
@@ -210,7 +211,7 @@ chepiao_library(server/common
     catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
   PRIVATE identity/abuse platform/render back_office/reports back_office/counter back_office/order_notes
-    planning/catalog_drafts retail/order_notices retail/watch agency/directory
+    back_office/drivers planning/catalog_drafts retail/order_notices retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/endpoint
@@ -224,7 +225,7 @@ chepiao_library(server/v1
 chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1
   PRIVATE back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
-    back_office/reports back_office/settings catalog/export platform/render
+    back_office/drivers back_office/reports back_office/settings catalog/export platform/render
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/endpoint

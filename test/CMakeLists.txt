@@ -38,7 +38,7 @@ chepiao_shared_program(identity identity/abuse identity/accounts identity/audit_
 chepiao_shared_program(retail retail/documents retail/payment retail/trips retail/waiting_room retail/watch)
 chepiao_shared_program(planning planning/catalog_drafts planning/catalog_versions planning/realtime)
 chepiao_shared_program(back_office back_office/counter back_office/dashboard back_office/departure_board
-  back_office/order_index back_office/reporting back_office/reports back_office/shop)
+  back_office/drivers back_office/order_index back_office/reporting back_office/reports back_office/shop)
 chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/reports agency/service agency/signing
   agency/tasks)
 chepiao_shared_program(server server/contract server/endpoint

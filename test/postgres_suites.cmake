@@ -16,7 +16,7 @@ target_link_libraries(postgres_folders PRIVATE GTest::gtest platform_db strict)
 target_include_directories(postgres_folders PRIVATE "${PROJECT_SOURCE_DIR}")
 foreach(name IN ITEMS
     agency/directory agency/host agency/reports agency/service agency/tasks identity/accounts identity/audit_log
-    notify/outbox back_office/counter back_office/reports retail/waiting_room retail/watch)
+    notify/outbox back_office/counter back_office/drivers back_office/reports retail/waiting_room retail/watch)
   chepiao_unit_command(${name})
   target_link_libraries(${target} PRIVATE postgres_folders)
   chepiao_postgres_suite(${name})

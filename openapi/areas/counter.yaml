@@ -133,7 +133,7 @@ operations:
   listTenders:
     route: GET /api/v1/admin/counter/tenders
     summary: List the tenders that staff accept
-    permission: {zh: 查看收款方式, en: List tenders, roles: [clerk, finance, auditor]}
+    permission: {zh: 查看收款方式, en: List tenders, roles: [clerk, driver, finance, auditor]}
     priority: order_read
     audit: status_only
     responses:
@@ -349,7 +349,7 @@ operations:
     route: POST /api/v1/admin/shifts
     summary: Open a cash shift
     description: From now on the cash that the caller takes or pays out belongs to it. A second open shift is refused as `shift_already_open`.
-    permission: {zh: 开班, en: Open a cash shift, roles: [clerk]}
+    permission: {zh: 开班, en: Open a cash shift, roles: [clerk, driver]}
     priority: money
     audit: without_bodies
     parameters: [IdempotencyKey]
@@ -362,7 +362,7 @@ operations:
     route: POST /api/v1/admin/shifts/{id}/close
     summary: Close the caller's cash shift
     description: Refused as `cash_not_up_to_date` while the reporting store is behind the journal.
-    permission: {zh: 为自己结账, en: Close one's own cash shift, roles: [clerk]}
+    permission: {zh: 为自己结账, en: Close one's own cash shift, roles: [clerk, driver]}
     priority: money
     audit: without_bodies
     parameters: [ShiftId, IdempotencyKey]
@@ -387,7 +387,7 @@ operations:
   listOwnShifts:
     route: GET /api/v1/admin/counter/shifts
     summary: List the caller's cash shifts
-    permission: {zh: 查看自己的当班记录, en: List one's own cash shifts, roles: [clerk, finance, auditor]}
+    permission: {zh: 查看自己的当班记录, en: List one's own cash shifts, roles: [clerk, driver, finance, auditor]}
     priority: order_read
     audit: status_only
     queryName: ShiftsQuery
@@ -477,7 +477,7 @@ operations:
     route: GET /api/v1/admin/shifts/{id}
     summary: Get a cash shift with its running total
     description: Another clerk's shift also needs the permission `listShifts`.
-    permission: {zh: 查看当班记录详情, en: See a cash shift, roles: [clerk, finance, auditor]}
+    permission: {zh: 查看当班记录详情, en: See a cash shift, roles: [clerk, driver, finance, auditor]}
     priority: order_read
     audit: status_only
     parameters: [ShiftId]
@@ -489,7 +489,7 @@ operations:
     route: GET /api/v1/admin/shifts/{id}/movements
     summary: List the cash movements of a shift
     description: Another clerk's shift also needs the permission `listShifts`.
-    permission: {zh: 查看当班收支明细, en: List the cash movements of a shift, roles: [clerk, finance, auditor]}
+    permission: {zh: 查看当班收支明细, en: List the cash movements of a shift, roles: [clerk, driver, finance, auditor]}
     priority: order_read
     audit: status_only
     parameters:
@@ -513,7 +513,7 @@ operations:
     route: GET /api/v1/admin/shifts/{id}/report.pdf
     summary: Print a shift report
     description: On A4 it also lists the last 2,000 movements. Another clerk's shift also needs the permission `listShifts`.
-    permission: {zh: 打印结账单, en: Print a shift report, roles: [clerk, finance, auditor]}
+    permission: {zh: 打印结账单, en: Print a shift report, roles: [clerk, driver, finance, auditor]}
     priority: order_read
     audit: status_only
     pool: printers

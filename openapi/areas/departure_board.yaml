@@ -253,6 +253,7 @@ schemas:
       coach: {type: string, description: Empty without a seat.}
       seat: {type: string}
       class: {type: string, description: Class code.}
+      no_show: {type: boolean, const: true, description: "Present if the driver marked it as a no-show, and it is not checked in."}
 
   DepartureChart:
     type: object

@@ -150,6 +150,19 @@ CREATE TABLE connections (
   settings BLOB NOT NULL) STRICT;  -- JSON, encrypted
 )sql";
 
+constexpr auto kDriverTables = R"sql(
+CREATE TABLE driver_assignments (
+  service TEXT NOT NULL,        -- its base key
+  day INTEGER NOT NULL,         -- 0: every day
+  driver INTEGER NOT NULL,
+  timing TEXT NOT NULL,         -- finds the service again under another key
+  PRIMARY KEY (service, day, driver)) STRICT, WITHOUT ROWID;
+CREATE INDEX driver_assignments_by_timing ON driver_assignments (day, timing);
+CREATE INDEX driver_assignments_by_driver ON driver_assignments (driver, day);
+CREATE TABLE no_shows (
+  ticket_id TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -165,8 +178,9 @@ store_definition back_office_store() {
                      {4, kTenderTables},
                      {5, kWordingTables},
                      {6, kVoucherRequestTable},
-                     {7, kConnectionTable}},
-      .additive_migrations = {{3, 7}},
+                     {7, kConnectionTable},
+                     {8, kDriverTables}},
+      .additive_migrations = {{3, 8}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -174,13 +188,14 @@ store_definition back_office_store() {
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
       .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"},
-      .expiring = {"order_notes", "order_resends", "staff_commands"},
+      .expiring = {"no_shows", "order_notes", "order_resends", "staff_commands"},
       .exempt = {
           {"the cash reconciliation of a past day needs its shifts",
            {"cash_shifts", "shift_counts"}},
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
+          {"those of single days are deleted after a year", {"driver_assignments"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
           {"configuration",
            {"connections", "counter_tenders", "report_schedules", "settings_seen", "shop_color",

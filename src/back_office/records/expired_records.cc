@@ -27,6 +27,11 @@ expiry_result delete_expired_order_records(back_office_db& records, expiry_reque
              " (SELECT order_id, seq FROM staff_commands WHERE order_id < ? LIMIT ?)",
              first_kept, request.limit);
     deleted += db.changes();
+    run_once(db,
+             "DELETE FROM no_shows WHERE ticket_id IN"
+             " (SELECT ticket_id FROM no_shows WHERE ticket_id < ? LIMIT ?)",
+             first_kept, request.limit);
+    deleted += db.changes();
     return deleted > 0 ? expiry_result{.deleted = deleted, .next = request.after} : expiry_result{};
   });
 }

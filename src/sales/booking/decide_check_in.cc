@@ -1,18 +1,13 @@
 #include <algorithm>
-#include <chrono>
 
 #include "sales/booking/decide.h"
 #include "sales/booking/linked_tickets.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/wanted_tickets.h"
+#include "sales/command/check_in_window.h"
 
 namespace chepiao {
 namespace {
-
-// Before getting on: who comes for the same train a day early comes before that.
-constexpr auto kOpens = std::chrono::hours{24};
-// After the run's last arrival: trains are late.
-constexpr auto kLate = std::chrono::hours{6};
 
 // Does the run still have a place for it?
 bool is_carried(departure_row const& d, ticket_row const& t) {
@@ -31,7 +26,7 @@ bool is_time_to_board(departure_row const& d, ticket_row const& t, instant at) {
   auto const ends =
       d.route.day_start + seconds{run->stops.back().arrives_s} +
       (d.status ? std::max(d.status->delay_at(t.from), d.status->delay_at(last)) : seconds{0});
-  return departs - kOpens <= at && at < ends + kLate;
+  return departs - kCheckInOpens <= at && at < ends + kCheckInCloses;
 }
 
 }  // namespace

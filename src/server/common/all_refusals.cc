@@ -6,6 +6,7 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/directory/terminal_refusals.h"
 #include "back_office/counter/refusals.h"
+#include "back_office/drivers/refusals.h"
 #include "back_office/order_notes/refusals.h"
 #include "back_office/reports/refusals.h"
 #include "catalog/fare/refusals.h"
@@ -38,7 +39,7 @@ std::span<refusal_id const> all_refusals() {
              kTerminals,       kAbuse,         kFare,     kInventory,     kSales,
              kCatalogVersions, kCatalogDrafts, kCounter,  kCounterSales,  kOrderNotes,
              kPayment,         kReports,       kWatch,    kTaskActions,   kPromo,
-             kProducts,        kApi,           kFollower, kConnections}) {
+             kProducts,        kApi,           kFollower, kDrivers,       kConnections}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -128,6 +128,10 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_audit_log_endpoints(table);
   console::add_balance_endpoints(table);
   console::add_boarding_endpoints(table);
+  console::add_driver_assignment_endpoints(table);
+  console::add_driver_boarding_endpoints(table);
+  console::add_driver_departure_endpoints(table);
+  console::add_driver_sale_endpoints(table);
   console::add_catalog_export_endpoints(table);
   console::add_catalog_version_endpoints(table);
   console::add_counter_after_sale_endpoints(table);

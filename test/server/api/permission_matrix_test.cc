@@ -98,7 +98,7 @@ class everybody_and_everything {
     add("temporary", world.sign_in("temporary"));
     add("dismissed", world.hire("dismissed"));
     world.dismiss("dismissed");
-    for (auto const* role : {"administrator", "dispatcher", "clerk", "gate", "support", "finance",
+    for (auto const* role : {"administrator", "dispatcher", "clerk", "gate", "driver", "support", "finance",
                              "auditor", "technician", "customer"}) {
       add(role, world.hire(role, {.username = {}, .role = role}), role);
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "back_office/departure_board/disruption_estimate.h"
+#include "back_office/drivers/no_shows.h"
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/reports/report_service.h"
 #include "contract/departure_board.h"
@@ -104,7 +105,14 @@ result<contract::DepartureChart> get_chart(request_context const& c, view_audit&
   auto const is_up_to_date = catch_up_for_chart(c).has_value();
   auto const chart = TRY(read_chart(c));
   record_view(c, views);
-  return chart_json(chart, c.catalog, c.time.now(), is_up_to_date);
+  auto out = chart_json(chart, c.catalog, c.time.now(), is_up_to_date);
+  auto const no_shows =
+      no_shows_among(c.records, contract::list_of(chart.tickets, &chart_ticket::id));
+  for (auto& each : out.tickets) {
+    each.no_show =
+        contract::only_if(each.status == "sold" && no_shows.contains(each.ticket_id), true);
+  }
+  return out;
 }
 
 result<contract::DeparturePassengers> get_chart_passengers(request_context const& c) {

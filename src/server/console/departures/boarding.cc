@@ -1,3 +1,5 @@
+#include "server/console/departures/boarding.h"
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -6,7 +8,6 @@
 
 #include "catalog/fare/passenger_types.h"
 #include "catalog/timetable/service_mode.h"
-#include "contract/boarding.h"
 #include "platform/text/base64url.h"
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
@@ -23,8 +24,6 @@
 
 namespace chepiao::api::console {
 namespace {
-
-using check_in_response = with_headers<contract::BoardingTicket>;
 
 boarding_view checked_in_view(order_view const& order, std::uint8_t index) {
   auto const& t = order.tickets.at(index);
@@ -98,29 +97,16 @@ contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
   return out;
 }
 
-result<contract::Boarding> boarding_list_json(catalog_snapshot const& catalog,
-                                              departure_id id,
-                                              departure_view const& view) {
-  auto out = contract::Boarding{.departure_id = to_text(id), .tickets = {}};
-  for (auto const& each : view.boarding) {
-    auto leg = std::optional<leg_facts>{};
-    if (view.route && std::to_underlying(each.to) < view.route->run.stops.size()) {
-      leg = leg_of(id, view.route->run, view.route->day_start, each.from, each.to);
-    }
-    out.tickets.push_back(boarding_ticket_json(catalog, id, each, leg));
-  }
-  return out;
-}
-
 async_result<contract::Boarding> get_boarding_list(request_context const& c) {
   auto const id = TRY(departure_of(c.schedule, c.path(), "id")).id;
   return async_result<departure_view>::from(
              [&](auto done) { c.sales.find_boarding(id, std::move(done)); })
       .then([&c, id](departure_view found) {
         // A full train's list is too long for the pipeline's threads.
-        return c.run_on(pool_name::readers, [&c, id, view = std::move(found)] {
-          return boarding_list_json(c.catalog, id, view);
-        });
+        return c.run_on(pool_name::readers,
+                        [&c, id, view = std::move(found)]() -> result<contract::Boarding> {
+                          return boarding_list_json(c.catalog, id, view);
+                        });
       });
 }
 
@@ -213,6 +199,28 @@ async_result<check_in_response> check_ticket_in(request_context const& c,
                                                 result<contract::CheckIn> const& input) {
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
+  return check_barcode_in(c, key, body);
+}
+
+}  // namespace
+
+contract::Boarding boarding_list_json(catalog_snapshot const& catalog,
+                                      departure_id id,
+                                      departure_view const& view) {
+  auto out = contract::Boarding{.departure_id = to_text(id), .tickets = {}};
+  for (auto const& each : view.boarding) {
+    auto leg = std::optional<leg_facts>{};
+    if (view.route && std::to_underlying(each.to) < view.route->run.stops.size()) {
+      leg = leg_of(id, view.route->run, view.route->day_start, each.from, each.to);
+    }
+    out.tickets.push_back(boarding_ticket_json(catalog, id, each, leg));
+  }
+  return out;
+}
+
+async_result<check_in_response> check_barcode_in(request_context const& c,
+                                                 std::string_view key,
+                                                 contract::CheckIn const& body) {
   auto const meaning = TRY(body_meaning(c));
   auto const request =
       sales::identify(sales::order_source::api, c.caller, request_key_of(key, c.request, meaning));
@@ -238,8 +246,6 @@ async_result<check_in_response> check_ticket_in(request_context const& c,
         return refuse(refusal_code::pass_not_reserved);
       });
 }
-
-}  // namespace
 
 void add_boarding_endpoints(endpoint_table& table) {
   table.add<op::getBoarding>(get_boarding_list);

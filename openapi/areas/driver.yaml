@@ -1,0 +1,251 @@
+defaults:
+  tag: staff
+  priority: money
+  pool: counter
+
+operations:
+  getDepartureDrivers:
+    route: GET /api/v1/admin/departures/{id}/drivers
+    summary: Get the drivers of a departure
+    permission: {zh: 查看班次的司机, en: See a departure's drivers, roles: [dispatcher, support, auditor]}
+    priority: order_read
+    audit: status_only
+    pool: console
+    parameters: [DepartureId]
+    responses:
+      200: {description: Its drivers., schema: DepartureDrivers}
+    errors: &read_errors [Unauthenticated, Forbidden, NotFound, Unavailable]
+
+  assignDrivers:
+    route: PUT /api/v1/admin/departures/{id}/drivers
+    summary: Assign drivers
+    description: Each list that is given replaces the stored one. Anybody but a candidate is refused as `not_a_driver`.
+    permission: {zh: 安排司机, en: Assign drivers, roles: [dispatcher]}
+    audit: with_response
+    pool: console
+    parameters: [DepartureId]
+    body: DriverAssignment
+    responses:
+      200: {description: Its drivers now., schema: DepartureDrivers}
+    errors: &errors [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  listDriverDepartures:
+    route: GET /api/v1/admin/driver/departures
+    summary: List the caller's departures
+    description: From a week ahead until six hours after arrival. The other routes of drivers refuse anybody else's as `not_assigned`.
+    permission: {zh: 查看自己的班次, en: List one's own departures, roles: [driver]}
+    priority: order_read
+    audit: by_handler
+    pool: console
+    responses:
+      200: {description: "The first 200, by time.", schema: DriverDepartures}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  getDriverDeparture:
+    route: GET /api/v1/admin/driver/departures/{id}
+    summary: Get the stops and passengers of the caller's departure
+    permission: {zh: 查看自己班次的旅客及姓名, en: "See the passengers of one's own departures, with names", roles: [driver]}
+    priority: order_read
+    audit: by_handler
+    pool: console
+    parameters: [DepartureId]
+    responses:
+      200: {description: All that boarding without a network needs., schema: DriverDeparture}
+    errors: *read_errors
+
+  scanOnBoard:
+    route: POST /api/v1/admin/driver/departures/{id}/checkins
+    summary: Check in a barcode on the caller's departure
+    description: As `POST /api/v1/checkins` at a gate that serves this departure.
+    permission: {zh: 在自己的班次扫码检票, en: Scan tickets on one's own departures, roles: [driver]}
+    audit: without_bodies
+    parameters: [DepartureId, IdempotencyKey]
+    body: OnBoardScan
+    responses:
+      200: {description: They may board., schema: BoardingTicket}
+    errors: *errors
+
+  markBoarding:
+    route: POST /api/v1/admin/driver/boarding-marks
+    summary: Check in a ticket by its id, mark a no-show, or undo either
+    description: The ticket must be for one of the caller's departures. A no-show keeps its seat and its refund terms.
+    permission: {zh: 按名单检票、登记未到和撤销, en: "Check in by name, mark no-shows and undo", roles: [driver]}
+    audit: with_response
+    parameters: [IdempotencyKey]
+    body: BoardingMark
+    responses:
+      200: {description: It is recorded., schema: MarkedTicket}
+    errors: *errors
+
+  reportOwnDelay:
+    route: POST /api/v1/admin/driver/departures/{id}/delay
+    summary: Announce a delay of the caller's departure
+    description: As `POST /api/v1/admin/departures/{id}/delay`.
+    permission: {zh: 报告自己班次的晚点, en: Report a delay of one's own departures, roles: [driver]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: DelayRun
+    responses:
+      204: {description: It is announced.}
+    errors: *errors
+
+  quoteOnBoardSale:
+    route: POST /api/v1/admin/driver/departures/{id}/quotes
+    summary: Quote a sale on board
+    permission: {zh: 车上售票询价, en: Quote a sale on board, roles: [driver]}
+    priority: hold
+    audit: without_bodies
+    askedAgain: same
+    parameters: [DepartureId]
+    body: OnBoardRide
+    responses:
+      200: {description: What it costs now. Nothing is held., schema: OnBoardQuote}
+    errors: *errors
+
+  sellOnBoard:
+    route: POST /api/v1/admin/driver/departures/{id}/sales
+    summary: Sell tickets on board
+    description: Holds the seats, takes the payment in the caller's open shift, and checks the tickets in. After a failure or a lost response,
+      repeat the request with the same key to complete it. From 24 hours before the time at the stop until an hour after the expected time.
+    permission: {zh: 车上售票, en: Sell on board, roles: [driver]}
+    audit: without_bodies
+    parameters: [DepartureId, IdempotencyKey]
+    body: OnBoardSale
+    responses:
+      201: {description: The order as it is now., schema: Order}
+    errors: *errors
+
+  voidOnBoardSale:
+    route: POST /api/v1/admin/driver/departures/{id}/voids
+    summary: Void the caller's sale on board
+    description: Undoes its check-ins, and voids it by the rules of the counter.
+    permission: {zh: 作废自己在车上售出的车票, en: Void one's own sale on board, roles: [driver]}
+    audit: without_bodies
+    parameters: [DepartureId, IdempotencyKey]
+    body: OnBoardVoid
+    responses:
+      200: {description: The voided order., schema: Order}
+    errors: *errors
+
+schemas:
+  DriverAssignment:
+    type: object
+    properties:
+      every_day: {type: array, maxItems: 10, items: &code {type: string, maxLength: 256}, description: Usernames of the service's regular drivers.}
+      this_day: {type: array, maxItems: 10, items: *code, description: "If there are any, they drive this departure in place of the regular ones."}
+
+  DepartureDrivers:
+    type: object
+    required: [every_day, this_day, candidates]
+    properties:
+      every_day: {type: array, items: {type: string}}
+      this_day: {type: array, items: {type: string}}
+      candidates: {type: array, items: {type: string}, description: Everybody with the permission `getDriverDeparture`.}
+
+  DriverDepartures:
+    type: object
+    required: [departures]
+    properties:
+      departures: {type: array, items: {$ref: BoardDeparture}}
+
+  DriverStop:
+    type: object
+    required: [station, scheduled_at, expected_at, served, boards, alights]
+    properties:
+      station: {$ref: StationRef}
+      scheduled_at: {type: string, format: date-time, description: "The departure; at the last stop, the arrival."}
+      expected_at: {type: string, format: date-time, description: With the announced delay.}
+      served: {type: boolean, description: False if it is cancelled or skipped.}
+      boards: {type: boolean, description: Passengers may get on here.}
+      alights: {type: boolean, description: Passengers may get off here.}
+
+  DriverPassenger:
+    type: object
+    required: [ticket, name, reference, from, to, no_show]
+    properties:
+      ticket: {$ref: BoardingTicket}
+      name: {type: string, description: "Empty if the ticket has none, or it was erased."}
+      reference: {type: string, description: The reference on the ticket.}
+      from: {type: integer, description: Index into `stops`.}
+      to: {type: integer, description: Index into `stops`.}
+      no_show: {type: boolean}
+
+  VoidableSale:
+    type: object
+    required: [order_id, reference, total]
+    properties:
+      order_id: {type: string}
+      reference: {type: string}
+      total: {$ref: Money}
+
+  DriverDeparture:
+    type: object
+    required: [departure_id, service, closes_at, stops, passengers, classes, passenger_types, voidable_sales]
+    properties:
+      departure_id: {type: string}
+      service: {type: string}
+      closes_at: {type: string, format: date-time, description: "When check-in ends, and a device must delete the names."}
+      stops: {type: array, items: {$ref: DriverStop}}
+      passengers: {type: array, items: {$ref: DriverPassenger}, description: By seat.}
+      classes: {type: array, items: {$ref: ProductName}, description: The largest first.}
+      passenger_types: {type: array, items: {$ref: ProductName}, description: "Those that need no identity document, and so are sold on board."}
+      voidable_sales: {type: array, items: {$ref: VoidableSale}, description: "The caller's, newest first."}
+
+  OnBoardScan:
+    type: object
+    required: [barcode]
+    properties:
+      barcode: {type: string, maxLength: 1024, x-max-bytes: 1024}
+
+  BoardingMark:
+    type: object
+    required: [ticket_id, action]
+    properties:
+      ticket_id: {type: string, maxLength: 64}
+      action: {type: string, enum: [check_in, undo_check_in, no_show, undo_no_show]}
+      seen_at: {type: string, format: date-time, description: "For `check_in`: when the passenger boarded, if not now."}
+
+  MarkedTicket:
+    type: object
+    required: [order_id]
+    properties:
+      order_id: {type: string, description: The ticket's order.}
+
+  OnBoardRide:
+    type: object
+    required: [from, to, class, passengers]
+    properties:
+      from: {<<: *code, description: Station code.}
+      to: {<<: *code, description: Station code.}
+      class: *code
+      passengers:
+        type: array
+        minItems: 1
+        maxItems: 64
+        items:
+          type: object
+          required: [type]
+          properties:
+            type: *code
+            extras: {type: array, maxItems: 20, items: *code, description: A code for each unit.}
+
+  OnBoardQuote:
+    type: object
+    required: [total]
+    properties:
+      total: {$ref: Money}
+
+  OnBoardSale:
+    type: object
+    required: [ride, total, tender]
+    properties:
+      ride: {$ref: OnBoardRide}
+      total: {type: integer, format: int64, minimum: 0, maximum: 1000000000000, description: "In minor units. Another price is refused as `quote_outdated`."}
+      tender: {<<: *code, description: "`cash`, `card`, or another of the counter's tenders."}
+
+  OnBoardVoid:
+    type: object
+    required: [order_id]
+    properties:
+      order_id: {type: string, maxLength: 64}

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "platform/base/refusal.h"
+
+// The error codes of drivers and their assignments.
+namespace chepiao::refusal_code {
+
+inline constexpr auto kDrivers = std::to_array<refusal_row>({
+    {"not_assigned", 404, "该班次未安排给您或已结束，请联系调度员",
+     "This departure is not assigned to you, or is over. Ask your dispatcher"},
+    {"not_a_driver", 422, "该用户不是司机，请先授予司机角色",
+     "This user is not a driver. Give them the driver role first"},
+    {"driver_shift_required", 409, "请先开班，再售票", "Open your shift before you sell tickets"},
+    {"on_board_sale_too_early", 409, "车上售票在发车前 24 小时开始",
+     "Selling on board starts 24 hours before departure"},
+});
+
+inline constexpr auto not_assigned = refusal_id{kDrivers, "not_assigned"};
+inline constexpr auto not_a_driver = refusal_id{kDrivers, "not_a_driver"};
+inline constexpr auto driver_shift_required = refusal_id{kDrivers, "driver_shift_required"};
+inline constexpr auto on_board_sale_too_early = refusal_id{kDrivers, "on_board_sale_too_early"};
+
+}  // namespace chepiao::refusal_code

@@ -1,0 +1,86 @@
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "back_office/drivers/driver_assignments.h"
+#include "back_office/drivers/refusals.h"
+#include "contract/driver.h"
+#include "identity/accounts/access_control.h"
+#include "identity/accounts/identity.h"
+#include "platform/text/json_fields.h"
+#include "server/common/stretch.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/endpoint_table.h"
+
+// The dispatcher's assignment of drivers.
+
+namespace chepiao::api::console {
+namespace {
+
+bool may_drive(request_context const& c, account_id account) {
+  return c.accounts.access().may(account, permission_of("getDriverDeparture"));
+}
+
+// Sorted, and without erased accounts.
+std::vector<contract::text> driver_usernames(request_context const& c,
+                                             std::vector<account_id> const& accounts) {
+  auto names = std::set<std::string>{};
+  for (auto const account : accounts) {
+    if (auto name = c.accounts.username_of(account)) names.insert(*std::move(name));
+  }
+  return {names.begin(), names.end()};
+}
+
+result<contract::DepartureDrivers> get_departure_drivers(request_context const& c) {
+  auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
+  auto const assigned = drivers_of(c.records, *departure.run, departure.id.day);
+  auto candidates = contract::list_of(c.accounts.access().book()->grants(), &grant::holder);
+  std::erase_if(candidates, [&](account_id each) { return !may_drive(c, each); });
+  return contract::DepartureDrivers{.every_day = driver_usernames(c, assigned.every_day),
+                                    .this_day = driver_usernames(c, assigned.this_day),
+                                    .candidates = driver_usernames(c, candidates)};
+}
+
+// Those who are `assigned` may stay without the role, which single sign-on gives only for hours.
+result<std::vector<account_id>> drivers_named(request_context const& c,
+                                              std::vector<contract::text> const& usernames,
+                                              std::vector<account_id> const& assigned,
+                                              char const* field) {
+  auto out = std::vector<account_id>{};
+  for (auto const& each : usernames) {
+    auto const account = c.accounts.account_named(each);
+    if (!account || (!may_drive(c, *account) && std::ranges::count(assigned, *account) == 0)) {
+      return refuse(refusal_code::not_a_driver, path_in(field, out.size()));
+    }
+    out.push_back(*account);
+  }
+  return out;
+}
+
+result<contract::DepartureDrivers> put_departure_drivers(
+    request_context const& c, result<contract::DriverAssignment> const& input) {
+  auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
+  auto const body = TRY(input);
+  auto const assigned = drivers_of(c.records, *departure.run, departure.id.day);
+  auto change = driver_change{};
+  if (body.every_day) {
+    change.every_day = TRY(drivers_named(c, *body.every_day, assigned.every_day, "every_day"));
+  }
+  if (body.this_day) {
+    change.this_day = TRY(drivers_named(c, *body.this_day, assigned.this_day, "this_day"));
+  }
+  assign_drivers(c.records, *departure.run, departure.id.day, change,
+                 c.schedule.today(c.time.now()));
+  return get_departure_drivers(c);
+}
+
+}  // namespace
+
+void add_driver_assignment_endpoints(endpoint_table& table) {
+  table.add<op::getDepartureDrivers>(get_departure_drivers);
+  table.add<op::assignDrivers>(put_departure_drivers);
+}
+
+}  // namespace chepiao::api::console

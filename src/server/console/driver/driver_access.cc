@@ -1,0 +1,44 @@
+#include "server/console/driver/driver_access.h"
+
+#include <utility>
+
+#include "back_office/drivers/driver_assignments.h"
+#include "back_office/drivers/refusals.h"
+#include "platform/base/await_result.h"
+#include "server/common/caller.h"
+#include "server/endpoint/typed_call.h"
+#include "server/v1/traveller_body.h"
+
+namespace chepiao::api::console {
+
+result<known_departure> assigned_departure(request_context const& c, std::string_view id) {
+  auto const departure = TRY(departure_of(c.schedule, id, "id"));
+  if (departure.id.day > c.schedule.today(c.time.now()) + kDriverDaysAhead ||
+      !drivers_of(c.records, *departure.run, departure.id.day).includes(c.caller)) {
+    return refuse(refusal_code::not_assigned);
+  }
+  return departure;
+}
+
+std::vector<passenger_category> on_board_passenger_types(catalog_snapshot const& catalog) {
+  if (catalog.limits.identity_documents == sale_limits::identity_rule::required) return {};
+  auto types = offered_passenger_types(catalog.prices());
+  std::erase_if(types,
+                [&](auto const& each) { return v1::needs_document(catalog, each.name.code); });
+  return types;
+}
+
+result<void> submit_boarding_command(request_context const& c,
+                                     command_body body,
+                                     std::string_view step) {
+  auto const name = TRY(idempotency_key(c.request));
+  auto const meaning = TRY(body_meaning(c));
+  auto key = request_key_of(name, c.request, meaning);
+  key.action = step;
+  auto request = command{.identity = sales::identify(sales::order_source::api, c.caller, key),
+                         .body = std::move(body)};
+  TRY(await_result<reply>([&](auto done) { c.sales.submit(std::move(request), std::move(done)); }));
+  return {};
+}
+
+}  // namespace chepiao::api::console

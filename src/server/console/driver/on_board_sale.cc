@@ -1,0 +1,196 @@
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include "back_office/counter/counter_services.h"
+#include "back_office/drivers/refusals.h"
+#include "catalog/fare/fare_names.h"
+#include "contract/driver.h"
+#include "identity/accounts/customer_directory.h"
+#include "identity/accounts/guest_accounts.h"
+#include "identity/accounts/guest_refusals.h"
+#include "platform/base/await_result.h"
+#include "sales/command/check_in_window.h"
+#include "server/common/caller.h"
+#include "server/console/counter/counter_sale.h"
+#include "server/console/counter/staff_order.h"
+#include "server/console/driver/driver_access.h"
+#include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
+#include "server/contract/money.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/new_order.h"
+
+// Sales on board: a counter sale without names, held, paid and checked in by one request. Each step
+// is decided once for the request's key, so a repeat completes what was interrupted.
+
+namespace chepiao::api::console {
+namespace {
+
+result<traveller> on_board_traveller(catalog_snapshot const& catalog,
+                                     std::string const& type,
+                                     std::size_t index) {
+  auto const is_it = [&](passenger_category const& each) { return each.name.code == type; };
+  if (std::ranges::none_of(on_board_passenger_types(catalog), is_it)) {
+    return refuse(is_type_offered(catalog.prices(), type) ? refusal_code::document_required
+                                                          : refusal_code::invalid_field,
+                  fmt::format("passengers[{}].type", index));
+  }
+  auto const built_in = passenger_by_name(type);
+  auto who = traveller{.name = {},
+                       .document = document_type::none,
+                       .document_number = {},
+                       .type = built_in.value_or(passenger_type::adult),
+                       .is_nameless = true};
+  if (!built_in) who.category = type;
+  return who;
+}
+
+result<v1::new_order> read_on_board_ride(request_context const& c,
+                                         known_departure departure,
+                                         contract::OnBoardRide const& ride) {
+  auto leg = TRY(v1::resolve_leg(c.schedule, {c.path(), ride.from, ride.to, ride.class_}, ""));
+  auto const departs = c.schedule.departs_at(*departure.run, departure.id.day, leg.from);
+  if (c.time.now() < departs - kCheckInOpens) return refuse(refusal_code::on_board_sale_too_early);
+  leg.standing = standing_choice::if_no_seat;
+  auto order = v1::new_order{};
+  order.legs.push_back(std::move(leg));
+  for (auto const& each : ride.passengers) {
+    order.travellers.push_back(
+        TRY(on_board_traveller(c.catalog, each.type, order.travellers.size())));
+    auto& choices = order.choices.emplace_back();
+    for (auto const& code : each.extras.value_or(std::vector<contract::text>{})) {
+      choices.extras.push_back({.code = code});
+    }
+  }
+  return order;
+}
+
+result<sales::order_request> on_board_hold(request_context const& c,
+                                           account_id guest,
+                                           v1::new_order const& order) {
+  auto const known = TRY(c.accounts.ids_of(guest, order.travellers));
+  auto hold = v1::order_request_of(c, guest, order, known);
+  hold.on_board = true;
+  return hold;
+}
+
+// Makes every check of the hold.
+result<quote_view> try_on_board_hold(request_context const& c, sales::order_request hold) {
+  hold.is_dry_run = true;
+  return await_result<quote_view>(
+      [&](auto done) { counter_orders(c).quote(std::move(hold), std::move(done)); });
+}
+
+result<contract::OnBoardQuote> quote_on_board_sale(request_context const& c,
+                                                   result<contract::OnBoardRide> const& input) {
+  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const ride = TRY(input);
+  auto const order = TRY(read_on_board_ride(c, departure, ride));
+  auto hold = TRY(on_board_hold(c, c.accounts.guests().id_for(c.caller, ""), order));
+  auto const cost = TRY(try_on_board_hold(c, std::move(hold)));
+  return contract::OnBoardQuote{contract::money(cost.to_pay, cost.money)};
+}
+
+result<void> check_new_on_board_sale(request_context const& c, sales::order_request const& hold) {
+  if (!c.counter.shifts.open_shift_of(c.caller)) return refuse(refusal_code::driver_shift_required);
+  TRY(try_on_board_hold(c, hold));
+  return {};
+}
+
+result<reply> hold_on_board(request_context const& c,
+                            v1::new_order const& order,
+                            minor_units total) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const meaning = TRY(body_meaning(c));
+  auto const guest = c.accounts.guests().id_for(c.caller, key);
+  auto hold = TRY(on_board_hold(c, guest, order));
+  hold.quoted = quoted_cost{.to_pay = total, .valid_until = instant::max()};
+  // A refused sale stores no guest. A repeat has one and goes on: its own seats may be in its way.
+  auto const checked = check_new_on_board_sale(c, hold);
+  if (!checked && !c.accounts.customers().find(guest)) return std::unexpected{checked.error()};
+  TRY(await_result<account_id>(
+      [&](auto done) { c.accounts.guests().create(c.caller, key, {}, std::move(done)); }));
+  TRY(await_result<std::vector<known_traveller>>(
+      [&](auto done) { c.accounts.remember(guest, order.travellers, std::move(done)); }));
+  auto held = TRY(await_result<reply>([&](auto done) {
+    counter_orders(c).place(std::move(hold), request_key_of(key, c.request, meaning),
+                            std::move(done));
+  }));
+  record_clerk(c, held);
+  return held;
+}
+
+// The money is taken by now, so only a failure that a repeat can mend is passed on.
+result<void> check_sale_in(request_context const& c, order_view const& order) {
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const done =
+        submit_boarding_command(c, check_in{order.order, static_cast<std::uint8_t>(i), c.caller},
+                                fmt::format("check in {}", i));
+    if (done) continue;
+    auto const& reason = row_of(done.error().code);
+    if (reason.http_status >= 500) return std::unexpected{done.error()};
+    spdlog::warn("order {} was sold on board but not checked in: {}", to_text(order.order),
+                 reason.wire_code);
+  }
+  return {};
+}
+
+result<order_response> sell_on_board(request_context const& c,
+                                     result<contract::OnBoardSale> const& input) {
+  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const body = TRY(input);
+  auto const order = TRY(read_on_board_ride(c, departure, body.ride));
+  auto const total = body.total.as<minor_units>();
+  auto const payment =
+      std::vector<contract::TenderShare>{{.code = body.tender, .amount = body.total}};
+  auto tenders = TRY(tender_shares(c, contract::only_if(total > minor_units{}, payment)));
+  auto const held = TRY(hold_on_board(c, order, total));
+  // A replayed hold looks unpaid, and paying for that would open a new shift after a closed one.
+  auto const before = TRY(load_staff_order(c, held.order.order));
+  auto const paid = TRY(take_counter_payment(c, before.order, std::move(tenders)));
+  TRY(check_sale_in(c, paid.order));
+  auto const sold = TRY(load_staff_order(c, held.order.order));
+  return order_response{masked_order_json(c, sold.order), decision_headers(c, paid)};
+}
+
+result<order_response> void_on_board_sale(request_context const& c,
+                                          result<contract::OnBoardVoid> const& input) {
+  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const body = TRY(input);
+  auto const id = parse_order_id(body.order_id);
+  if (!id) return refuse(refusal_code::invalid_field, "order_id");
+  auto const order = TRY(load_staff_order(c, *id)).order;
+  auto const is_elsewhere = [&](held_ticket const& each) { return each.departure != departure.id; };
+  if (order.tickets.empty() || std::ranges::any_of(order.tickets, is_elsewhere)) {
+    return refuse(refusal_code::unknown_order, "order_id");
+  }
+  // Otherwise this is a repeat, or is refused below.
+  if (order.status == order_status::ticketed && order.refunded == 0) {
+    TRY(void_deadline(c, order));
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      TRY(submit_boarding_command(c, undo_check_in{*id, static_cast<std::uint8_t>(i), c.caller},
+                                  fmt::format("undo {}", i)));
+    }
+  }
+  auto const voided = TRY(void_counter_sale(c, order));
+  // The path names no order, so a void's digest does not tell two of them apart.
+  if (voided.order.order != *id) return refuse(refusal_code::idempotency_key_reused);
+  return order_response{masked_order_json(c, voided.order), decision_headers(c, voided)};
+}
+
+}  // namespace
+
+void add_driver_sale_endpoints(endpoint_table& table) {
+  table.add<op::quoteOnBoardSale>(quote_on_board_sale);
+  table.add<op::sellOnBoard>(sell_on_board, {.summary = counter_audit_summary});
+  table.add<op::voidOnBoardSale>(void_on_board_sale, {.summary = counter_audit_summary});
+}
+
+}  // namespace chepiao::api::console

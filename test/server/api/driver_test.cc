@@ -1,0 +1,280 @@
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "identity/accounts/access_book.h"
+#include "test/server/api/booking_shop.h"
+
+// Dora drives G1 every day. It leaves tomorrow at 08:00, in less than 24 hours.
+
+namespace chepiao::test::driver_tests {
+namespace {
+
+using std::chrono::hours;
+
+class driver : public booking_shop {
+ protected:
+  static sale_limits without_documents() {
+    auto out = shop::generous();
+    out.identity_documents = sale_limits::identity_rule::optional;
+    return out;
+  }
+  explicit driver(sale_limits const& limits = without_documents())
+      : booking_shop{limits, network()} {
+    world.advance(hours{2});
+    accepted(assign(g1, {{"every_day", list{"dora"}}}));
+  }
+
+  http_response assign(std::string const& id, object const& body) {
+    return send("PUT", "admin/departures/" + id + "/drivers", body, staff);
+  }
+  std::string own(std::string const& rest = "") const {
+    return "admin/driver/departures/" + g1 + rest;
+  }
+  value shown() { return accepted(send("GET", own(), {}, dora)); }
+  std::string departures_of(std::string const& token) {
+    return each_of(accepted(send("GET", "admin/driver/departures", {}, token)), "/departures",
+                   "/departure_id");
+  }
+  static std::string outcome_of(http_response const& response) {
+    return response.status < 300 ? "ok" : text_at(response, "/code");
+  }
+  std::string mark(value const& order, char const* action) {
+    return outcome_of(send("POST", "admin/driver/boarding-marks",
+                           {{"ticket_id", tickets_of(order).at(0)}, {"action", action}}, dora));
+  }
+  object barcode(value const& order) {
+    return {{"barcode", world.seal().seal(ticket_claims{
+                            .ticket = *parse_ticket_id(at(order, "/tickets/0/ticket_id")),
+                            .departure = *parse_departure_id(at(order, "/tickets/0/departure_id")),
+                            .service = "G1",
+                            .from = "Aton",
+                            .to = "Bton",
+                            .place_class = "second",
+                            .coach = "01",
+                            .label = "01A"})}};
+  }
+  static object sale(int people, char const* tender = "cash", char const* type = "adult") {
+    auto const party = list(static_cast<std::size_t>(people), object{{"type", type}});
+    return {{"ride",
+             object{{"from", "Aton"}, {"to", "Bton"}, {"class", "second"}, {"passengers", party}}},
+            {"total", people * 1000},
+            {"tender", tender}};
+  }
+  http_response sell(object const& body) { return send("POST", own("/sales"), body, dora); }
+  http_response with_key(std::string const& path, object const& body) {
+    return world.connect().post("/api/v1/" + own(path), boost::json::serialize(body),
+                                as(dora, path));
+  }
+  std::string open_shift() {
+    return "admin/shifts/" +
+           at(accepted(send("POST", "admin/shifts", {{"opening_float", 0}}, dora)), "/shift_id");
+  }
+  value office(std::string const& path) { return accepted(send("GET", path, {}, staff)); }
+  void go_to_departure_plus(std::chrono::minutes later) {
+    auto const departs =
+        trains.schedule.departs_at(trains.service_called("G1"), parse_departure_id(g1)->day, {});
+    world.advance(departs + later - world.time.now());
+    dora = world.sign_in("dora");
+    staff = world.sign_in("staff");
+    buyer = world.sign_in("buyer");
+  }
+
+  std::string g1 = at(ride("G1"), "/departure_id");
+  std::string dora = world.hire("dora", {.username = {}, .role = "driver"});
+  std::string emil = world.hire("emil", {.username = {}, .role = "driver"});
+};
+
+TEST_F(driver, of_one_day_replaces_the_regular_one) {
+  auto const next_day = departure(0, 2);
+  EXPECT_EQ(departures_of(emil), "");
+  auto const assigned = accepted(assign(g1, {{"this_day", list{"emil"}}}));
+  EXPECT_EQ(at(assigned, "/every_day"), R"(["dora"])");
+  EXPECT_EQ(at(assigned, "/candidates"), R"(["dora","emil","staff"])");
+  world.restart();
+  EXPECT_EQ(departures_of(emil), g1);
+  EXPECT_FALSE(departures_of(dora).contains(g1));
+  EXPECT_TRUE(departures_of(dora).contains(next_day));
+  accepted(assign(g1, {{"this_day", list{}}}));
+  EXPECT_TRUE(departures_of(dora).contains(g1));
+  EXPECT_EQ(outcome_of(assign(g1, {{"this_day", list{"buyer"}}})), "not_a_driver");
+  EXPECT_EQ(outcome_of(assign(g1, {{"every_day", list{"nobody"}}})), "not_a_driver");
+}
+
+TEST_F(driver, keeps_a_departure_that_gets_another_id) {
+  accepted(assign(g1, {{"this_day", list{"emil"}}}));
+  auto const moved =
+      staff_post("departures/" + g1 + "/shift", {{"departs_at", "2026-11-23T08:20:00+08:00"}});
+  ASSERT_NE(at(moved, "/departure_id"), g1);
+  EXPECT_EQ(departures_of(emil), at(moved, "/departure_id"));
+}
+
+TEST_F(driver, can_do_nothing_on_the_departure_of_another) {
+  auto const order = buy({ride("G1")});
+  accepted(assign(g1, {{"this_day", list{"emil"}}}));
+  EXPECT_EQ(outcome_of(send("GET", own(), {}, dora)), "not_assigned");
+  for (auto const& [path, body] : std::vector<std::pair<std::string, object>>{
+           {"/checkins", barcode(order)},
+           {"/delay", {{"minutes", 5}}},
+           {"/quotes", sale(1).at("ride").as_object()},
+           {"/sales", sale(1)},
+           {"/voids", {{"order_id", order.at("order_id")}}}}) {
+    EXPECT_EQ(outcome_of(with_key(path, body)), "not_assigned") << path;
+  }
+  for (auto const* const action : {"check_in", "undo_check_in", "no_show", "undo_no_show"}) {
+    EXPECT_EQ(mark(order, action), "not_assigned") << action;
+  }
+}
+
+TEST_F(driver, sees_names_from_a_week_ahead_until_check_in_ends) {
+  auto const order = buy({ride("G1")});
+  auto const run = shown();
+  expect_schema(run, "DriverDeparture");
+  EXPECT_EQ(at(run, "/passengers/0/name"), at(order, "/tickets/0/passenger/name"));
+  EXPECT_EQ(at(run, "/passengers/0/reference"), at(order, "/reference"));
+  EXPECT_EQ(each_of(run, "/passenger_types", "/code"), "adult child");
+  EXPECT_EQ(at(run, "/closes_at"), "2026-11-23T14:30:00+08:00");
+  EXPECT_EQ(outcome_of(send("GET", "admin/driver/departures/" + departure(0, 8), {}, dora)),
+            "not_assigned");
+  go_to_departure_plus(hours{7});
+  EXPECT_EQ(outcome_of(send("GET", own(), {}, dora)), "not_assigned");
+  EXPECT_FALSE(departures_of(dora).contains(g1));
+}
+
+TEST_F(driver, scans_checks_in_by_name_and_undoes_it) {
+  auto const order = buy({ride("G1")});
+  EXPECT_EQ(outcome_of(send("POST", own("/checkins"), barcode(buy({ride("G2")})), dora)),
+            "other_departure");
+  accepted(with_key("/checkins", barcode(order)));
+  EXPECT_EQ(mark(order, "check_in"), "already_checked_in");
+  EXPECT_EQ(mark(order, "undo_check_in"), "ok");
+  world.restart();
+  EXPECT_EQ(at(shown(), "/passengers/0/ticket/checked_in"), "false");
+  EXPECT_EQ(at(office("admin/departures/" + g1 + "/chart"), "/tickets/0/status"), "sold");
+  EXPECT_EQ(mark(order, "check_in"), "ok");
+  EXPECT_EQ(refusal_of("POST", order_path(order) + "/refunds"), "already_checked_in");
+  EXPECT_EQ(mark(order, "undo_check_in"), "ok");
+  EXPECT_EQ(mark(order, "undo_check_in"), "ok");
+  post(order_path(order) + "/refunds", {});
+  EXPECT_EQ(mark(order, "check_in"), "already_refunded");
+}
+
+TEST_F(driver, cannot_undo_the_check_in_of_their_own_ticket) {
+  buyer = dora;
+  auto const order = buy({ride("G1")});
+  EXPECT_EQ(mark(order, "check_in"), "ok");
+  EXPECT_EQ(mark(order, "undo_check_in"), "own_order");
+}
+
+TEST_F(driver, marks_a_no_show_for_the_office_until_the_passenger_comes) {
+  auto const order = buy({ride("G1")});
+  auto const in_office = [&] {
+    return at(office("admin/departures/" + g1 + "/chart"), "/tickets/0/no_show");
+  };
+  EXPECT_EQ(mark(order, "no_show"), "ok");
+  EXPECT_EQ(in_office(), "true");
+  EXPECT_EQ(at(shown(), "/passengers/0/no_show"), "true");
+  EXPECT_EQ(mark(order, "undo_no_show"), "ok");
+  EXPECT_EQ(in_office(), "absent");
+  EXPECT_EQ(mark(order, "no_show"), "ok");
+  accepted(with_key("/checkins", barcode(order)));
+  EXPECT_EQ(in_office(), "absent");
+  EXPECT_EQ(mark(order, "no_show"), "already_checked_in");
+}
+
+TEST_F(driver, sells_after_online_sales_have_ended) {
+  go_to_departure_plus(std::chrono::minutes{5});
+  EXPECT_EQ(refusal_of("POST", "orders", purchase({ride("G1")})), "departed");
+  EXPECT_EQ(outcome_of(sell(sale(1))), "driver_shift_required");
+  auto const shift = open_shift();
+  EXPECT_EQ(text_at(with_key("/quotes", sale(2).at("ride").as_object()), "/total/amount"), "2000");
+  auto const sold = accepted(sell(sale(2)));
+  expect_schema(sold, "Order");
+  EXPECT_EQ(each_of(sold, "/tickets", "/checked_in"), "true true");
+  go_to_departure_plus(hours{1});
+  EXPECT_EQ(outcome_of(sell(sale(1))), "departed");
+  EXPECT_EQ(outcome_of(with_key("/delay", {{"minutes", 60}})), "ok");
+  EXPECT_EQ(at(shown(), "/stops/0/expected_at"), "2026-11-23T09:00:00+08:00");
+  accepted(sell(sale(1, "card")));
+  EXPECT_EQ(at(office(shift), "/expected/amount"), "2000");
+  EXPECT_EQ(at(office(shift), "/tenders/0/expected/amount"), "1000");
+}
+
+TEST_F(driver, sells_the_last_seats_once_however_often_the_response_is_lost) {
+  buy({ride("G1")}, 5);
+  auto const shift = open_shift();
+  auto const first = accepted(with_key("/sales", sale(4)));
+  EXPECT_EQ(outcome_of(sell(sale(1))), "sold_out");
+  EXPECT_EQ(accepted(with_key("/sales", sale(4))), first);
+  EXPECT_EQ(outcome_of(with_key("/sales", sale(4, "card"))), "idempotency_key_reused");
+  EXPECT_EQ(
+      text_at(send("POST", shift + "/close", {{"counted", 4000}}, dora), "/difference/amount"),
+      "0");
+  world.restart();
+  EXPECT_EQ(accepted(with_key("/sales", sale(4))), first);
+  EXPECT_EQ(each_of(office("admin/shifts"), "/shifts", "/status"), "closed");
+}
+
+TEST_F(driver, holds_nothing_for_a_sale_that_is_refused) {
+  open_shift();
+  auto cheaper = sale(1);
+  cheaper["total"] = 999;
+  EXPECT_EQ(outcome_of(sell(cheaper)), "quote_outdated");
+  EXPECT_EQ(outcome_of(sell(sale(1, "shells"))), "unknown_tender");
+  EXPECT_EQ(outcome_of(sell(sale(1, "cash", "student"))), "document_required");
+  EXPECT_EQ(outcome_of(sell(sale(1, "cash", "dog"))), "invalid_field");
+  EXPECT_EQ(outcome_of(sell(sale(6))), "too_many_passengers");
+  EXPECT_EQ(at(office("admin/departures/" + g1), "/tickets"), "0");
+  g1 = departure(0, 2);
+  EXPECT_EQ(outcome_of(sell(sale(1))), "on_board_sale_too_early");
+}
+
+TEST_F(driver, voids_only_their_own_recent_sale) {
+  auto const online = buy({ride("G1")});
+  go_to_departure_plus(std::chrono::minutes{5});
+  auto const shift = open_shift();
+  auto const named = [](value const& order) { return object{{"order_id", order.at("order_id")}}; };
+  auto const mistaken = accepted(sell(sale(2)));
+  EXPECT_EQ(each_of(shown(), "/voidable_sales", "/order_id"), at(mistaken, "/order_id"));
+  EXPECT_EQ(text_at(with_key("/voids", named(mistaken)), "/status"), "REFUNDED");
+  EXPECT_EQ(text_at(with_key("/voids", named(mistaken)), "/status"), "REFUNDED");
+  EXPECT_EQ(at(office(shift), "/expected/amount"), "0");
+
+  EXPECT_EQ(mark(online, "check_in"), "ok");
+  EXPECT_EQ(outcome_of(send("POST", own("/voids"), named(online), dora)), "not_own_sale");
+  auto const kept = accepted(sell(sale(1)));
+  world.advance(hours{2});
+  EXPECT_EQ(outcome_of(send("POST", own("/voids"), named(kept), dora)), "void_too_late");
+  EXPECT_EQ(each_of(shown(), "/passengers", "/ticket/checked_in"), "true true");
+  EXPECT_EQ(at(shown(), "/voidable_sales"), "[]");
+}
+
+class driver_with_documents : public driver {
+ protected:
+  driver_with_documents() : driver{shop::generous()} {}
+};
+
+TEST_F(driver_with_documents, sells_nothing) {
+  open_shift();
+  EXPECT_EQ(at(shown(), "/passenger_types"), "[]");
+  EXPECT_EQ(outcome_of(sell(sale(1))), "document_required");
+}
+
+TEST(driver_role, leaves_a_custom_role_of_that_name_as_it_was) {
+  auto custom = role{.name = "driver", .title_zh = "Ours", .title_en = "Ours", .may = {}};
+  custom.may.set(std::to_underlying(permission_of("checkIn")));
+  auto const old_hand = grant{.number = 1, .holder = account_id{1}, .role = "driver"};
+  auto const newcomer = grant{.number = 2, .holder = account_id{2}, .role = "driver_standard"};
+  auto const upgraded = access_book{{custom}, {old_hand}};
+  EXPECT_EQ(upgraded.permissions_of(old_hand.holder, {}), custom.may);
+  EXPECT_EQ(upgraded.roles().at("driver_standard").may, permissions_of(standard_role::driver));
+  auto const without_custom = access_book{{}, {newcomer}};
+  EXPECT_TRUE(without_custom.may(newcomer.holder, permission_of("sellOnBoard"), {}, {}));
+  EXPECT_FALSE(access_book{}.roles().contains("driver_standard"));
+}
+
+}  // namespace
+}  // namespace chepiao::test::driver_tests
