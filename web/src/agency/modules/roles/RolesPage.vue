@@ -61,6 +61,7 @@ function saved(): void {
         :role="editor.role"
         :copy-of="editor.copyOf && { ...editor.copyOf, permissions: data.scoped.map(({ name }) => name).filter((name) => editor?.copyOf?.permissions.includes(name)) }"
         :roles="data.all.roles"
+        :groups="data.all.groups"
         :permissions="data.all.permissions.filter(({ name, scoped }) => scoped || editor?.role?.permissions.includes(name))"
         @done="saved"
         @close="editor = undefined"

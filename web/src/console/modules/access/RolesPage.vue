@@ -14,7 +14,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import DataTable from '../../ui/DataTable.vue'
 import AccessTabs from './AccessTabs.vue'
 import { accessApi, type Role } from './api'
-import { permissionTitle, roleTitle } from './names'
+import { inGroups, permissionTitle, roleTitle } from './names'
 import RoleDialog from './RoleDialog.vue'
 
 const { t } = useI18n()
@@ -65,11 +65,14 @@ const actionsOf = (role: Role) => [
         <template #actions="{ row }"><ActionMenu compact :label="`${t('c.ui.actions')}: ${roleTitle(row)}`" :actions="actionsOf(row)" /></template>
       </DataTable>
       <UiDialog v-if="viewed" :heading="roleTitle(viewed)" wide @close="viewed = undefined">
-        <ul class="grid gap-x-6 gap-y-1 sm:grid-cols-2">
-          <li v-for="each in data.permissions.filter(({ name }) => viewed?.permissions.includes(name))" :key="each.name">{{ permissionTitle(each) }}</li>
-        </ul>
+        <section v-for="group in inGroups(data.permissions.filter(({ name }) => viewed?.permissions.includes(name)), data.groups)" :key="group.name" class="mb-4">
+          <h3 class="mb-1 font-semibold">{{ group.title }}</h3>
+          <ul class="grid gap-x-6 gap-y-1 sm:grid-cols-2">
+            <li v-for="each in group.members" :key="each.name">{{ permissionTitle(each) }}</li>
+          </ul>
+        </section>
       </UiDialog>
-      <RoleDialog v-if="editor" v-bind="editor" :roles="data.roles" :permissions="data.permissions" @done="saved" @close="editor = undefined" />
+      <RoleDialog v-if="editor" v-bind="editor" :roles="data.roles" :permissions="data.permissions" :groups="data.groups" @done="saved" @close="editor = undefined" />
     </AsyncContent>
   </ConsolePage>
 </template>

@@ -11,19 +11,28 @@ import type { Column } from '../../ui/column'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import DataTable from '../../ui/DataTable.vue'
 import AccessTabs from './AccessTabs.vue'
-import { accessApi, type Grant } from './api'
+import { accessApi, type Grant, type IssuedInvitation } from './api'
 import GrantDialog from './GrantDialog.vue'
+import InvitationLink from './InvitationLink.vue'
+import InviteDialog from './InviteDialog.vue'
 import { roleTitle } from './names'
+import PendingInvitations from './PendingInvitations.vue'
 import { revokeGrant } from './revokeGrant'
 
 const { t } = useI18n()
 const format = useFormat()
 const access = useAccessStore()
 const granting = ref(false)
+const inviting = ref(false)
+const issued = ref<IssuedInvitation>()
 
 const staff = useResource(async (signal) => {
-  const [{ grants }, known] = await Promise.all([accessApi.grants(signal), access.may('listRoles') ? accessApi.roles(signal) : undefined])
-  return { grants, roles: known?.roles ?? [] }
+  const [{ grants }, known, invited] = await Promise.all([
+    accessApi.grants(signal),
+    access.may('listRoles') ? accessApi.roles(signal) : undefined,
+    access.may('listInvitations') ? accessApi.invitations(signal) : undefined,
+  ])
+  return { grants, roles: known?.roles ?? [], invited }
 })
 
 function roleOf({ role }: Grant) {
@@ -46,6 +55,13 @@ function granted() {
   void changed()
 }
 
+function invitationChanged(latest?: IssuedInvitation): void {
+  inviting.value = false
+  issued.value = latest
+  if (latest?.invitation.emailed) toast(t('c.access.invitations.sent', { email: latest.invitation.email }))
+  void staff.reload()
+}
+
 async function revoke(grant: Grant) {
   if (await revokeGrant(grant, roleOf(grant))) await changed()
 }
@@ -54,10 +70,13 @@ async function revoke(grant: Grant) {
 <template>
   <ConsolePage :description="t('c.access.staff.description')">
     <template v-if="staff.data?.roles.length && access.may('giveRole')" #actions>
-      <UiButton variant="primary" @click="granting = true">{{ t('c.access.staff.grant') }}</UiButton>
+      <UiButton @click="granting = true">{{ t('c.access.staff.grant') }}</UiButton>
+      <UiButton v-if="access.may('inviteStaff')" variant="primary" @click="inviting = true">{{ t('c.access.invitations.invite') }}</UiButton>
     </template>
     <AccessTabs />
+    <InvitationLink v-if="issued?.link" :key="issued.link" :email="issued.invitation.email" :link="issued.link" />
     <AsyncContent v-slot="{ data }" :of="staff">
+      <PendingInvitations v-if="data.invited?.invitations.length" :invitations="data.invited.invitations" :sends-email="data.invited.sends_email" @changed="invitationChanged" />
       <DataTable :label="t('c.access.staff.title')" :columns="columns" :rows="data.grants" :row-key="(row) => row.grant_id" :empty-heading="t('c.access.staff.empty')">
         <template #role="{ row }">
           {{ roleOf(row) }}
@@ -70,6 +89,7 @@ async function revoke(grant: Grant) {
           </UiButton>
         </template>
       </DataTable>
+      <InviteDialog v-if="inviting" :roles="data.roles" :lacks-email="data.invited?.sends_email === false" @done="invitationChanged" @close="inviting = false" />
       <GrantDialog v-if="granting" :roles="data.roles" @done="granted" @close="granting = false" />
     </AsyncContent>
   </ConsolePage>

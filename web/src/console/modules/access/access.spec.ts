@@ -12,6 +12,7 @@ const permissions = [
   { name: 'checkIn', text_zh: '检票', text_en: 'Check tickets in' },
   { name: 'runJob', text_zh: '运行每日任务', text_en: 'Run a daily job' },
 ]
+const groups = [{ name: 'work', title_zh: '工作', title_en: 'Work', permissions: ['checkIn', 'runJob'] }]
 const grant = (changes: Partial<Grant> = {}): Grant => ({ grant_id: 7, username: 'wei', role: 'gate', scope: '/', until: null, ...changes })
 
 describe('staff', () => {
@@ -40,6 +41,21 @@ describe('staff', () => {
     expect(give.mock.lastCall?.[0].until).toBe('2026-12-24T10:00:00.000Z')
   })
 
+  it('says that there is no email, and gives a link to hand over', async () => {
+    const invitation = {
+      invitation_id: 1, email: 'li@example.org', role: 'gate', role_zh: '检票员', role_en: 'Gate', scope: '/', until: null,
+      invited_by: 'staff', emailed: false, expires_at: '2026-12-24T18:00:00+08:00', expired: false,
+    }
+    vi.spyOn(accessApi, 'invitations').mockResolvedValue({ invitations: [], sends_email: false })
+    const invite = vi.spyOn(accessApi, 'invite').mockResolvedValue({ invitation, link: '/console/invitation#token=abc' })
+    const { view, press, submit } = await shownTo(['giveRole', 'inviteStaff', 'listInvitations', 'checkIn'], [])
+    await press('Invite staff')
+    expect(view.find('dialog').text()).toContain('No email can be sent')
+    await submit({ 'Email address': invitation.email })
+    expect(invite).toHaveBeenCalledWith({ email: invitation.email, role: 'gate', language: 'en' })
+    expect(view.find('code').text()).toBe(`${location.origin}/console/invitation#token=abc`)
+  })
+
   it('explains why the last administrator stays', async () => {
     vi.spyOn(accessApi, 'revoke').mockRejectedValue(new ApiError({ code: 'not_allowed', status: 403, text: undefined, field: 'last_administrator' }))
     const { view, press, submit } = await shownTo(['takeRole'], [grant()])
@@ -51,16 +67,33 @@ describe('staff', () => {
 
 it('offers a new role only permissions that the user has, and no id that is taken', async () => {
   await signInWith('listRoles', 'putRole', 'checkIn')
-  vi.spyOn(accessApi, 'roles').mockResolvedValue({ roles: [gate], permissions })
+  vi.spyOn(accessApi, 'roles').mockResolvedValue({ roles: [gate], permissions, groups })
   const save = vi.spyOn(accessApi, 'saveRole').mockResolvedValue(gate)
   const { view, press, submit } = await mountPage(RolesPage)
   await press('New role')
-  expect(view.find('fieldset').text()).toBe('Check tickets in')
+  expect(view.find('fieldset').text()).toBe('Work0 / 1')
   await view.find('[type=checkbox]').setValue(true)
   await submit({ Name: 'Platform', Id: 'gate' })
   expect(view.text()).toContain('already in use')
   await submit({ Id: ' Ｐlatform-2 ' })
   expect(save).toHaveBeenCalledExactlyOnceWith('platform-2', 'Platform', ['checkIn'])
+})
+
+it('selects a whole group, or only what the search shows of it', async () => {
+  await signInWith('listRoles', 'putRole', 'checkIn', 'runJob')
+  vi.spyOn(accessApi, 'roles').mockResolvedValue({ roles: [gate], permissions, groups })
+  const save = vi.spyOn(accessApi, 'saveRole').mockResolvedValue(gate)
+  const { view, press, submit } = await mountPage(RolesPage)
+  await press('New role')
+  const all = view.find<HTMLInputElement>('[aria-label="Select all: Work"]')
+  await all.setValue(true)
+  await view.find('[type=search]').setValue('JOB daily')
+  expect(view.findAll('fieldset label').map((each) => each.text())).toEqual(['Run a daily job'])
+  await all.setValue(false)
+  await view.find('[type=search]').setValue('')
+  expect(all.element.indeterminate).toBe(true)
+  await submit({ Name: 'Door', Id: 'door' })
+  expect(save).toHaveBeenCalledWith('door', 'Door', ['checkIn'])
 })
 
 describe('API clients', () => {

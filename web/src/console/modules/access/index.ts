@@ -6,6 +6,7 @@ export default {
     { path: '/staff', component: () => import('./StaffPage.vue'), meta: { title: 'c.access.staff.title', needs: 'listGrants' } },
     { path: '/staff/roles', component: () => import('./RolesPage.vue'), meta: { title: 'c.access.roles.title', needs: 'listRoles' } },
     { path: '/staff/api-clients', component: () => import('./ClientsPage.vue'), meta: { title: 'c.access.clients.title', needs: 'listClients' } },
+    { path: '/invitation', component: () => import('./InvitationPage.vue'), meta: { title: 'c.access.accept.title', standalone: true } },
   ],
   nav: [
     { group: 'system', path: '/staff', icon: UserCog, order: 20 },

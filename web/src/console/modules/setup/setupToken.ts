@@ -2,12 +2,12 @@ import { watch, type Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useSessionStorage } from '@vueuse/core'
 
-// The token of the one-time setup link. It leaves the address bar and the history at once, and
+// The token of a one-time setup or invitation link. It leaves the address bar and the history at once, and
 // outlives a reload of this tab only.
-export function useSetupToken(): Ref<string | null> {
+export function useSetupToken(storageKey = 'chepiao.setup-token'): Ref<string | null> {
   const route = useRoute()
   const router = useRouter()
-  const token = useSessionStorage<string | null>('chepiao.setup-token', null, { flush: 'sync' })
+  const token = useSessionStorage<string | null>(storageKey, null, { flush: 'sync' })
   watch(
     () => route.hash,
     (hash) => {

@@ -11,6 +11,6 @@ export const systemApi = {
   controlJob: (name: string, action: JobAction) => post(`/admin/jobs/{name}/${action}`, { path: { name } }),
   emails: (status: string, cursor: string, signal?: AbortSignal) => get('/admin/letters', { query: { status, cursor, limit: 50 }, signal }),
   controlEmail: (id: string, action: 'retry' | 'drop') => post(`/admin/letters/{id}/${action}`, { path: { id } }),
-  auditLog: (cursor: string, signal?: AbortSignal) => get('/admin/logbook', { query: { cursor, limit: 50 }, signal }),
+  auditLog: (query: Record<'cursor' | 'view' | 'user' | 'order' | 'day', string>, signal?: AbortSignal) => get('/admin/logbook', { query: { ...query, limit: 50 }, signal }),
   checkpoint: () => get('/admin/logbook/checkpoint'),
 }

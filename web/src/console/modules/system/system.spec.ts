@@ -89,15 +89,26 @@ describe('emails', () => {
 describe('audit log', () => {
   it('shows who did what and when, with details and older pages', async () => {
     await signInWith('getLogbook')
-    const entries = [sampleLogEntry(3), sampleLogEntry(2, { who: '', peer: 'console', what: 'appoint-staff gate' })]
+    const entries = [sampleLogEntry(3, { text_en: 'staff started <b>a job</b>.' })]
     const log = vi.spyOn(systemApi, 'auditLog').mockResolvedValue({ entries, next_cursor: 2 })
     const { view, rows, button, press } = await mountPage(AuditLogPage)
-    expect(rows()).toEqual([expect.stringMatching(/^3.*17 Dec.*14:00.*staff.*backup\/run \| 200$/), expect.stringMatching(/Command line.*appoint-staff gate/)])
+    expect(rows()).toEqual([expect.stringMatching(/^17 Dec.*14:00.*staff started <b>a job<\/b>\.$/)])
+    expect(view.text()).not.toContain('/api/')
     expect(button('Create checkpoint')).toBeUndefined()
-    await press('POST /api/v1/admin/jobs/backup/run')
+    await press('staff started <b>a job</b>.')
     expect(view.find('dialog').text()).toMatch(/10\.0\.0\.7.*\{"running":true\}/)
     await press('Next')
-    expect(log.mock.lastCall?.[0]).toBe('2')
+    expect(log.mock.lastCall?.[0].cursor).toBe('2')
+  })
+
+  it('lets the server filter, and searches on past an empty page', async () => {
+    await signInWith('getLogbook')
+    const log = vi.spyOn(systemApi, 'auditLog')
+      .mockResolvedValueOnce({ entries: [], next_cursor: 9 })
+      .mockResolvedValue({ entries: [sampleLogEntry(3)], next_cursor: null })
+    const { rows } = await mountPage(AuditLogPage, '/?user=wei&order=K7QM2XPD&day=2026-12-17')
+    expect(log.mock.lastCall?.[0]).toEqual({ user: 'wei', order: 'K7QM2XPD', day: '2026-12-17', view: 'actions', cursor: '9' })
+    expect(rows()).toHaveLength(1)
   })
 
   it('creates a checkpoint', async () => {
