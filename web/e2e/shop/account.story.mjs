@@ -1,22 +1,12 @@
 // Account security: a phone signs a computer in by QR code, signs it out again, and turns on two-step verification.
-import { createHmac } from 'node:crypto'
 import { readBarcode } from '../barcode.mjs'
 import { devices, visible } from '../browser.mjs'
+import { verificationCode } from '../verification-code.mjs'
 
 export const variants = ['zh-phone', 'en-phone']
 
 const username = 'owner'
 const password = 'correct horse battery'
-
-// What an authenticator app shows: RFC 6238.
-function verificationCode(secret, steps = 0) {
-  const bits = [...secret].map((c) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(c).toString(2).padStart(5, '0')).join('')
-  const key = Buffer.from(bits.match(/.{8}/g).map((byte) => parseInt(byte, 2)))
-  const counter = Buffer.alloc(8)
-  counter.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30_000) + steps))
-  const hash = createHmac('sha1', key).update(counter).digest()
-  return String((hash.readUInt32BE(hash.at(-1) & 15) & 0x7fffffff) % 1_000_000).padStart(6, '0')
-}
 
 export default async function ({ open, step, t }) {
   const phone = await open()

@@ -7,7 +7,11 @@ import UiNotice from '@/ui/UiNotice.vue'
 
 const { link } = defineProps<{ email: string; link: string }>()
 
-const address = computed(() => new URL(link, location.origin).href)
+// Until the site's address is set, the server knows only the one that it listens on.
+const address = computed(() => {
+  const { hostname, href, pathname, hash } = new URL(link, location.origin)
+  return ['localhost', '127.0.0.1', '0.0.0.0', '[::]', '[::1]'].includes(hostname) ? location.origin + pathname + hash : href
+})
 const { copy, copied } = useClipboard({ legacy: true })
 const shown = useTemplateRef<HTMLElement>('shown')
 onMounted(() => shown.value?.focus())

@@ -31,7 +31,7 @@ export default {
     until: 'Role expires (optional)',
     send: 'Send invitation',
     sent: 'Invitation sent to {email}',
-    noEmail: 'No email can be sent, because email or the site’s address is not set up yet. You will get a link to hand over instead.',
+    noEmail: 'No email can be sent, because no mail server is set up yet. You will get a link to hand over instead.',
     createLink: 'Create link',
     handOver: 'No email was sent. Give this link to {email} and nobody else: whoever opens it can take the role. It is shown only once.',
     copy: 'Copy link',
