@@ -402,6 +402,8 @@ schemas:
             last_administrator,
             more_privileged_account,
             account_has_role,
+            name_not_correctable,
+            email_not_correctable,
             setup_link_invalid,
             setup_complete,
             invitation_invalid,

@@ -16,6 +16,11 @@ inline constexpr auto kCustomer = std::to_array<refusal_row>({
      "This account has permissions that you do not have. Ask an administrator"},
     {"account_has_role", 409, "员工账号和接口应用不能在此删除，请先撤销其角色",
      "Staff accounts and API clients cannot be deleted here. Remove their roles first"},
+    {"name_not_correctable", 409, "这张车票没有单独保存的姓名，无法更正。请退票后重新购票",
+     "This ticket has no name of its own to correct. Refund it and sell a new one"},
+    {"email_not_correctable", 409, "只能更正免注册购票客户的邮箱。注册用户请在账号设置中自行修改",
+     "Only a guest's email address can be corrected. Registered customers change theirs in their "
+     "account"},
     {"setup_link_invalid", 403, "设置链接无效。请使用服务器最近一次启动时输出的链接",
      "This setup link is invalid. Use the link that the server printed when it last started"},
     {"setup_complete", 409, "已有管理员账号，请登录",
@@ -37,6 +42,8 @@ inline constexpr auto own_account = refusal_id{kCustomer, "own_account"};
 inline constexpr auto last_administrator = refusal_id{kCustomer, "last_administrator"};
 inline constexpr auto more_privileged_account = refusal_id{kCustomer, "more_privileged_account"};
 inline constexpr auto account_has_role = refusal_id{kCustomer, "account_has_role"};
+inline constexpr auto name_not_correctable = refusal_id{kCustomer, "name_not_correctable"};
+inline constexpr auto email_not_correctable = refusal_id{kCustomer, "email_not_correctable"};
 inline constexpr auto setup_link_invalid = refusal_id{kCustomer, "setup_link_invalid"};
 inline constexpr auto setup_complete = refusal_id{kCustomer, "setup_complete"};
 inline constexpr auto invitation_invalid = refusal_id{kCustomer, "invitation_invalid"};

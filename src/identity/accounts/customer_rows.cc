@@ -11,11 +11,13 @@
 namespace chepiao {
 namespace {
 
+// Type 1 is a child. A corrected name has the time of the one that it replaces.
 constexpr auto kCustomerSelect = std::string_view{R"sql(
 SELECT id, username, language, created_at, disabled_at, email_confirmed_at IS NOT NULL, email,
   (SELECT number FROM phones WHERE account = a.id),
-  (SELECT passenger FROM (SELECT passenger, created_at FROM travellers WHERE account = a.id
-                          LIMIT 200) ORDER BY created_at LIMIT 1),
+  (SELECT passenger FROM (SELECT passenger, type, created_at, listing FROM travellers
+                          WHERE account = a.id LIMIT 200)
+   ORDER BY type = 1, created_at, listing LIMIT 1),
   is_guest, id IN (SELECT account FROM clients)
 FROM accounts a)sql"};
 

@@ -25,6 +25,7 @@
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/key_keeper.h"
 #include "identity/accounts/linked_accounts.h"
+#include "identity/accounts/name_corrections.h"
 #include "identity/accounts/notification_book.h"
 #include "identity/accounts/or_refusal.h"
 #include "identity/accounts/personal_data.h"
@@ -158,6 +159,7 @@ struct identity::impl {
   notification_book notifications{means};
   personal_data personal{means, recent, sessions};
   customer_directory customers{means, access, sessions};
+  name_corrections corrections{means};
   guest_accounts guests{means};
   guest_checkouts checkouts{means, guests};
   first_administrator first_run{means, access};
@@ -378,6 +380,10 @@ customer_search const& identity::search() const {
   return impl_->search;
 }
 
+name_corrections& identity::corrections() const {
+  return impl_->corrections;
+}
+
 guest_accounts& identity::guests() const {
   return impl_->guests;
 }
@@ -474,8 +480,12 @@ std::optional<masked_traveller> identity::find(passenger_id id) const {
   return shown;
 }
 
-bool identity::is_at_hand(passenger_id id) const {
-  return impl_->recent.contains(id);
+std::optional<masked_traveller> identity::find(passenger_id id, order_id booking) const {
+  return find(impl_->corrections.shown(id, booking));
+}
+
+bool identity::is_at_hand(passenger_id id, order_id booking) const {
+  return impl_->recent.contains(impl_->corrections.shown(id, booking));
 }
 
 identity_figures identity::figures() const {

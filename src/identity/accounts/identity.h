@@ -121,6 +121,7 @@ class device_sign_ins;
 class first_administrator;
 class guest_accounts;
 class guest_checkouts;
+class name_corrections;
 class second_factors;
 class session_book;
 class staff_invitations;
@@ -179,6 +180,7 @@ class identity {
   // For staff; each is in the header of its name.
   customer_directory& customers() const;
   customer_search const& search() const;
+  name_corrections& corrections() const;
   guest_accounts& guests() const;
   guest_checkouts& checkouts() const;
   first_administrator& first_run() const;
@@ -211,7 +213,9 @@ class identity {
   // Missing when erased or never stored. Reads the database unless is_at_hand. Throws corrupt_bytes
   // when what is stored cannot be read.
   std::optional<masked_traveller> find(passenger_id) const;
-  bool is_at_hand(passenger_id) const;
+  // As that booking shows the passenger, whose name staff may have corrected.
+  std::optional<masked_traveller> find(passenger_id, order_id booking) const;
+  bool is_at_hand(passenger_id, order_id booking = {}) const;
 
   // What was invoiced to whom; what is kept of a person; the keys of both.
   invoice_book& invoices() const;

@@ -10,6 +10,8 @@
 
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/last_sign_in.h"
+#include "identity/accounts/name_corrections.h"
+#include "identity/accounts/name_index.h"
 #include "identity/accounts/pending_travellers.h"
 #include "identity/accounts/sealed_columns.h"
 #include "identity/accounts/staff_invitations.h"
@@ -74,7 +76,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {8, kPendingTravellersTable},
           {9, kSetUpColumn},
           {10, kCategoryColumn},
-          {11, kInvitationTable}};
+          {11, kInvitationTable},
+          {12, fmt::format("{}{}", kNameIndexTable, kCorrectionColumns)}};
 }
 
 }  // namespace
@@ -99,11 +102,11 @@ store_definition identity_store() {
               [](std::filesystem::path const& folder, key_ring const& keys) {
                 open_identity_writer(folder / kName, keys.fingerprint);
               },
-          .additive_migrations = {{8, 11,
+          .additive_migrations = {{8, 12,
                                    "UPDATE installation SET was_set_up = "
                                    "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
-                                  {9, 11},
-                                  {10, 11}},
+                                  {9, 12},
+                                  {10, 12}},
           .encrypted = std::move(encrypted),
           .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
           .expiring = {"invitations", "invoices", "travellers"},
@@ -113,6 +116,7 @@ store_definition identity_store() {
                        "notification_channels", "phones"}},
                      {"deleted after their own expiry time", {"proofs", "sessions", "tokens"}},
                      {"moved to travellers after a sales peak", {"pending_travellers"}},
+                     {"deleted with their traveller", {"traveller_words"}},
                      {"configuration", {"grants", "installation", "roles"}}}};
 }
 

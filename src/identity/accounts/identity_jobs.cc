@@ -30,13 +30,15 @@ void store_travellers::write(identity_db& db) {
   for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
     auto const id = parts_.known[i].passenger;
     auto const& who = parts_.travellers[i];
+    // This keeps the order of the party, whose first adult gives a guest their name.
+    auto const at = parts_.now + milliseconds{static_cast<std::int64_t>(i)};
     if (db.travellers.contains(id)) {
       db.travellers.move(id, listing::named, listing::bought_for);
     } else if (postpones &&
-               db.travellers.append_pending(id, parts_.account, who, parts_.now, parts_.seals)) {
+               db.travellers.append_pending(id, parts_.account, who, at, parts_.seals)) {
       has_unindexed_rows_ = true;
     } else {
-      db.travellers.insert(id, parts_.account, who, parts_.now, parts_.seals, parts_.keys);
+      db.travellers.insert(id, parts_.account, who, at, parts_.seals, parts_.keys);
     }
   }
 }
@@ -48,6 +50,8 @@ void store_travellers::finish(write_outcome outcome) noexcept {
   }
   if (has_unindexed_rows_) {
     parts_.search.catch_up();
+  } else {
+    parts_.search.count_new_names(parts_.travellers.size());
   }
   for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
     parts_.recent.insert(parts_.known[i].passenger, masked(parts_.travellers[i]));

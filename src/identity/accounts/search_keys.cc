@@ -16,10 +16,19 @@ namespace chepiao {
 namespace {
 
 // The key is also that of document_hash, whose messages start with a document_type.
-enum class search_domain : std::uint8_t { name = 0xF0, number = 0xF1 };
+enum class search_domain : std::uint8_t { name = 0xF0, number = 0xF1, word = 0xF2 };
 
 // Trying the orders of more words takes too long.
 constexpr auto kReorderedWordsMax = std::size_t{7};
+
+constexpr auto kCompoundSurnames = std::u32string_view{
+    U"欧阳 歐陽 上官 皇甫 令狐 诸葛 諸葛 司徒 司马 司馬 申屠 夏侯 贺兰 賀蘭 完颜 完顏 慕容 尉迟 "
+    U"尉遲 长孙 長孫 东方 東方 公孙 公孫 宇文 端木 轩辕 軒轅 南宫 南宮 西门 西門 独孤 獨孤 闻人 "
+    U"聞人 赫连 赫連 澹台 澹臺 濮阳 濮陽 淳于 单于 單于 钟离 鍾離 鲜于 鮮于 闾丘 閭丘 司空 司寇 "
+    U"呼延 万俟 公冶 公羊 公西 宗政 太叔 太史 仲孙 仲孫 颛孙 顓孫 巫马 巫馬 漆雕 拓跋 百里 东郭 "
+    U"東郭 东门 東門 南门 南門 左丘 梁丘 谷梁 穀梁 第五 纳兰 納蘭 相里 即墨 张简 張簡 范姜"};
+
+enum class apostrophes : bool { join, split };
 
 using name_words = std::vector<std::u32string>;
 
@@ -37,17 +46,17 @@ icu::UnicodeString decomposed(std::string_view text) {
   return split->normalize(icu::UnicodeString::fromUTF8(folded(utf8)), status);
 }
 
-name_words words_in_name(std::string_view name) {
+name_words words_in_name(std::string_view name, apostrophes rule = apostrophes::join) {
   auto const text = decomposed(name);
   auto out = name_words{{}};
   for (auto i = 0; i < text.length(); i = text.moveIndex32(i, 1)) {
     auto const c = text.char32At(i);
     auto const is_accent = c >= 0x300 && c <= 0x36F;
     auto const is_apostrophe = c == U'\'' || c == U'’' || c == U'ʼ';
-    if (is_accent || is_apostrophe) {
+    if (is_accent || (is_apostrophe && rule == apostrophes::join)) {
       continue;
     }
-    if ((U_GET_GC_MASK(c) & (U_GC_P_MASK | U_GC_Z_MASK | U_GC_CC_MASK)) == 0) {
+    if (!is_apostrophe && (U_GET_GC_MASK(c) & (U_GC_P_MASK | U_GC_Z_MASK | U_GC_CC_MASK)) == 0) {
       out.back() += static_cast<char32_t>(c);
     } else if (!out.back().empty()) {
       out.emplace_back();
@@ -83,7 +92,56 @@ bool can_spell(name_words& words, std::size_t first, std::u32string_view text) {
   return false;
 }
 
+void add_chinese_name_parts(name_words& out, std::u32string const& word) {
+  auto const is_ideograph = [](char32_t c) {
+    return u_hasBinaryProperty(static_cast<UChar32>(c), UCHAR_IDEOGRAPHIC) != 0;
+  };
+  if (word.size() < 2 || !std::ranges::all_of(word, is_ideograph)) return;
+  auto const split_at = [&](std::size_t length) {
+    out.push_back(word.substr(0, length));
+    out.push_back(word.substr(length));
+  };
+  auto const is_compound = word.size() > 2 && kCompoundSurnames.contains(word.substr(0, 2));
+  if (!is_compound) split_at(1);
+  // A longer name often has the surnames of both parents, or is Japanese.
+  if (is_compound || word.size() > 3) split_at(2);
+}
+
+std::vector<std::int64_t> keys_of_words(key_ring const& keys, name_words const& words) {
+  auto out = std::vector<std::int64_t>{};
+  for (auto const& word : words) {
+    auto message = byte_writer{};
+    message.put(search_domain::word);
+    for (auto i = std::size_t{0}; i < word.size(); ++i) {
+      // Not at the end, where it tells Xue from Xu.
+      auto const spells_umlaut = word[i] == U'e' && i > 0 && i + 1 < word.size() &&
+                                 std::u32string_view{U"aou"}.contains(word[i - 1]);
+      if (!spells_umlaut) message.put(std::uint32_t{word[i]});
+    }
+    out.push_back(static_cast<std::int64_t>(first_u64(keys.document.of(message.bytes()))));
+  }
+  std::ranges::sort(out);
+  out.erase(std::ranges::unique(out).begin(), out.end());
+  return out;
+}
+
 }  // namespace
+
+std::vector<std::int64_t> stored_word_keys(key_ring const& keys, std::string_view name) {
+  auto words = words_in_name(name);
+  auto const parts = words_in_name(name, apostrophes::split);
+  for (auto i = std::size_t{0}; i < parts.size(); ++i) {
+    words.push_back(parts[i]);
+    add_chinese_name_parts(words, parts[i]);
+    // "De Vries" is also typed as one word. Two parts alone are found as a whole name.
+    if (i > 0 && parts.size() > 2) words.push_back(parts[i - 1] + parts[i]);
+  }
+  return keys_of_words(keys, words);
+}
+
+std::vector<std::int64_t> typed_word_keys(key_ring const& keys, std::string_view typed) {
+  return keys_of_words(keys, words_in_name(typed));
+}
 
 std::int64_t name_search_key(key_ring const& keys, std::string_view name) {
   auto letters = concatenated(words_in_name(name));

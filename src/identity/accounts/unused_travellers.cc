@@ -17,20 +17,27 @@ namespace {
 constexpr auto kRowsScannedMax = 10'000;  // in one batch; the age has no index
 
 struct old_travellers {
-  std::map<passenger_id, account_id> found;
+  struct use {
+    account_id account{};
+    passenger_id passenger{};  // by which orders know the traveller
+  };
+  std::map<passenger_id, use> found;
   std::optional<std::int64_t> next;
 };
 
 old_travellers find_old_travellers(sql::connection& db, expiry_request const& request) {
   auto rows = db.prepare(
-      "SELECT passenger, account, created_at FROM travellers WHERE passenger > ?"
+      "SELECT passenger, account, created_at, ifnull(corrects, passenger) FROM travellers WHERE "
+      "passenger > ?"
       " ORDER BY passenger LIMIT ?");
   auto out = old_travellers{};
   fill(rows, request.after, kRowsScannedMax);
   while (std::ssize(out.found) < request.limit && rows.step()) {
     out.next = rows.integer(0);
     if (value_at<instant>(rows, 2) < request.cutoff) {
-      out.found.emplace(value_at<passenger_id>(rows, 0), value_at<account_id>(rows, 1));
+      out.found.emplace(
+          value_at<passenger_id>(rows, 0),
+          old_travellers::use{value_at<account_id>(rows, 1), value_at<passenger_id>(rows, 3)});
     }
   }
   return out;
@@ -51,7 +58,7 @@ result<expiry_result> personal_data::delete_unused_travellers(
   };
   TRY(write([&](identity_db& db) -> result<void> {
     db.travellers.under_review.clear();
-    for (auto const& [id, account] : old.found) {
+    for (auto const& [id, use] : old.found) {
       if (!recent_.contains(id)) {
         db.travellers.under_review.insert(id);
       }
@@ -59,8 +66,8 @@ result<expiry_result> personal_data::delete_unused_travellers(
     return {};
   }));
   auto unused = std::vector<passenger_id>{};
-  for (auto const& [id, account] : old.found) {
-    if (!is_in_use(account, id)) {
+  for (auto const& [id, use] : old.found) {
+    if (!is_in_use(use.account, use.passenger)) {
       unused.push_back(id);
     }
   }

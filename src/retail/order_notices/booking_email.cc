@@ -19,7 +19,7 @@ std::string draft::train(leg_facts const& leg) const {
 }
 
 std::string draft::passenger(passenger_id id) const {
-  auto const name = buyers.name(id);
+  auto const name = buyers.name(id, update.first_order().order);
   return name.empty() ? say("乘车人", "Passenger") : name;
 }
 

@@ -47,9 +47,9 @@ booking_link link_to_booking(identity const& accounts,
       .has_token = true};
 }
 
-std::string readable_name(identity const& accounts, passenger_id id) {
+std::string readable_name(identity const& accounts, passenger_id id, order_id booking) {
   try {
-    auto const found = accounts.find(id);
+    auto const found = accounts.find(id, booking);
     return found ? found->name : "";
   } catch (corrupt_bytes const& e) {
     report_failure("reading a passenger's name for an email", e);

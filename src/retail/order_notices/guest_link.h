@@ -25,7 +25,7 @@ struct booking_link {
 
 // What an email needs from the accounts. It may read the database.
 struct buyer_lookup {
-  std::function<std::string(passenger_id)> name;  // empty if it is erased or unreadable
+  std::function<std::string(passenger_id, order_id booking)> name;  // empty if it is unknown
   std::function<booking_link(booking_view const&, std::string const& recipient)> link;
   // Null for emails that are sent on request, which may go to any address.
   std::function<std::string(voucher_id)> voucher_code{};

@@ -39,7 +39,7 @@ void append_ticket(std::string& out,
   out += "{\"ticket_id\":\"";
   append_text(out, ticket_id{.order = order.order, .index = static_cast<std::uint8_t>(index)});
   out += "\",\"passenger\":{";
-  with.append_passenger_fields(out, ticket.passenger,
+  with.append_passenger_fields(out, ticket.passenger, order.booking(),
                                passenger_type_code(ticket.type, ticket.offer->passenger));
   out += "},\"leg\":";
   append_number(out, ticket.leg + 1);
@@ -107,7 +107,7 @@ void append_card(std::string& out,
   fields.optional("test", contract::only_if(order.is_test, true));
   if (terms.kind == product_kind::pass) {
     out += ",\"holder\":{";
-    with.append_passenger_fields(out, terms.holder,
+    with.append_passenger_fields(out, terms.holder, order.booking(),
                                  passenger_type_code(terms.holder_type, terms.holder_category));
     out += '}';
     fields.required("first_day", terms.first_day);
@@ -184,9 +184,9 @@ std::string masked_name(std::string_view name) {
   return out;
 }
 
-std::optional<masked_traveller> readable(identity const& people, passenger_id id) {
+std::optional<masked_traveller> readable(identity const& people, passenger_id id, order_id booking) {
   try {
-    return people.find(id);
+    return people.find(id, booking);
   } catch (corrupt_bytes const&) {
     return std::nullopt;
   }
@@ -260,8 +260,9 @@ void order_text::append(std::string& out, order_view const& order) const {
 // What is left of a person who was erased is the type that priced the ticket.
 void order_text::append_passenger_fields(std::string& out,
                                          passenger_id id,
+                                         order_id booking,
                                          std::string_view type) const {
-  auto const known = readable(people, id);
+  auto const known = readable(people, id, booking);
   auto const name = known ? known->name : "";
   out += "\"name\":";
   append_quoted(out, names_are_masked ? masked_name(name) : name);
@@ -276,7 +277,7 @@ void order_text::append_passenger_fields(std::string& out,
 bool order_text::is_at_hand(order_view const& order) const {
   return !order.replaces && !order.card &&
          std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
-           return people.is_at_hand(ticket.passenger);
+           return people.is_at_hand(ticket.passenger, order.booking());
          });
 }
 

@@ -23,7 +23,7 @@ struct order_text {
   std::string operator()(order_view const&) const;
   void append(std::string&, order_view const&) const;
   // The members of schema Passenger, without braces.
-  void append_passenger_fields(std::string&, passenger_id, std::string_view type) const;
+  void append_passenger_fields(std::string&, passenger_id, order_id booking, std::string_view type) const;
   // Whether the text can be made without reading a database.
   bool is_at_hand(order_view const&) const;
 };
@@ -36,6 +36,6 @@ std::string masked_name(std::string_view);
 
 // Nothing for somebody who was erased. One damaged row must not hide the order it belongs to: that
 // is nothing, too. Throws sql::error.
-std::optional<masked_traveller> readable(identity const&, passenger_id);
+std::optional<masked_traveller> readable(identity const&, passenger_id, order_id booking);
 
 }  // namespace chepiao::api

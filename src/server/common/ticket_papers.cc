@@ -215,7 +215,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   auto const index = std::size_t{std::to_underlying(t.place_class)};
   auto const of =
       index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
-  auto const who = readable(people, t.passenger);
+  auto const who = readable(people, t.passenger, order.booking());
   auto const words = offer_text{language == paper_language::zh};
   auto const origin = printed_names(route.sold.from.station, language);
   auto const destination = printed_names(route.sold.to.station, language);
@@ -264,7 +264,7 @@ std::optional<paper_card> ticket_papers::pass(order_view const& order,
   auto const zh = language == paper_language::zh;
   auto const words = offer_text{zh};
   auto const& terms = order.card->terms;
-  auto const holder = readable(people, terms.holder);
+  auto const holder = readable(people, terms.holder, order.booking());
   auto out = paper_card{
       .title = zh ? "通票" : "Pass",
       .name = words.name(terms.name),

@@ -111,9 +111,11 @@ result<contract::SearchCustomersResult> search_customers(
     request_context const& c, contract::SearchCustomersBody const& body) {
   auto const text = visible_text(body.q);
   if (text.empty()) return refuse(refusal_code::invalid_field, "q");
+  auto const is_indexed = c.accounts.search().index_new_names();
   auto const matches = c.accounts.search().find(text, kCustomerMatchesMax);
-  auto out = contract::SearchCustomersResult{
-      .customers = {}, .truncated = matches.is_truncated, .up_to_date = matches.is_index_complete};
+  auto out = contract::SearchCustomersResult{.customers = {},
+                                             .truncated = matches.is_truncated,
+                                             .up_to_date = is_indexed && matches.is_index_complete};
   auto seen = std::unordered_set<account_id>{};
   auto const add = [&](account_id id, std::string_view field, std::optional<passenger_id> who) {
     auto const found = seen.insert(id).second ? c.accounts.customers().find(id) : std::nullopt;

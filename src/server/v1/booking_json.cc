@@ -67,7 +67,7 @@ contract::rendered_json journey_passenger_json(order_text const& renderer,
     }
   }
   auto out = contract::rendered_json{"{"};
-  renderer.append_passenger_fields(out.json, who.passenger,
+  renderer.append_passenger_fields(out.json, who.passenger, booking.orders.front().order,
                                    passenger_type_code(who.type, {who.category}));
   auto fields = contract::writer{out.json};
   fields.required("on_lap", who.on_lap);

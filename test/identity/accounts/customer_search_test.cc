@@ -30,6 +30,7 @@ class customer_lookup : public testing::Test {
   }
   std::vector<passenger_id> passengers(std::string_view typed, std::size_t limit = 10) {
     auto out = std::vector<passenger_id>{};
+    world->search().index_new_names();
     for (auto const& match : world->search().find(typed, limit).found) {
       out.push_back(match.passenger.value_or(passenger_id{}));
     }
@@ -66,11 +67,35 @@ TEST_F(customer_lookup, finds_names_as_people_type_them) {
   }
 }
 
-TEST_F(customer_lookup, finds_no_anagram_and_no_part) {
+TEST_F(customer_lookup, finds_any_whole_words_in_any_order) {
+  for (auto const& [stored, typed] : std::vector<std::pair<char const*, std::vector<char const*>>>{
+           {"Hans Jörg Müller", {"müller", "MUELLER", "Muller", "mueller hans", "Joerg"}},
+           {"Eva Schroeder", {"Schröder", "schroder"}},
+           {"Lena Meyer-Landrut", {"landrut", "Meyer-Landrut", "meyerlandrut", "Meyer, Lena"}},
+           {"Seán O’Brien", {"O'Brien", "obrien", "o brien", "Brien"}},
+           {"Jan de Vries", {"de vries", "DeVries", "vries"}},
+           {"Xu Lan", {"xu"}},
+           {"Xue Mei", {"xue"}},
+           {"王小明", {"王", "小明", "小明 王"}},
+           {"欧阳修", {"欧阳", "修"}},
+           {"司馬相如", {"司馬", "相如"}},
+           {"欧文", {"欧"}},
+           {"阿依古丽·买买提", {"买买提"}}}) {
+    auto const id = add(stored);
+    for (auto const* const each : typed) {
+      EXPECT_EQ(passengers(each), std::vector{id}) << each;
+    }
+  }
+  EXPECT_TRUE(passengers("Eva Müller").empty());
+  EXPECT_TRUE(passengers("王小").empty());
+}
+
+TEST_F(customer_lookup, finds_no_anagram_and_no_part_of_a_word) {
   add("Amy Stone");
   add("王伟");
   add("...");
-  for (auto const* const each : {"May Notes", "Stone", "伟王", "", " ", "-", "\xff"}) {
+  for (auto const* const each :
+       {"May Notes", "Ston", "Amy Stone Hill", "amy@stone", "伟王", "", " ", "-", "\xff"}) {
     EXPECT_EQ(passengers(each), std::vector<passenger_id>{}) << each;
   }
 }
@@ -115,9 +140,11 @@ TEST_F(customer_lookup, outlives_a_key_rotation_but_not_an_erasure) {
   world->keys().exchange();
   world.open_again();
   EXPECT_EQ(passengers("lee ann"), std::vector{id});
+  EXPECT_EQ(passengers("lee"), std::vector{id});
   ASSERT_TRUE(test::people::answer_of<void>(
       [&](auto done) { world->personal().erase(owner, std::move(done)); }));
-  for (auto const* const each : {"lee ann", "E12345678", "owner", "someone@example.com"}) {
+  EXPECT_TRUE(world->search().find_people("lee", 1).named.empty());
+  for (auto const* const each : {"lee ann", "lee", "E12345678", "owner", "someone@example.com"}) {
     EXPECT_EQ(passengers(each), std::vector<passenger_id>{}) << each;
   }
 }
@@ -144,6 +171,9 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
       ALTER TABLE travellers DROP COLUMN name_key; ALTER TABLE travellers DROP COLUMN number_key;
       ALTER TABLE accounts DROP COLUMN is_guest; ALTER TABLE accounts DROP COLUMN disabled_at;
       DROP TABLE last_sign_ins; DROP TABLE pending_travellers;
+      DROP TABLE traveller_words; DROP INDEX travellers_without_words;
+      DROP INDEX travellers_corrected; ALTER TABLE travellers DROP COLUMN has_words;
+      ALTER TABLE travellers DROP COLUMN corrects; ALTER TABLE travellers DROP COLUMN booking;
       DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;
       ALTER TABLE installation DROP COLUMN was_set_up; ALTER TABLE travellers DROP COLUMN category;
       DROP TABLE invitations; PRAGMA user_version = 4;
@@ -153,6 +183,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
   while (!world->search().find("x", 1).is_index_complete) {
     std::this_thread::yield();
   }
+  EXPECT_EQ(passengers("nunez", 1000).size(), ids.size());
   EXPECT_EQ(passengers("maria nunez", 1000).size(), ids.size());
   for (auto i = std::size_t{0}; i < ids.size(); ++i) {
     EXPECT_EQ(passengers("E1000" + std::to_string(i)), std::vector{ids[i]});
@@ -189,7 +220,7 @@ TEST_F(customer_lookup, finds_the_travellers_of_a_peak_once_it_is_over) {
       std::this_thread::yield();
     }
     EXPECT_EQ(passengers(prefix + "0").size(), 1U);
-    EXPECT_EQ(passengers("peak buyer", 100).size(), round * (kPeak + 1));
+    EXPECT_EQ(passengers("buyer", 100).size(), round * (kPeak + 1));
   }
 }
 

@@ -58,6 +58,9 @@ TEST_F(last_sign_ins, start_from_the_sessions_of_an_older_database) {
   world.close();
   database().execute(
       "DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;"
+      "DROP TABLE traveller_words; DROP INDEX travellers_without_words;"
+      "DROP INDEX travellers_corrected; ALTER TABLE travellers DROP COLUMN has_words;"
+      "ALTER TABLE travellers DROP COLUMN corrects; ALTER TABLE travellers DROP COLUMN booking;"
       "ALTER TABLE installation DROP COLUMN was_set_up;"
       "ALTER TABLE travellers DROP COLUMN category;"
       "DROP TABLE last_sign_ins; DROP TABLE pending_travellers; DROP TABLE invitations; PRAGMA "

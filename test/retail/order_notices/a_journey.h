@@ -44,7 +44,7 @@ inline held_ticket ticket_from_to(std::uint32_t service, std::uint16_t from, std
 
 // Everybody is a guest called Ines.
 inline buyer_lookup guest_buyers() {
-  return {.name = [](passenger_id) { return "Ines"; },
+  return {.name = [](passenger_id, order_id) { return "Ines"; },
           .link = [](auto const&...) { return booking_link{"https://rail.example/#token", true}; }};
 }
 

@@ -225,7 +225,7 @@ TEST_F(letters_about_orders, name_each_disrupted_journey_and_start_with_the_brok
 
 TEST_F(letters_about_orders, name_the_passengers_if_they_are_only_some_of_the_party) {
   close();
-  buyers_.name = [](passenger_id id) { return id == passenger_id{7} ? "Ines" : "Hal"; };
+  buyers_.name = [](passenger_id id, order_id) { return id == passenger_id{7} ? "Ines" : "Hal"; };
   open();
   auto tickets = std::vector{test::ticket_from_to(0, 0, 1), test::ticket_from_to(1, 0, 1),
                              test::ticket_from_to(0, 0, 1), test::ticket_from_to(1, 0, 1)};

@@ -68,7 +68,7 @@ result<void> check_pass_holders(request_context const& c, v1::new_order const& o
     if (!found && found.error().code == refusal_code::unknown_order) continue;
     auto const pass = TRY(std::move(found));
     if (!pass.card || pass.card->terms.document != document_hash{}) continue;
-    auto const holder = readable(c.accounts, pass.card->terms.holder);
+    auto const holder = readable(c.accounts, pass.card->terms.holder, pass.booking());
     if (!holder || !is_same_name(holder->name, order.travellers[i].name)) {
       return refuse(refusal_code::unknown_pass, fmt::format("passengers[{}].pass_id", i));
     }

@@ -120,7 +120,7 @@ result<contract::DeparturePassengers> get_chart_passengers(request_context const
   out.up_to_date = catch_up_for_chart(c).has_value();
   auto const chart = TRY(read_chart(c));
   for (auto const& each : chart.tickets) {
-    if (auto const who = c.accounts.find(each.ticket.passenger)) {
+    if (auto const who = c.accounts.find(each.ticket.passenger, each.booking)) {
       out.passengers.push_back({.ticket_id = to_text(each.id),
                                 .name = who->name,
                                 .document_number = who->masked_number});

@@ -93,7 +93,8 @@ crew_manifest manifest_of(departure_chart const& chart,
     auto line = manifest_line(m, schedule, each);
     line.from = position(each.ticket.from) - position(d.runs_from);
     line.to = position(each.ticket.to) - position(d.runs_from);
-    if (auto who = names != nullptr ? names->find(each.ticket.passenger) : std::nullopt) {
+    if (auto who =
+            names != nullptr ? names->find(each.ticket.passenger, each.booking) : std::nullopt) {
       line.name = std::move(who->name);
       line.document = std::move(who->masked_number);
     }

@@ -8,6 +8,7 @@
 
 #include "contract/bookings.h"
 #include "contract/staff_orders.h"
+#include "identity/accounts/name_corrections.h"
 #include "identity/accounts/personal_data.h"
 #include "platform/base/await_result.h"
 #include "platform/base/order_reference.h"
@@ -56,7 +57,8 @@ result<contract::Passengers> get_unmasked_passengers(request_context const& c,
     }
     auto index = std::uint8_t{0};
     for (auto const& each : order.tickets) {
-      add(to_text(ticket_id{.order = order.order, .index = index++}), each.passenger);
+      add(to_text(ticket_id{.order = order.order, .index = index++}),
+          c.accounts.corrections().shown(each.passenger, order.booking()));
     }
   }
   return out;
