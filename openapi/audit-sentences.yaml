@@ -24,6 +24,14 @@ actions:
   refundAnyOrder, refundAnyBooking:
     en: "{refund/refunded} [{refund}|tickets] of booking {booking}[{request.as_credit=true} as a voucher]"
     zh: "为预订 {booking} 退票[，退款 {refund}][{request.as_credit=true}，以代金券退还]"
+  correctPassengerName: {en: "{correct/corrected} a passenger's name in booking {booking}", zh: "更正预订 {booking} 的乘客姓名"}
+  correctOrderEmail: {en: "{correct/corrected} the email address of booking {booking}", zh: "更正预订 {booking} 的邮箱"}
+  exportOrders:
+    en: "{export/exported} the [{result.rows=tickets}tickets of the ]order list[ (orders: {result.count})]"
+    zh: "导出订单列表[{result.rows=tickets}中的车票][（{result.count} 个订单）]"
+  sendDepartureMessage:
+    en: "{write/wrote} to the passengers of {path.0:departure}[ (emails: {result.bookings})]"
+    zh: "向 {path.0:departure} 的乘客发送通知[（{result.bookings} 封邮件）]"
   waiveFee: {en: "{refund/refunded} [{refund}|tickets] of booking {booking} without a fee", zh: "为预订 {booking} 免费退票[，退款 {refund}]"}
   changeAnyOrder, changeAnyBooking: {en: "{change/changed} a journey of booking {booking}", zh: "为预订 {booking} 办理改签"}
   changeAnyExtras: {en: "{change/changed} the extras of booking {booking}", zh: "变更预订 {booking} 的附加服务"}
@@ -247,6 +255,7 @@ routine:
   listDriverDepartures: {en: "{list/listed} their own departures", zh: "查看自己的班次"}
   scanOnBoard: {en: "{scan/scanned} a ticket on board {path.0:departure}", zh: "在 {path.0:departure} 扫码检票"}
   quoteOnBoardSale: {en: "{quote/quoted} a sale on board {path.0:departure}", zh: "在 {path.0:departure} 车上询价"}
+  previewDepartureMessage: {en: "{preview/previewed} a message to the passengers of {path.0:departure}", zh: "预览发给 {path.0:departure} 乘客的通知"}
   getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}
   getOrderTimeline: {en: "{view/viewed} the timeline of booking {booking}", zh: "查看预订 {booking} 的动态"}
   listOrderNotes: {en: "{view/viewed} the notes of booking {booking}", zh: "查看预订 {booking} 的备注"}

@@ -191,10 +191,12 @@ void course::append_passenger(std::string& out, std::size_t known, random& chanc
   }
   auto const n = fresh ? chance.below(kFreshNumbers)
                        : 10'000'000 + wanted_.account * settings_.party.travellers + known;
+  auto const& names = settings_.party.names;
   fmt::format_to(
       std::back_inserter(out),
-      R"({{"name":"Traveller {}","document_type":"passport","document_number":"{}{}","type":"adult"}})",
-      n % 10'000, fresh ? "P" : "E", n);
+      R"({{"name":"{}","document_type":"passport","document_number":"{}{}","type":"adult"}})",
+      names.empty() ? fmt::format("Traveller {}", n % 10'000) : names[n % names.size()],
+      fresh ? "P" : "E", n);
 }
 
 }  // namespace chepiao::load

@@ -100,6 +100,14 @@ void add_options(CLI::App& app, load_settings& s, wishes& w) {
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
   app.add_option("--fresh-travellers", s.party.fresh_travellers, "share never seen before");
+  app.add_option_function<std::string>(
+         "--names",
+         [&s](std::string const& path) {
+           auto file = std::ifstream{path};
+           for (auto line = std::string{}; std::getline(file, line);) s.party.names.push_back(line);
+         },
+         "a file of passenger names, one on each line, without quotation marks or backslashes")
+      ->check(CLI::ExistingFile);
   app.add_flag("--resident-ids", s.party.resident_ids, "for fresh travellers, not passports");
   app.add_flag("--whole-way", s.party.whole_way, "from end to end, not between any two stops");
   app.add_option("--repeats", s.party.repeats, "share of changes sent twice with the same key");

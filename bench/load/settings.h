@@ -34,6 +34,7 @@ struct party_settings {
   std::size_t travellers = 64;  // known to each account
   double fresh_travellers = 0;  // share of passengers that the server never saw
   bool resident_ids = false;    // those have resident IDs instead of passports
+  std::vector<std::string> names{};  // of those with passports; none: "Traveller N"
   bool whole_way = false;       // all seats from end to end; else any two stops
   double repeats = 0;           // share of changes sent twice with one key
 };

@@ -60,7 +60,7 @@ operations:
   searchCustomers:
     route: POST /api/v1/admin/customer-searches
     summary: Search for customers
-    description: Finds a whole name, document number, email, phone, username or account id. The audit log records whose rows were shown, but not
+    description: Finds whole words of a name, or a whole document number, email, phone, username or account id. The audit log records whose rows were shown, but not
       the text.
     permission: {zh: 搜索客户, en: Search for customers, roles: [support]}
     priority: order_read
@@ -218,7 +218,7 @@ schemas:
         enum: [registered, guest, api_client]
       status: {type: string, enum: [active, disabled]}
       username: {type: string, description: "Of a guest: `guest:` and the id."}
-      name: {type: [string, "null"], description: The name of the account's first traveller.}
+      name: {type: [string, "null"], description: The name of the account's first traveller who is not a child.}
       email: {type: [string, "null"], description: Null when there is none.}
       email_confirmed: {type: boolean, description: Never true for a guest.}
       phone: {type: [string, "null"], description: In E.164 form.}

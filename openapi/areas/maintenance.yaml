@@ -272,6 +272,7 @@ schemas:
             agency_notice,
             staff_invitation,
             order_link,
+            departure_message,
             not_running,
             running_again
           ]

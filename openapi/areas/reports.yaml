@@ -234,8 +234,8 @@ operations:
   getSegmentLoadReport:
     route: GET /api/v1/admin/reports/segment-load
     summary: Report the load of departures by day of travel
-    description: "`totals` has load_permille, departures, sold_out and tickets. Departures that never had a booking or an operation, and
-      cancelled ones, are left out. With `departure`, the rows are its segments and `totals` has load_permille, peak_permille and seats.
+    description: "`totals` has load_permille, departures, sold_out and tickets. Empty departures count, and
+      cancelled ones are left out. With `departure`, the rows are its segments and `totals` has load_permille, peak_permille and seats.
       Each request is written to the audit log."
     permission: {zh: 查看区间客座率报表, en: See the load report, roles: [dispatcher, finance, auditor]}
     audit: status_only

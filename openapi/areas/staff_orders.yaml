@@ -54,7 +54,8 @@ operations:
     route: POST /api/v1/admin/order-searches
     summary: Search orders
     description: Finds orders by reference, order id, ticket number, payment id, barcode, passenger name, document number, email, phone or
-      username. Only whole values match. It is a POST so that the text stays out of URLs. The audit log records the references that were
+      username. A name matches by any of its whole words, and the others as a whole.
+      It is a POST so that the text stays out of URLs. The audit log records the references that were
       found, and never the text.
     permission: {zh: 搜索订单, en: Search orders, roles: [clerk, support]}
     priority: order_read
@@ -90,18 +91,20 @@ operations:
     audit: without_bodies
     pool: console
     parameters:
-      - name: status
+      - &status
+        name: status
         in: query
         required: false
         description: One order status, or several separated by commas.
         schema: {type: string, x-empty: absent}
-      - {name: channel, in: query, required: false, description: Where the order was sold., schema: {$ref: OrderChannel, x-empty: absent}}
-      - name: departure
+      - &channel {name: channel, in: query, required: false, description: Where the order was sold., schema: {$ref: OrderChannel, x-empty: absent}}
+      - &departure
+        name: departure
         in: query
         required: false
         description: Orders that have or had a ticket for this departure, or waited for one.
         schema: {type: string, x-empty: absent}
-      - {name: customer, in: query, required: false, description: A `customer_id`., schema: {type: string, x-empty: absent}}
+      - &customer {name: customer, in: query, required: false, description: A `customer_id`., schema: {type: string, x-empty: absent}}
       - name: cursor
         in: query
         required: false
@@ -112,23 +115,54 @@ operations:
         required: false
         description: The page size.
         schema: {type: integer, minimum: 1, maximum: 100, default: 50}
-      - name: sort
+      - &sort
+        name: sort
         in: query
         required: false
         description: A leading `-` sorts downwards.
         schema: {type: string, enum: [created_at, -created_at, total, -total], default: -created_at, x-empty: absent}
-      - name: from
+      - &from
+        name: from
         in: query
         required: false
         description: The first day of sale, in the operator's time zone.
         schema: {type: string, format: date, x-empty: absent}
-      - name: until
+      - &until
+        name: until
         in: query
         required: false
         description: The last day of sale, inclusive.
         schema: {type: string, format: date, x-empty: absent}
     responses:
       200: {description: A page of orders. Passenger names are masked., schema: StaffOrdersPage}
+    errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
+
+  exportOrders:
+    route: GET /api/v1/admin/order-export
+    summary: Export orders or their tickets
+    description: Takes the filters of the order list. Names are masked without the permission `getPassengers`, and email addresses are left
+      out without `getCustomer`. Refused with `export_too_large` beyond 100,000 orders or 64 MB. The audit log records the filters.
+    permission: {zh: 导出订单和车票, en: Export orders and tickets, roles: [finance]}
+    priority: order_read
+    audit: with_summary
+    pool: reports
+    parameters:
+      - *status
+      - *channel
+      - *departure
+      - *customer
+      - *sort
+      - *from
+      - *until
+      - {name: rows, in: query, required: false, description: What a row is., schema: {type: string, enum: [orders, tickets], default: orders}}
+      - {name: format, in: query, required: true, description: The file format., schema: {type: string, enum: [csv, xlsx]}}
+      - {name: lang, in: query, required: false, description: The language of the headings., schema: {type: string, enum: [zh, en], default: zh}}
+    responses:
+      200:
+        description: The spreadsheet.
+        content:
+          text/csv: {schema: {type: string, format: binary}}
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
 
   getOrderTimeline:
@@ -201,7 +235,130 @@ operations:
       204: {description: The email is queued.}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, Unprocessable, Unavailable]
 
+  correctPassengerName:
+    route: PUT /api/v1/admin/orders/{id}/passenger-name
+    summary: Correct a passenger's name
+    description: "Applies to all tickets of that passenger in this booking, and to no other booking. Refusals: `name_not_correctable`, `own_order`."
+    permission: {zh: 更正乘客姓名, en: Correct a passenger's name, roles: [clerk, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    parameters: [OrderId]
+    body: NameCorrection
+    responses:
+      204: {description: The passenger has this name.}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  correctOrderEmail:
+    route: PUT /api/v1/admin/orders/{id}/email
+    summary: Correct a guest's email address
+    description: "Sends the guest's valid tickets to the new address. Links that were sent to the old one stop working. Refusals:
+      `email_not_correctable` for a registered account, `email_guards_voucher`, `too_many_attempts`."
+    permission: {zh: 更正免注册客户的邮箱, en: Correct a guest's email address, roles: [clerk, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    parameters: [OrderId]
+    body: EmailCorrection
+    responses:
+      200: {description: The guest has this address., schema: CorrectedEmail}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
+  previewDepartureMessage:
+    route: POST /api/v1/admin/departures/{id}/message-previews
+    summary: Preview a message to the passengers of a departure
+    description: Counts the recipients, and lists the bookings that cannot be reached. Nothing is sent.
+    permission: {zh: 预览发给班次乘客的通知, en: Preview a message to passengers, roles: [dispatcher, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    askedAgain: same
+    parameters: [DepartureId]
+    body: DepartureMessage
+    responses:
+      200: {description: The preview., schema: DepartureMessagePreview}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  sendDepartureMessage:
+    route: POST /api/v1/admin/departures/{id}/messages
+    summary: Write to the passengers of a departure
+    description: "Queues one email for each booking that has a valid ticket, or lost one because the departure was cancelled or shortened.
+      Repeating an interrupted request with its key reaches the remaining bookings. Refusals: `email_not_configured`, `no_recipients`,
+      `too_many_messages`."
+    permission: {zh: 向班次乘客发送通知, en: Write to the passengers of a departure, roles: [dispatcher, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    parameters: [DepartureId, IdempotencyKey]
+    body: DepartureMessage
+    responses:
+      200: {description: The emails are queued., schema: SentDepartureMessage}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
 schemas:
+  NameCorrection:
+    type: object
+    additionalProperties: false
+    required: [ticket_id, name]
+    properties:
+      ticket_id: {type: string, description: Any ticket of the passenger in this order.}
+      name: {type: string, minLength: 1, maxLength: 64, x-unchecked: [maxLength]}
+
+  EmailCorrection:
+    type: object
+    additionalProperties: false
+    required: [email]
+    properties:
+      email: {type: string}
+
+  CorrectedEmail:
+    type: object
+    required: [tickets_sent]
+    properties:
+      tickets_sent: {type: boolean, description: False without a mail server or valid tickets.}
+
+  DepartureMessage:
+    type: object
+    additionalProperties: false
+    required: [text]
+    properties:
+      text: {type: string, description: Plain text. Each line is a paragraph., minLength: 1, maxLength: 2000, x-unchecked: [maxLength]}
+
+  DepartureMessagePreview:
+    type: object
+    required: [can_send, bookings, passengers, emails, unreachable]
+    properties:
+      can_send: {type: boolean, description: A mail server is configured.}
+      bookings: {type: integer, description: Those that can be reached.}
+      passengers: {type: integer, description: Of those bookings.}
+      emails:
+        type: array
+        description: One example for each language of the recipients.
+        items:
+          type: object
+          required: [language, bookings, subject, paragraphs]
+          properties:
+            language: {type: string}
+            bookings: {type: integer}
+            subject: {type: string}
+            paragraphs: {type: array, items: {type: string}}
+      unreachable:
+        type: array
+        items:
+          type: object
+          required: [order_id, reference, passengers, reason]
+          properties:
+            order_id: {type: string}
+            reference: {$ref: OrderReference}
+            passengers: {type: integer}
+            reason: {type: string, enum: [no_email, unconfirmed_email]}
+
+  SentDepartureMessage:
+    type: object
+    required: [bookings]
+    properties:
+      bookings: {type: integer, description: The number of emails.}
+
   Waiver:
     type: object
     required: [reason]
@@ -267,10 +424,11 @@ schemas:
         maxLength: 2048
         x-max-bytes: 2048  # a railway barcode in base64url fits
       limit: {type: integer, minimum: 1, maximum: 50, description: 50 unless given.}
+      cursor: {type: string, description: "`next_cursor` of the previous page, with the same text."}
       scope:
         type: string
         enum: [order, booking]
-        description: With `booking`, each booking that has a match is listed once, as its latest order with valid tickets, or else its latest paid one.
+        description: With `booking`, each booking that has a match is listed once on a page, as its latest order with valid tickets, or else its latest paid one.
 
   OrderSearchResult:
     type: object
@@ -278,6 +436,9 @@ schemas:
     properties:
       orders: {type: array, items: {$ref: Order}}
       truncated: {type: boolean, description: More orders may match.}
+      next_cursor:
+        type: string
+        description: Continues with older orders; absent on the last page. With a very common name, a short or empty page may have one.
       up_to_date:
         type: boolean
         description: "False while the index is catching up, as after an upgrade: orders or recent changes may be missing."
@@ -340,6 +501,9 @@ schemas:
             dispute_lost,
             reversal_cancelled,
             confirmation_resent,
+            name_corrected,
+            email_corrected,
+            message_sent,
             not_running,
             running_again,
             card_ordered,
@@ -390,6 +554,7 @@ schemas:
             other
           ]
       delay_seconds: {type: integer}
+      text: {type: string, description: Of `message_sent`.}
 
   NewOrderNote:
     type: object

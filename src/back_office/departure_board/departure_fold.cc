@@ -10,7 +10,9 @@
 
 #include "back_office/departure_board/board_orders.h"
 #include "back_office/departure_board/departure_rows.h"
+#include "back_office/departure_board/unopened_departures.h"
 #include "catalog/timetable/position.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -19,9 +21,12 @@ namespace {
 // counts are always the sum over the orders.
 class departure_fold final : public reporting_fold {
  public:
-  explicit departure_fold(sql::connection& db) : rows_{db}, orders_{db} {}
+  explicit departure_fold(sql::connection& db) : db_{db}, rows_{db}, orders_{db} {}
 
   void apply(std::uint64_t, record const& happened) override {
+    if (now_ == instant{}) {  // the first catalog may have no event
+      run_once(db_, "INSERT OR IGNORE INTO service_starts VALUES (-1, ?)", happened.at);
+    }
     now_ = happened.at;
     for (auto const& each : happened.events) {
       std::visit([this](auto const& e) { on(e); }, each);
@@ -46,7 +51,15 @@ class departure_fold final : public reporting_fold {
   template <typename Other>
   void on(Other const&) {}
 
+  void on(catalog_activated const&) {
+    run_once(db_, "UPDATE service_starts SET since = ? WHERE service = -1", now_);
+  }
+
   void on(departure_opened const& e) {
+    run_once(db_,
+             "INSERT OR IGNORE INTO service_starts SELECT ?, since FROM service_starts WHERE "
+             "service = -1",
+             e.departure.service);
     auto* row = find(e.departure);
     if (row == nullptr) {
       held_changes_.erase(e.departure);
@@ -339,6 +352,7 @@ class departure_fold final : public reporting_fold {
     return row ? &(changed_[id] = *std::move(row)) : nullptr;
   }
 
+  sql::connection& db_;
   departure_rows rows_;
   board_orders orders_;
   instant now_{};
@@ -350,7 +364,8 @@ class departure_fold final : public reporting_fold {
 }  // namespace
 
 fold_definition departure_fold_definition() {
-  return {.schema = std::string{departure_tables()} + std::string{board_orders::table()},
+  return {.schema = std::string{departure_tables()} + std::string{board_orders::table()} +
+                    kServiceStartsTable,
           .make = [](sql::connection& db) { return std::make_unique<departure_fold>(db); }};
 }
 

@@ -46,6 +46,7 @@ CREATE TABLE order_passengers (
   order_no   INTEGER NOT NULL,
   PRIMARY KEY (passenger, order_no)
 ) STRICT, WITHOUT ROWID;
+CREATE INDEX order_passengers_by_order ON order_passengers (order_no);
 CREATE TABLE order_payments (
   payment   BLOB    PRIMARY KEY,
   order_id  BLOB    NOT NULL,

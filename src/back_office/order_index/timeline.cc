@@ -46,8 +46,11 @@ std::string_view name_of(timeline_kind kind) {
                                                            "discount_returned",
                                                            "voided",
                                                            "fee_returned",
-                                                           "check_in_undone"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::check_in_undone) + 1U);
+                                                           "check_in_undone",
+                                                           "name_corrected",
+                                                           "email_corrected",
+                                                           "message_sent"});
+  static_assert(kNames.size() == std::to_underlying(timeline_kind::message_sent) + 1U);
   return kNames.at(std::to_underlying(kind));
 }
 

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -50,6 +51,9 @@ enum class timeline_kind : std::uint8_t {
   voided,
   fee_returned,
   check_in_undone,
+  name_corrected,  // these three are not from the journal either
+  email_corrected,
+  message_sent,
 };
 
 // One thing that happened to an order. Members that do not apply have their default.
@@ -66,6 +70,7 @@ struct timeline_entry {
   waiver_reason reason{};
   seconds delay{};
   std::uint64_t seq = 0;  // its row of the journal
+  std::string text{};     // of message_sent
 };
 
 std::string_view name_of(timeline_kind);

@@ -92,6 +92,31 @@ CREATE TABLE pending_erasures (
   email BLOB NOT NULL) STRICT;  -- encrypted
 )sql";
 
+constexpr auto kCorrectionAndMessageTables = R"sql(
+CREATE TABLE order_corrections (
+  correction_no INTEGER PRIMARY KEY,
+  order_id TEXT NOT NULL,
+  staff INTEGER NOT NULL,
+  at INTEGER NOT NULL,
+  tickets INTEGER NOT NULL) STRICT;
+CREATE INDEX order_corrections_by_order ON order_corrections (order_id);
+CREATE TABLE departure_messages (
+  message_no INTEGER PRIMARY KEY,
+  departure TEXT NOT NULL,
+  staff INTEGER NOT NULL,
+  at INTEGER NOT NULL,
+  request BLOB NOT NULL,        -- hash of the idempotency key
+  is_complete INTEGER NOT NULL, -- it is queued for every booking
+  text BLOB NOT NULL,           -- encrypted
+  UNIQUE (staff, request)) STRICT;
+CREATE INDEX departure_messages_by_time ON departure_messages (at);
+CREATE TABLE message_bookings (
+  message_no INTEGER NOT NULL REFERENCES departure_messages ON DELETE CASCADE,
+  booking TEXT NOT NULL,
+  PRIMARY KEY (message_no, booking)) STRICT, WITHOUT ROWID;
+CREATE INDEX message_bookings_by_booking ON message_bookings (booking);
+)sql";
+
 constexpr auto kShopTables = R"sql(
 CREATE TABLE shop_color (
   id INTEGER PRIMARY KEY CHECK (id = 1),
@@ -179,16 +204,20 @@ store_definition back_office_store() {
                      {5, kWordingTables},
                      {6, kVoucherRequestTable},
                      {7, kConnectionTable},
-                     {8, kDriverTables}},
-      .additive_migrations = {{3, 8}},
+                     {8, kDriverTables},
+                     {9, kCorrectionAndMessageTables}},
+      .additive_migrations = {{3, 9}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
+                    {"departure_messages", "text", "'departure_messages.text'", "message_no"},
                     {"cash_shifts", "note", "'cash_shifts.note'", "id"},
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
-      .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"},
-      .expiring = {"no_shows", "order_notes", "order_resends", "staff_commands"},
+      .plain_blobs = {"departure_messages.request", "order_notes.request", "order_resends.request",
+                      "shop_images.file"},
+      .expiring = {"departure_messages", "order_corrections", "no_shows", "order_notes",
+                   "order_resends", "staff_commands"},
       .exempt = {
           {"the cash reconciliation of a past day needs its shifts",
            {"cash_shifts", "shift_counts"}},
@@ -196,6 +225,7 @@ store_definition back_office_store() {
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
           {"those of single days are deleted after a year", {"driver_assignments"}},
+          {"deleted with their message", {"message_bookings"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
           {"configuration",
            {"connections", "counter_tenders", "report_schedules", "settings_seen", "shop_color",

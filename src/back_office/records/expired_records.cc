@@ -17,6 +17,8 @@ expiry_result delete_expired_order_records(back_office_db& records, expiry_reque
     for (auto const* const statement :
          {"DELETE FROM order_notes WHERE note_no IN"
           " (SELECT note_no FROM order_notes WHERE order_id < ?1 AND at < ?2 LIMIT ?3)",
+          "DELETE FROM order_corrections WHERE correction_no IN"
+          " (SELECT correction_no FROM order_corrections WHERE order_id < ?1 AND at < ?2 LIMIT ?3)",
           "DELETE FROM order_resends WHERE (staff, request) IN"
           " (SELECT staff, request FROM order_resends WHERE order_id < ?1 AND at < ?2 LIMIT ?3)"}) {
       run_once(db, statement, first_kept, request.cutoff, request.limit);
@@ -31,6 +33,12 @@ expiry_result delete_expired_order_records(back_office_db& records, expiry_reque
              "DELETE FROM no_shows WHERE ticket_id IN"
              " (SELECT ticket_id FROM no_shows WHERE ticket_id < ? LIMIT ?)",
              first_kept, request.limit);
+    deleted += db.changes();
+    // One at a time, because each takes the rows of its bookings with it.
+    run_once(db,
+             "DELETE FROM departure_messages WHERE message_no IN"
+             " (SELECT message_no FROM departure_messages WHERE at < ? LIMIT 1)",
+             request.cutoff);
     deleted += db.changes();
     return deleted > 0 ? expiry_result{.deleted = deleted, .next = request.after} : expiry_result{};
   });

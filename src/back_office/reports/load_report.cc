@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <ranges>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -10,6 +12,7 @@
 
 #include "back_office/departure_board/board.h"
 #include "back_office/departure_board/departure_rows.h"
+#include "back_office/departure_board/unopened_departures.h"
 #include "back_office/reports/report_fields.h"
 #include "back_office/reports/report_parts.h"
 #include "platform/db/values.h"
@@ -29,23 +32,37 @@ report_label stop_label(departure_record const& departure, stop_index stop) {
   return {station.code, station.name, station.name_en};
 }
 
-// A condition on the column `service`; empty without a train filter.
-std::string train_filter(sql::connection& db, std::string_view typed) {
-  if (typed.empty()) {
-    return {};
-  }
+// The services with this number, now or when they were sold; sorted.
+std::vector<service_id> services_numbered(report_sources const& from, std::string_view typed) {
   auto const wanted = compact_number(typed);
-  auto services = std::vector<service_id>{};
-  for (auto row = db.prepare("SELECT service, title FROM report_trains"); row.step();) {
-    auto const is_wanted = [&](auto const& number) {
-      return equals_ignoring_case(compact_number({number.begin(), number.end()}), wanted);
-    };
-    if (is_wanted(row.text(1)) ||
-        std::ranges::any_of(std::views::split(row.text(1), '/'), is_wanted)) {
-      services.push_back(value_at<service_id>(row, 0));
-    }
+  auto const is_wanted = [&](auto const& number) {
+    return equals_ignoring_case(compact_number({number.begin(), number.end()}), wanted);
+  };
+  auto out = std::set<service_id>{};
+  auto const consider = [&](service_id id, std::string_view title) {
+    if (is_wanted(title) || std::ranges::any_of(std::views::split(title, '/'), is_wanted))
+      out.insert(id);
+  };
+  for (auto row = from.db.prepare("SELECT service, title FROM report_trains"); row.step();) {
+    consider(value_at<service_id>(row, 0), row.text(1));
   }
-  return services.empty() ? " AND FALSE" : sql_filter("service", services);
+  for (auto const& each : from.schedule.services) {
+    consider(each.id, train_title(each.numbers));
+  }
+  return {out.begin(), out.end()};
+}
+
+// The departures that a report covers.
+struct load_scope {
+  std::string filter;  // a condition on the column `service`; empty for all services
+  unopened_departures empty;
+};
+
+load_scope load_scope_of(report_sources const& from, std::string_view train) {
+  if (train.empty()) return {"", {from.db, from.schedule, nullptr}};
+  auto const services = services_numbered(from, train);
+  return {services.empty() ? " AND FALSE" : sql_filter("service", services),
+          {from.db, from.schedule, &services}};
 }
 
 struct load_sums {
@@ -62,6 +79,10 @@ struct load_sums {
     sold_segments += row.integer(3);
     seat_segments += row.integer(4);
   }
+  void add(unopened_departures::capacity const& empty) {
+    ++departures;
+    seat_segments += empty.seat_segments;
+  }
   report_row cells() const {
     return {permille_cell(sold_segments, seat_segments), departures, sold_out, tickets};
   }
@@ -69,14 +90,14 @@ struct load_sums {
 
 void set_load_sums(sql::connection& db,
                    report_request const& request,
-                   std::string const& filter,
+                   load_scope& scope,
                    report& out) {
-  auto row = db.prepare(filter.empty()
+  auto row = db.prepare(scope.filter.empty()
                             ? "SELECT departures, sold_out, tickets, sold_segments, seat_segments "
                               "FROM departure_days WHERE day = ?"
                             : "SELECT 1, peak >= seats, tickets, sold_segments, seat_segments "
                               "FROM departures WHERE day = ? AND seats > 0" +
-                                  filter);
+                                  scope.filter);
   using namespace fields;
   out.totals.fields = {kLoad, kDepartures, kSoldOut, kTicketsOnBoard};
   out.series = period_table(out.totals.fields);
@@ -88,6 +109,10 @@ void set_load_sums(sql::connection& db,
         sums.add(row);
         total.add(row);
       }
+      for (auto const& each : scope.empty.on(day)) {
+        sums.add(each);
+        total.add(each);
+      }
     }
     add_period_row(out.series, period, sums.cells());
   }
@@ -98,30 +123,36 @@ void set_load_sums(sql::connection& db,
 // improves on the days before.
 std::vector<departure_id> ranked_departures(sql::connection& db,
                                             day_range days,
-                                            std::string const& filter,
+                                            load_scope& scope,
                                             std::string_view column,
                                             bool descending,
                                             std::size_t count) {
   // The plus sign keeps a train's few departures from being searched in the index of loads.
-  auto row = db.prepare(
-      fmt::format("SELECT {0}, service FROM departures WHERE day = ? AND seats > 0{1} "
-                  "ORDER BY {3}{0} {2}, service {2}",
-                  column, filter, descending ? "DESC" : "ASC", filter.empty() ? "" : "+"));
+  auto row = db.prepare(fmt::format(
+      "SELECT {0}, service FROM departures WHERE day = ? AND seats > 0{1} "
+      "ORDER BY {3}{0} {2}, service {2}",
+      column, scope.filter, descending ? "DESC" : "ASC", scope.filter.empty() ? "" : "+"));
   auto const sign = descending ? -1 : 1;
   using rank = std::tuple<std::int64_t, std::int32_t, std::int64_t>;  // the least is the first
   auto heap = std::vector<rank>{};
+  auto const admit = [&](rank const& next) {
+    if (heap.size() == count) {
+      if (next > heap.front()) return false;
+      std::ranges::pop_heap(heap);
+      heap.pop_back();
+    }
+    heap.push_back(next);
+    std::ranges::push_heap(heap);
+    return true;
+  };
   for (auto day = days.from; day <= days.until; day = day + 1, row.reset()) {
     for (fill(row, day.days); row.step();) {
-      auto const next = rank{sign * row.integer(0), day.days, sign * row.integer(1)};
-      if (heap.size() == count) {
-        if (next > heap.front()) {
-          break;
-        }
-        std::ranges::pop_heap(heap);
-        heap.pop_back();
-      }
-      heap.push_back(next);
-      std::ranges::push_heap(heap);
+      if (!admit({sign * row.integer(0), day.days, sign * row.integer(1)})) break;
+    }
+    auto const best_empty = rank{0, day.days, std::numeric_limits<std::int64_t>::min()};
+    if (heap.size() == count && best_empty > heap.front()) continue;
+    for (auto const& each : scope.empty.on(day)) {
+      admit({0, day.days, sign * std::int64_t{std::to_underlying(each.service)}});
     }
   }
   std::ranges::sort_heap(heap);
@@ -148,13 +179,13 @@ report_row departure_cells(departure_record const& departure) {
 
 result<void> set_departures(report_sources const& from,
                             report_request const& request,
-                            std::string const& filter,
+                            load_scope& scope,
                             report& out) {
   using namespace fields;
   constexpr auto kSortable = std::array{kPeak, kLoad};  // also the names of their columns
   auto const sort = TRY(sort_key_in(kSortable, request, "-peak_permille"));
   auto const end = request.offset + request.limit;
-  auto const ids = ranked_departures(from.db, request.days, filter, kSortable.at(sort.index).name,
+  auto const ids = ranked_departures(from.db, request.days, scope, kSortable.at(sort.index).name,
                                      sort.descending, end + 1);
   out.page.fields = {kDate,  kTrain, kOrigin, kDestination, kTicketsOnBoard,
                      kSeats, kPeak,  kLoad,   kDeparture};
@@ -207,10 +238,10 @@ result<void> build_load(report_sources const& from, report_request const& reques
   if (request.departure) {
     return set_segments(from, request, *request.departure, out);
   }
-  auto const filter = train_filter(from.db, request.train);
-  set_load_sums(from.db, request, filter, out);
+  auto scope = load_scope_of(from, request.train);
+  set_load_sums(from.db, request, scope, out);
   return request.by == grouping::period ? set_page(out, out.series, request)
-                                        : set_departures(from, request, filter, out);
+                                        : set_departures(from, request, scope, out);
 }
 
 }  // namespace chepiao::reports

@@ -21,6 +21,9 @@ inline constexpr auto kCustomer = std::to_array<refusal_row>({
     {"email_not_correctable", 409, "只能更正免注册购票客户的邮箱。注册用户请在账号设置中自行修改",
      "Only a guest's email address can be corrected. Registered customers change theirs in their "
      "account"},
+    {"email_guards_voucher", 403, "该客户持有礼品卡或代金券，请由有权作废代金券的同事更正邮箱",
+     "This customer has a gift card or credit. Ask a colleague who may void vouchers to correct "
+     "the address"},
     {"setup_link_invalid", 403, "设置链接无效。请使用服务器最近一次启动时输出的链接",
      "This setup link is invalid. Use the link that the server printed when it last started"},
     {"setup_complete", 409, "已有管理员账号，请登录",
@@ -44,6 +47,7 @@ inline constexpr auto more_privileged_account = refusal_id{kCustomer, "more_priv
 inline constexpr auto account_has_role = refusal_id{kCustomer, "account_has_role"};
 inline constexpr auto name_not_correctable = refusal_id{kCustomer, "name_not_correctable"};
 inline constexpr auto email_not_correctable = refusal_id{kCustomer, "email_not_correctable"};
+inline constexpr auto email_guards_voucher = refusal_id{kCustomer, "email_guards_voucher"};
 inline constexpr auto setup_link_invalid = refusal_id{kCustomer, "setup_link_invalid"};
 inline constexpr auto setup_complete = refusal_id{kCustomer, "setup_complete"};
 inline constexpr auto invitation_invalid = refusal_id{kCustomer, "invitation_invalid"};

@@ -47,8 +47,9 @@ enum class letter_kind : std::uint8_t {
   not_running,        // like the changes above: a realtime feed has cancelled the train or a stop
   running_again,      // departs, arrives
   staff_invitation,   // inviter, operator, role, link, days
+  departure_message,  // what staff wrote to the passengers of a departure
 };
-constexpr auto kLastLetterKind = letter_kind::staff_invitation;
+constexpr auto kLastLetterKind = letter_kind::departure_message;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

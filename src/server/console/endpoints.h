@@ -39,6 +39,7 @@ void add_counter_sale_endpoints(endpoint_table&);
 void add_customer_endpoints(endpoint_table&);
 void add_dashboard_endpoints(endpoint_table&);
 void add_departure_board_endpoints(endpoint_table&);
+void add_departure_message_endpoints(endpoint_table&);
 void add_departure_operation_endpoints(endpoint_table&);
 void add_draft_endpoints(endpoint_table&);
 void add_draft_entity_endpoints(endpoint_table&);
@@ -50,6 +51,8 @@ void add_job_endpoints(endpoint_table&, std::function<void()> const& wake_jobs);
 // request, so it must outlive the table.
 void add_monitoring_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
 void add_feature_endpoints(endpoint_table&, std::function<std::string()> const& cluster_status);
+void add_order_correction_endpoints(endpoint_table&);
+void add_order_export_endpoints(endpoint_table&);
 void add_order_search_endpoints(endpoint_table&);
 void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
 void add_payout_endpoints(endpoint_table&);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "contract/booking.h"
@@ -11,7 +12,10 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/or_refusal.h"
+#include "notify/outbox/outbox.h"
+#include "platform/base/await_result.h"
 #include "platform/ip/ip_address.h"
+#include "retail/order_notices/confirmation_email.h"
 #include "retail/order_notices/guest_link.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
@@ -139,6 +143,21 @@ result<std::vector<stored_order>> guest_orders(request_context const& c, guest_g
   auto booking = c.orders.find_booking(*grant.order).value_or(stored_booking{});
   std::ranges::reverse(booking.orders);
   return std::move(booking.orders);
+}
+
+result<void> confirm_bookings_again(request_context const& c, guest_grant const& grant) {
+  auto const profile = c.accounts.accounts().profile_of(grant.account);
+  if (c.mail == nullptr || !profile) return {};
+  auto const orders = TRY(guest_orders(c, grant));
+  auto confirmed = std::set<order_id>{};
+  for (auto const& order : orders) {
+    if (order.status != order_status::ticketed || !confirmed.insert(order.booking).second) continue;
+    auto email =
+        confirmation_email(c.accounts, c.catalog, c.orders.find_booking(order.order).value(),
+                           {profile->email, profile->speaks});
+    TRY(await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); }));
+  }
+  return {};
 }
 
 void restrict_guests(endpoint_table& table) {

@@ -23,4 +23,7 @@ result<instant> guest_grant_expiry(request_context const&, guest_grant const&);
 // The orders that the grant opens, newest first. Blocks.
 result<std::vector<stored_order>> guest_orders(request_context const&, guest_grant const&);
 
+// Queues the valid tickets of those orders for the guest's present address. Blocks.
+result<void> confirm_bookings_again(request_context const&, guest_grant const&);
+
 }  // namespace chepiao::api::v1

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -126,21 +125,6 @@ result<void> resend_guest_link(request_context const& c, contract::LostGuestLink
     }
   };
   return c.readers.run(urgency::browse, search) ? result<void>{} : refuse(refusal_code::overloaded);
-}
-
-result<void> confirm_bookings_again(request_context const& c, guest_grant const& grant) {
-  auto const profile = c.accounts.accounts().profile_of(grant.account);
-  if (c.mail == nullptr || !profile) return {};
-  auto const orders = TRY(guest_orders(c, grant));
-  auto confirmed = std::set<order_id>{};
-  for (auto const& order : orders) {
-    if (order.status != order_status::ticketed || !confirmed.insert(order.booking).second) continue;
-    auto email =
-        confirmation_email(c.accounts, c.catalog, c.orders.find_booking(order.order).value(),
-                           {profile->email, profile->speaks});
-    TRY(await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); }));
-  }
-  return {};
 }
 
 // Whoever got a link by mistake must not be able to take the booking over with it. Emails that wait

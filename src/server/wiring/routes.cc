@@ -140,6 +140,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_customer_endpoints(table);
   console::add_dashboard_endpoints(table);
   console::add_departure_board_endpoints(table);
+  console::add_departure_message_endpoints(table);
   console::add_departure_operation_endpoints(table);
   console::add_draft_endpoints(table);
   console::add_draft_entity_endpoints(table);
@@ -149,6 +150,8 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_job_endpoints(table, [&s] { s.jobs.wake(); });
   console::add_monitoring_endpoints(table, shared.cluster_status);
   console::add_feature_endpoints(table, shared.cluster_status);
+  console::add_order_correction_endpoints(table);
+  console::add_order_export_endpoints(table);
   console::add_order_search_endpoints(table);
   console::add_order_timeline_endpoints(table,
                                         std::bind_front(&notify_module::recipients, &s.notify));

@@ -104,6 +104,27 @@ TEST_P(order_index, follows_a_provider_payment_to_its_payout) {
   EXPECT_EQ(ids_of(find_orders(index(), {.payment = kPayment}, 9)), std::vector{kFirst});
 }
 
+TEST_P(order_index, loses_no_order_between_the_pages_of_a_bounded_scan) {
+  auto expected = std::vector<order_id>{};
+  for (auto n = std::uint64_t{1}; n <= 40; ++n) {
+    auto hold = hold_of({n, n});
+    hold.tickets[0].passenger = passenger_id{n % 13};
+    if (n % 13 == 1 || n % 13 == 2) expected.insert(expected.begin(), hold.order);
+    happen({hold});
+  }
+  auto const filter = [](auto) { return std::vector{passenger_id{1}}; };
+  for (auto const scanned_max : {1, 5, 20, 100}) {
+    auto keys = order_keys{.passengers = {passenger_id{2}}};
+    auto found = std::vector<indexed_order>{};
+    while (keys.before > 0) {
+      auto const page = find_order_page(index(), keys, filter, 2, scanned_max);
+      found.insert(found.end(), page.orders.begin(), page.orders.end());
+      keys.before = page.next.value_or(0);
+    }
+    EXPECT_EQ(ids_of(found), expected) << scanned_max;
+  }
+}
+
 TEST_P(order_index, gives_a_late_payment_to_the_order_that_it_bought) {
   happen({hold_of(kFirst), payment_of(kFirst, payment_method::alipay)});
   happen({order_expired{kFirst}});

@@ -73,8 +73,9 @@ TEST_F(report_contents, take_back_tax_at_the_rate_of_the_sale) {
 }
 
 TEST_F(report_contents, show_load_by_departure_and_by_segment) {
-  auto request = report_request{
-      .kind = report_kind::segment_load, .days = {kToday, kTravelDay}, .by = grouping::departure};
+  auto request = report_request{.kind = report_kind::segment_load,
+                                .days = {kTravelDay, kTravelDay},
+                                .by = grouping::departure};
   EXPECT_EQ(table_text(sums.build(request).page),
             "2026-12-04 G9 A D 4 8 500 333 0-20261204\n2026-12-04 G17 A D 1 8 125 41 1-20261204\n");
   request.train = "ｇ１７";
@@ -84,6 +85,17 @@ TEST_F(report_contents, show_load_by_departure_and_by_segment) {
   request.departure = {service_id{0}, kTravelDay};
   request.place_class = world.class_called("second");
   EXPECT_EQ(table_text(sums.build(request).page), "A B 2 5 400\nB C 4 5 800\nC D 2 5 400\n");
+}
+
+TEST_F(report_contents, count_empty_departures_in_the_load) {
+  auto request = report_request{.kind = report_kind::segment_load,
+                                .days = {kTravelDay + -1, kTravelDay},
+                                .by = grouping::departure};
+  request.train = "G9";
+  auto const both = sums.build(request);
+  EXPECT_EQ(table_text(both.totals), "166 2 0 4\n");
+  EXPECT_EQ(table_text(both.page),
+            "2026-12-04 G9 A D 4 8 500 333 0-20261204\n2026-12-03 G9 A D 0 8 0 0 0-20261203\n");
 }
 
 TEST_F(report_contents, tell_agency_prepayments_from_cash) {

@@ -2494,7 +2494,7 @@ export interface paths {
         put?: never;
         /**
          * Search for customers
-         * @description Finds a whole name, document number, email, phone, username or account id. The audit log records whose rows were shown, but not the text.
+         * @description Finds whole words of a name, or a whole document number, email, phone, username or account id. The audit log records whose rows were shown, but not the text.
          */
         post: operations["searchCustomers"];
         delete?: never;
@@ -2839,6 +2839,46 @@ export interface paths {
         get: operations["getManifest"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/message-previews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview a message to the passengers of a departure
+         * @description Counts the recipients, and lists the bookings that cannot be reached. Nothing is sent.
+         */
+        post: operations["previewDepartureMessage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/messages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Write to the passengers of a departure
+         * @description Queues one email for each booking that has a valid ticket, or lost one because the departure was cancelled or shortened. Repeating an interrupted request with its key reaches the remaining bookings. Refusals: `email_not_configured`, `no_recipients`, `too_many_messages`.
+         */
+        post: operations["sendDepartureMessage"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3474,6 +3514,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/order-export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Export orders or their tickets
+         * @description Takes the filters of the order list. Names are masked without the permission `getPassengers`, and email addresses are left out without `getCustomer`. Refused with `export_too_large` beyond 100,000 orders or 64 MB. The audit log records the filters.
+         */
+        get: operations["exportOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/order-searches": {
         parameters: {
             query?: never;
@@ -3485,7 +3545,7 @@ export interface paths {
         put?: never;
         /**
          * Search orders
-         * @description Finds orders by reference, order id, ticket number, payment id, barcode, passenger name, document number, email, phone or username. Only whole values match. It is a POST so that the text stays out of URLs. The audit log records the references that were found, and never the text.
+         * @description Finds orders by reference, order id, ticket number, payment id, barcode, passenger name, document number, email, phone or username. A name matches by any of its whole words, and the others as a whole. It is a POST so that the text stays out of URLs. The audit log records the references that were found, and never the text.
          */
         post: operations["searchOrders"];
         delete?: never;
@@ -3554,6 +3614,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/orders/{id}/email": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct a guest's email address
+         * @description Sends the guest's valid tickets to the new address. Links that were sent to the old one stop working. Refusals: `email_not_correctable` for a registered account, `email_guards_voucher`, `too_many_attempts`.
+         */
+        put: operations["correctOrderEmail"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/orders/{id}/notes": {
         parameters: {
             query?: never;
@@ -3593,6 +3673,26 @@ export interface paths {
          * @description The note cannot be restored.
          */
         delete: operations["deleteOrderNote"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/orders/{id}/passenger-name": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct a passenger's name
+         * @description Applies to all tickets of that passenger in this booking, and to no other booking. Refusals: `name_not_correctable`, `own_order`.
+         */
+        put: operations["correctPassengerName"];
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -4006,7 +4106,7 @@ export interface paths {
         };
         /**
          * Report the load of departures by day of travel
-         * @description `totals` has load_permille, departures, sold_out and tickets. Departures that never had a booking or an operation, and cancelled ones, are left out. With `departure`, the rows are its segments and `totals` has load_permille, peak_permille and seats. Each request is written to the audit log.
+         * @description `totals` has load_permille, departures, sold_out and tickets. Empty departures count, and cancelled ones are left out. With `departure`, the rows are its segments and `totals` has load_permille, peak_permille and seats. Each request is written to the audit log.
          */
         get: operations["getSegmentLoadReport"];
         put?: never;
@@ -10052,6 +10152,10 @@ export interface components {
             stored: boolean;
             warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused")[];
         };
+        CorrectedEmail: {
+            /** @description False without a mail server or valid tickets. */
+            tickets_sent: boolean;
+        };
         CounterPayment: {
             /**
              * @description Refused.
@@ -10099,7 +10203,7 @@ export interface components {
             kind: "registered" | "guest" | "api_client";
             /** @enum {string} */
             language: "zh" | "en" | "de" | "fr" | "es";
-            /** @description The name of the account's first traveller. */
+            /** @description The name of the account's first traveller who is not a child. */
             name: string | null;
             /** @description In E.164 form. */
             phone: string | null;
@@ -10130,7 +10234,7 @@ export interface components {
             kind: "registered" | "guest" | "api_client";
             /** @enum {string} */
             language: "zh" | "en" | "de" | "fr" | "es";
-            /** @description The name of the account's first traveller. */
+            /** @description The name of the account's first traveller who is not a child. */
             name: string | null;
             /** @description In E.164 form. */
             phone: string | null;
@@ -10177,7 +10281,7 @@ export interface components {
             matched: "account_id" | "username" | "email" | "phone" | "document" | "name";
             /** @description The traveller whose name or document matched. */
             matched_name?: string;
-            /** @description The name of the account's first traveller. */
+            /** @description The name of the account's first traveller who is not a child. */
             name: string | null;
             /** @description In E.164 form. */
             phone: string | null;
@@ -10473,6 +10577,32 @@ export interface components {
             waiting_orders: number;
             /** @description Those that would be moved to another departure or refunded. */
             without_place: number;
+        };
+        DepartureMessage: {
+            /** @description Plain text. Each line is a paragraph. */
+            text: string;
+        };
+        DepartureMessagePreview: {
+            /** @description Those that can be reached. */
+            bookings: number;
+            /** @description A mail server is configured. */
+            can_send: boolean;
+            /** @description One example for each language of the recipients. */
+            emails: {
+                bookings: number;
+                language: string;
+                paragraphs: string[];
+                subject: string;
+            }[];
+            /** @description Of those bookings. */
+            passengers: number;
+            unreachable: {
+                order_id: string;
+                passengers: number;
+                /** @enum {string} */
+                reason: "no_email" | "unconfirmed_email";
+                reference: components["schemas"]["OrderReference"];
+            }[];
         };
         DeparturePassengers: {
             /** @description Erased passengers are left out. */
@@ -11174,6 +11304,9 @@ export interface components {
             served: boolean;
             station: components["schemas"]["StationRef"];
         };
+        EmailCorrection: {
+            email: string;
+        };
         EmailWish: {
             /** @description Another address. */
             email?: string;
@@ -11862,7 +11995,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -12000,6 +12133,11 @@ export interface components {
             currency: string;
             /** @description The number of decimals in `amount`, from ISO 4217: 0 for ISK, 3 for KWD. Absent when it is 2. */
             exponent?: number;
+        };
+        NameCorrection: {
+            name: string;
+            /** @description Any ticket of the passenger in this order. */
+            ticket_id: string;
         };
         NewAccount: {
             /** @description Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is refused with the reason. */
@@ -12877,17 +13015,21 @@ export interface components {
             orders: components["schemas"]["Order"][];
         };
         OrderSearch: {
+            /** @description `next_cursor` of the previous page, with the same text. */
+            cursor?: string;
             /** @description 50 unless given. */
             limit?: number;
             /** @description The text as it was typed or scanned; a binary barcode in base64url. */
             q: string;
             /**
-             * @description With `booking`, each booking that has a match is listed once, as its latest order with valid tickets, or else its latest paid one.
+             * @description With `booking`, each booking that has a match is listed once on a page, as its latest order with valid tickets, or else its latest paid one.
              * @enum {string}
              */
             scope?: "order" | "booking";
         };
         OrderSearchResult: {
+            /** @description Continues with older orders; absent on the last page. With a very common name, a short or empty page may have one. */
+            next_cursor?: string;
             orders: components["schemas"]["Order"][];
             /** @description More orders may match. */
             truncated: boolean;
@@ -12918,7 +13060,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "extras_requested" | "extras_changed" | "extras_completed";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "name_corrected" | "email_corrected" | "message_sent" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -12935,6 +13077,8 @@ export interface components {
             reference: components["schemas"]["OrderReference"];
             /** @description The staff member who did it. Null for the customer, a payment provider or the server. */
             staff: components["schemas"]["StaffMember"] | null;
+            /** @description Of `message_sent`. */
+            text?: string;
             ticket_ids?: string[];
         };
         PassBarcode: {
@@ -13221,7 +13365,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -13932,6 +14076,10 @@ export interface components {
         SeatPosition: "window" | "middle" | "aisle" | "lower_berth" | "middle_berth" | "upper_berth" | "other";
         /** @enum {string} */
         SeatStatus: "free" | "taken";
+        SentDepartureMessage: {
+            /** @description The number of emails. */
+            bookings: number;
+        };
         ServiceFailure: {
             count: number;
             /** Format: date-time */
@@ -21537,6 +21685,81 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    previewDepartureMessage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DepartureMessage"];
+            };
+        };
+        responses: {
+            /** @description The preview. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureMessagePreview"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    sendDepartureMessage: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DepartureMessage"];
+            };
+        };
+        responses: {
+            /** @description The emails are queued. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentDepartureMessage"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     openRunSales: {
         parameters: {
             query?: never;
@@ -22608,6 +22831,52 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    exportOrders: {
+        parameters: {
+            query: {
+                /** @description Where the order was sold. */
+                channel?: components["schemas"]["OrderChannel"];
+                /** @description A `customer_id`. */
+                customer?: string;
+                /** @description Orders that have or had a ticket for this departure, or waited for one. */
+                departure?: string;
+                /** @description The file format. */
+                format: "csv" | "xlsx";
+                /** @description The first day of sale, in the operator's time zone. */
+                from?: string;
+                /** @description The language of the headings. */
+                lang?: "zh" | "en";
+                /** @description What a row is. */
+                rows?: "orders" | "tickets";
+                /** @description A leading `-` sorts downwards. */
+                sort?: "created_at" | "-created_at" | "total" | "-total";
+                /** @description One order status, or several separated by commas. */
+                status?: string;
+                /** @description The last day of sale, inclusive. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The spreadsheet. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     searchOrders: {
         parameters: {
             query?: never;
@@ -22740,6 +23009,43 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    correctOrderEmail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmailCorrection"];
+            };
+        };
+        responses: {
+            /** @description The guest has this address. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CorrectedEmail"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listOrderNotes: {
         parameters: {
             query?: {
@@ -22834,6 +23140,40 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    correctPassengerName: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameCorrection"];
+            };
+        };
+        responses: {
+            /** @description The passenger has this name. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

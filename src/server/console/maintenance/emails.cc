@@ -67,6 +67,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "staff_invitation";
     case letter_kind::agency_notice:
       return "agency_notice";
+    case letter_kind::departure_message:
+      return "departure_message";
     case letter_kind::order_link:
       return "order_link";
     case letter_kind::not_running:

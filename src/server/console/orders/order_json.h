@@ -4,6 +4,7 @@
 #include <optional>
 #include <string_view>
 
+#include "back_office/reporting/reporting_store.h"
 #include "contract/schemas/OrderCustomer.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/base/bytes.h"
@@ -16,6 +17,12 @@ namespace chepiao::api::console {
 // By sales_channel.
 inline constexpr auto kOrderChannels =
     std::to_array<std::string_view>({"web", "counter", "agency"});
+
+// For what must not miss an order: refused while a read model is behind.
+inline result<void> catch_up_read_models(request_context const& c) {
+  if (!c.reporting.catch_up()) return refuse(c.reporting.reason_for_lag());
+  return order_history(c).catch_up();
+}
 
 inline contract::rendered_json masked_order_json(request_context const& c,
                                                  order_view const& order) {

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <ranges>
 #include <span>
 #include <string>
 #include <tuple>
@@ -16,14 +15,17 @@
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/customer_search.h"
+#include "identity/accounts/name_corrections.h"
 #include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "platform/text/typed_text.h"
 #include "server/console/endpoints.h"
+#include "server/console/orders/order_filters.h"
 #include "server/console/orders/order_json.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/paging.h"
 #include "server/endpoint/station_json.h"
 
 // The staff's list of orders, and their searches for orders and trains.
@@ -63,19 +65,6 @@ auto indexed_orders_json(request_context const& c, std::span<indexed_order const
   return out;
 }
 
-// "RESERVED,INIT"
-result<std::vector<order_status>> order_statuses_named(std::string_view names) {
-  auto out = std::vector<order_status>{};
-  for (auto const name : std::views::split(names, ',')) {
-    auto const found = std::ranges::find_if(kEveryOrderStatus, [&](order_status status) {
-      return equals_ignoring_case(trim({name.begin(), name.end()}, " "), status_name(status));
-    });
-    if (found == kEveryOrderStatus.end()) return refuse(refusal_code::invalid_field, "status");
-    out.push_back(*found);
-  }
-  return out;
-}
-
 // "NUMBER.TOTAL"
 std::optional<order_position> parse_order_cursor(std::string_view cursor) {
   auto const number = parse_integer<std::int64_t>(take_field(cursor, '.'));
@@ -86,21 +75,9 @@ std::optional<order_position> parse_order_cursor(std::string_view cursor) {
 
 result<contract::StaffOrdersPage> list_any_orders(request_context const& c,
                                                   contract::ListAnyOrdersQuery const& given) {
-  auto query = order_list_query{};
-  if (given.status) query.statuses = TRY(order_statuses_named(*given.status));
-  if (given.channel) {
-    query.channel =
-        TRY(parsed(*given.channel, enum_parser<sales_channel>(kOrderChannels), "channel"));
-  }
-  query.departure = TRY(parsed_if(given.departure, parse_departure_id, "departure"));
-  query.account = TRY(parsed_if(given.customer, parse_customer_id, "customer"));
+  auto query = TRY(order_filters(c.schedule, given));
   query.after = TRY(parsed_if(given.cursor, parse_order_cursor, "cursor"));
   query.limit = given.limit.as<std::size_t>();
-  query.descending = given.sort.starts_with('-');
-  query.sort = given.sort.ends_with("total") ? order_sort::total : order_sort::created_at;
-  if (given.until && given.until < given.from) return refuse(refusal_code::invalid_field, "until");
-  if (given.from) query.from = c.schedule.day_start(*given.from);
-  if (given.until) query.before = c.schedule.day_start(*given.until + 1);
 
   auto const is_current = catch_up_order_index(c);
   auto const page = c.reporting.read([&](sql::connection& db) { return list_orders(db, query); });
@@ -128,22 +105,46 @@ std::optional<order_id> order_of_number(std::string_view compact) {
   return parse_order_id(compact.substr(0, kIdDigits));
 }
 
+// The order index knows a passenger only by the name that the ticket was sold with.
+std::vector<order_id> orders_with_corrected_names(request_context const& c,
+                                                  name_query const& words,
+                                                  std::span<passenger_id const> other_matches) {
+  auto const corrections = c.accounts.corrections().all();
+  auto ids = std::vector<passenger_id>(corrections.size());
+  std::ranges::transform(corrections, ids.begin(), [](auto const& each) { return each.first; });
+  auto const named = c.accounts.search().among(words, ids);
+  auto out = std::vector<order_id>{};
+  for (auto const& [id, first_order] : corrections) {
+    if (!std::ranges::binary_search(named, id) && std::ranges::count(other_matches, id) == 0)
+      continue;
+    auto const booking = c.orders.find_booking(first_order).value_or(stored_booking{});
+    for (auto const& each : booking.orders) {
+      out.push_back(each.order);
+    }
+  }
+  return out;
+}
+
 // Every reading of the text is tried: eight letters may be a reference and a username.
 order_keys order_keys_of(request_context const& c,
                          std::string_view text,
-                         customer_matches const& people) {
+                         people_matches const& people) {
   auto const compact = lower_case(compact_number(text));
   auto const number = std::string_view{compact}.substr(compact.starts_with('#') ? 1 : 0);
   auto keys = order_keys{.reference = parse_order_reference(number),
                          .order = order_of_number(number),
                          .payment = parse_payment_id(number)};
   if (!keys.order) keys.order = order_of_barcode(c, text);
-  for (auto const& match : people.found) {
+  for (auto const& match : people.others.found) {
     if (match.passenger) {
       keys.passengers.push_back(*match.passenger);
     } else {
       keys.accounts.push_back(match.account);
     }
+  }
+  keys.orders = orders_with_corrected_names(c, people.words, keys.passengers);
+  if (!people.is_common()) {
+    keys.passengers.insert(keys.passengers.end(), people.named.begin(), people.named.end());
   }
   return keys;
 }
@@ -178,16 +179,23 @@ result<contract::OrderSearchResult> search_orders(request_context const& c,
   if (text.empty()) return refuse(refusal_code::invalid_field, "q");
   auto const limit = body.limit.value_or(kFoundOrdersMax).as<std::size_t>();
   auto const is_current = catch_up_order_index(c);
-  auto const people = c.accounts.search().find(text, kFoundPeopleMax);
-  auto const keys = order_keys_of(c, text, people);
-  auto found =
-      c.reporting.read([&](sql::connection& db) { return find_orders(db, keys, limit + 1); });
-  auto const has_more = found.size() > limit;
-  if (body.scope == "booking") found = one_per_booking(c, found);
+  auto const& search = c.accounts.search();
+  auto const is_indexed = search.index_new_names();
+  auto const people = search.find_people(text, kFoundPeopleMax);
+  auto keys = order_keys_of(c, text, people);
+  keys.before = TRY(number_parameter(body.cursor, "cursor", 1)).value_or(keys.before);
+  auto filter = passenger_filter{};
+  if (people.is_common()) {
+    filter = [&](auto passengers) { return search.among(people.words, passengers); };
+  }
+  auto page = c.reporting.read(
+      [&](sql::connection& db) { return find_order_page(db, keys, filter, limit); });
+  if (body.scope == "booking") page.orders = one_per_booking(c, page.orders);
   return contract::OrderSearchResult{
-      .orders = indexed_orders_json(c, std::span{found}.first(std::min(found.size(), limit))),
-      .truncated = has_more || people.is_truncated,
-      .up_to_date = is_current && people.is_index_complete};
+      .orders = indexed_orders_json(c, page.orders),
+      .truncated = page.next || people.others.is_truncated,
+      .next_cursor = page.next.transform([](auto number) { return std::to_string(number); }),
+      .up_to_date = is_current && is_indexed && people.others.is_index_complete};
 }
 
 struct train_match {

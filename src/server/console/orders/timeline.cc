@@ -3,11 +3,14 @@
 #include <iterator>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <utility>
 #include <vector>
 
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
+#include "back_office/order_notes/correction_log.h"
+#include "back_office/order_notes/departure_messages.h"
 #include "back_office/order_notes/order_notes.h"
 #include "back_office/order_notes/refusals.h"
 #include "back_office/order_notes/resend_log.h"
@@ -83,6 +86,7 @@ contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
     out.cause = e.cause == refund_cause::waived ? "waived" : "disruption";
   }
   if (e.reason != waiver_reason::none) out.reason = name_of(e.reason);
+  if (!e.text.empty()) out.text = e.text;
   if (e.delay != seconds{0}) out.delay_seconds = e.delay.count();
   return out;
 }
@@ -106,6 +110,22 @@ result<contract::OrderTimeline> get_order_timeline(request_context const& c,
                                                   .kind = timeline_kind::confirmation_resent,
                                                   .staff = each.staff});
     }
+    auto const corrections = corrections_of(c.records, order.order);
+    for (auto const& each : std::views::reverse(corrections)) {
+      entries.emplace_back(
+          &order, timeline_entry{.at = each.at,
+                                 .kind = each.tickets != 0 ? timeline_kind::name_corrected
+                                                           : timeline_kind::email_corrected,
+                                 .staff = each.staff,
+                                 .tickets = each.tickets});
+    }
+  }
+  for (auto const& each :
+       departure_messages{c.records, c.accounts, c.random}.of_booking(orders.front().booking())) {
+    entries.emplace_back(&orders.front(), timeline_entry{.at = each.at,
+                                                         .kind = timeline_kind::message_sent,
+                                                         .staff = each.staff,
+                                                         .text = each.text});
   }
   std::ranges::stable_sort(entries, {}, [](auto const& each) { return each.second.at; });
   out.customer = order_customer_json(c, orders.front().account);

@@ -1,0 +1,29 @@
+#include "back_office/order_notes/correction_log.h"
+
+#include "back_office/records/back_office_db.h"
+#include "platform/db/values.h"
+
+namespace chepiao {
+
+void record_correction(back_office_db& records, order_id order, order_correction const& made) {
+  records.write([&](sql::connection& db) {
+    run_once(db, "INSERT INTO order_corrections (order_id, staff, at, tickets) VALUES (?, ?, ?, ?)",
+             to_text(order), made.staff, made.at, made.tickets);
+  });
+}
+
+std::vector<order_correction> corrections_of(back_office_db& records, order_id order) {
+  return records.read([&](sql::connection& db) {
+    auto query = db.prepare(
+        "SELECT staff, at, tickets FROM order_corrections WHERE order_id = ?"
+        " ORDER BY correction_no DESC LIMIT 100");
+    auto out = std::vector<order_correction>{};
+    for (fill(query, to_text(order)); query.step();) {
+      auto& each = out.emplace_back();
+      read_row(query, each.staff, each.at, each.tickets);
+    }
+    return out;
+  });
+}
+
+}  // namespace chepiao

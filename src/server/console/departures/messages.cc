@@ -1,0 +1,221 @@
+#include <algorithm>
+#include <future>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "back_office/departure_board/board.h"
+#include "back_office/order_index/departure_orders.h"
+#include "back_office/order_index/order_lookup.h"
+#include "back_office/order_index/timeline.h"
+#include "back_office/order_notes/departure_messages.h"
+#include "back_office/order_notes/refusals.h"
+#include "contract/staff_orders.h"
+#include "identity/accounts/account_desk.h"
+#include "notify/outbox/outbox.h"
+#include "platform/text/typed_text.h"
+#include "retail/order_notices/departure_message_email.h"
+#include "server/common/caller.h"
+#include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
+#include "server/endpoint/conversions.h"
+#include "server/endpoint/endpoint_table.h"
+
+// Messages from staff to all passengers of a departure.
+
+namespace chepiao::api::console {
+namespace {
+
+constexpr auto kMessageCharactersMax = std::size_t{2000};
+constexpr auto kMessagesQueuedAtOnce = std::size_t{64};
+
+struct addressed_booking {
+  order_id booking;
+  account_id account{};
+  leg_facts leg;
+  std::set<std::pair<passenger_id, document_hash>> passengers{};
+  recipient to{};
+};
+
+struct message_audience {
+  std::vector<addressed_booking> reachable;
+  std::vector<addressed_booking> unreachable;
+};
+
+// The tickets that the operator has refunded or moved, bit by bit.
+std::uint64_t disrupted_tickets(sql::connection& db, order_id order) {
+  constexpr auto kEntriesMax = std::size_t{500};
+  auto out = std::uint64_t{0};
+  if (auto const indexed = find_indexed_order(db, order)) {
+    for (auto const& each : timeline_of(db, indexed->number, kEntriesMax)) {
+      if (each.cause == refund_cause::disruption) out |= each.tickets;
+    }
+  }
+  return out;
+}
+
+result<std::map<order_id, addressed_booking>> bookings_on_departure(request_context const& c,
+                                                                    sql::connection& db,
+                                                                    departure_id id) {
+  if (!find_board_departure(db, c.schedule, id))
+    return refuse(refusal_code::unknown_departure, "id");
+  auto out = std::map<order_id, addressed_booking>{};
+  for (auto const& each : orders_of_departure(db, id)) {
+    auto const order = c.orders.find(each.order);
+    if (!order || !was_ticketed(order->status)) continue;
+    auto const disrupted = order->refunded != 0 ? disrupted_tickets(db, each.order) : 0;
+    for (auto i = std::size_t{0}; i < order->tickets.size(); ++i) {
+      auto const& ticket = order->tickets[i];
+      auto const& route = order->routes.at(i);
+      auto const is_valid = (order->refunded >> i & 1U) == 0;
+      auto const is_stranded = route.status.cancelled && (disrupted >> i & 1U) != 0;
+      if (ticket.departure != id || (!is_valid && !is_stranded)) continue;
+      auto& booking =
+          out.try_emplace(order->booking,
+                          addressed_booking{order->booking, order->account, route.current()})
+              .first->second;
+      booking.passengers.emplace(ticket.passenger, ticket.document);
+    }
+  }
+  return out;
+}
+
+result<message_audience> audience_of(request_context const& c, departure_id id) {
+  TRY(catch_up_read_models(c));
+  auto bookings =
+      TRY(c.reporting.read([&](sql::connection& db) { return bookings_on_departure(c, db, id); }));
+  auto out = message_audience{};
+  for (auto& [order, each] : bookings) {
+    auto const profile = c.accounts.accounts().profile_of(each.account);
+    if (profile) each.to = {.address = profile->email, .speaks = profile->speaks};
+    auto const is_reachable =
+        profile && profile->is_email_confirmed && outbound::mail_address_in(profile->email);
+    (is_reachable ? out.reachable : out.unreachable).push_back(std::move(each));
+  }
+  return out;
+}
+
+result<departure_message> departure_message_in(request_context const& c,
+                                               contract::DepartureMessage const& body) {
+  auto const id = parse_departure_id(c.path());
+  if (!id) return refuse(refusal_code::unknown_departure, "id");
+  auto text = visible_text(body.text);
+  if (text.empty() || character_count(text) > kMessageCharactersMax) {
+    return refuse(refusal_code::invalid_field, "text");
+  }
+  return departure_message{*id, c.caller, c.time.now(), std::move(text)};
+}
+
+outbound::letter message_email_for(request_context const& c,
+                                   addressed_booking const& each,
+                                   std::string_view text) {
+  return departure_message_email(c.accounts, c.catalog, c.orders.find_booking(each.booking).value(),
+                                 each.leg, text, each.to);
+}
+
+result<contract::DepartureMessagePreview> preview_departure_message(
+    request_context const& c, contract::DepartureMessage const& body) {
+  auto const message = TRY(departure_message_in(c, body));
+  auto const audience = TRY(audience_of(c, message.departure));
+  auto out = contract::DepartureMessagePreview();
+  auto passengers = std::size_t{0};
+  auto by_language = std::map<outbound::language, std::vector<addressed_booking const*>>{};
+  for (auto const& each : audience.reachable) {
+    passengers += each.passengers.size();
+    by_language[each.to.speaks].push_back(&each);
+  }
+  out.can_send = c.mail != nullptr;
+  out.bookings = audience.reachable.size();
+  out.passengers = passengers;
+  for (auto const& [spoken, bookings] : by_language) {
+    auto const content = message_email_for(c, *bookings.front(), message.text).content.value();
+    // Only a block's text: the address of the button opens the booking.
+    auto const text = [](outbound::email_block const& block) { return contract::text{block.text}; };
+    out.emails.push_back({.language = language_code(spoken),
+                          .bookings = bookings.size(),
+                          .subject = content.subject,
+                          .paragraphs = contract::list_of(content.blocks, text)});
+  }
+  for (auto const& each : audience.unreachable) {
+    out.unreachable.push_back(
+        {.order_id = to_text(each.booking),
+         .reference = to_text(reference_of(each.booking)),
+         .passengers = each.passengers.size(),
+         .reason = each.to.address.empty() ? "no_email" : "unconfirmed_email"});
+  }
+  return out;
+}
+
+// Posts them together, so that they share a flush. `queued` gets those that are durable, also if
+// others are refused.
+result<void> queue_message_emails(request_context const& c,
+                                  std::span<addressed_booking const> bookings,
+                                  std::string_view text,
+                                  std::vector<order_id>& queued) {
+  auto emails = contract::list_of(
+      bookings, [&](auto const& each) { return message_email_for(c, each, text); });
+  auto posted = std::vector<std::future<result<void>>>{};
+  for (auto& email : emails) {
+    auto promise = std::promise<result<void>>{};
+    posted.push_back(promise.get_future());
+    c.mail->post(std::move(email), [done = std::move(promise)](result<void> outcome) mutable {
+      done.set_value(std::move(outcome));
+    });
+  }
+  auto out = result<void>{};
+  for (auto i = std::size_t{0}; i < posted.size(); ++i) {
+    if (auto outcome = posted[i].get()) {
+      queued.push_back(bookings[i].booking);
+    } else {
+      out = std::move(outcome);
+    }
+  }
+  return out;
+}
+
+// A crash between queueing a batch and recording it lets a retry send that batch again.
+result<contract::SentDepartureMessage> send_departure_message(
+    request_context const& c, contract::DepartureMessage const& body) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const message = TRY(departure_message_in(c, body));
+  auto store = departure_messages{c.records, c.accounts, c.random};
+  auto progress = TRY(store.find(message, key));
+  if (progress && progress->is_complete)
+    return contract::SentDepartureMessage{progress->bookings.size()};
+  if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
+  auto bookings = TRY(audience_of(c, message.departure)).reachable;
+  if (bookings.empty()) return refuse(refusal_code::no_recipients);
+  if (!progress) progress = TRY(store.add(message, key));
+  std::erase_if(bookings,
+                [&](auto const& each) { return progress->bookings.contains(each.booking); });
+  for (auto left = std::span{bookings}; !left.empty();) {
+    auto const batch = left.first(std::min(left.size(), kMessagesQueuedAtOnce));
+    left = left.subspan(batch.size());
+    auto queued = std::vector<order_id>{};
+    auto const outcome = queue_message_emails(c, batch, message.text, queued);
+    store.record_queued(progress->number, queued, outcome && left.empty());
+    TRY(outcome);
+  }
+  return contract::SentDepartureMessage{progress->bookings.size() + bookings.size()};
+}
+
+}  // namespace
+
+void add_departure_message_endpoints(endpoint_table& table) {
+  table.add<op::previewDepartureMessage>(preview_departure_message);
+  // One at a time, so that two requests with one key cannot both send.
+  table.add<op::sendDepartureMessage>(
+      [sending = std::make_shared<std::mutex>()](request_context const& c,
+                                                 contract::DepartureMessage const& body) {
+        auto const lock = std::lock_guard{*sending};
+        return send_departure_message(c, body);
+      },
+      {.summary = [](http::response const& sent) { return std::string{sent.content()}; }});
+}
+
+}  // namespace chepiao::api::console

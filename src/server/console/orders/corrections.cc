@@ -1,0 +1,80 @@
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "back_office/order_notes/correction_log.h"
+#include "contract/staff_orders.h"
+#include "identity/accounts/account_desk.h"
+#include "identity/accounts/customer_refusals.h"
+#include "identity/accounts/email_address.h"
+#include "identity/accounts/name_corrections.h"
+#include "platform/base/await_result.h"
+#include "server/console/counter/staff_order.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/guest_access.h"
+
+// Corrections of a passenger's name and of a guest's email address.
+
+namespace chepiao::api::console {
+namespace {
+
+result<void> correct_passenger_name(request_context const& c,
+                                    contract::NameCorrection const& body) {
+  auto const order = TRY(others_order_in(c)).order;
+  auto const id = parse_ticket_id(body.ticket_id);
+  if (!id || id->order != order.order || id->index >= order.tickets.size()) {
+    return refuse(refusal_code::invalid_field, "ticket_id");
+  }
+  auto const& ticket = order.tickets[id->index];
+  auto made = order_correction{.staff = c.caller, .at = c.time.now()};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if (order.tickets[i].passenger != ticket.passenger) continue;
+    // Earlier releases gave namesakes without documents one passenger id.
+    if (order.tickets[i].document != ticket.document)
+      return refuse(refusal_code::name_not_correctable);
+    made.tickets |= std::uint64_t{1} << i;
+  }
+  auto const is_changed = TRY(c.accounts.corrections().correct(order.account, ticket.passenger,
+                                                               order.booking(), body.name));
+  if (is_changed) record_correction(c.records, order.order, made);
+  return {};
+}
+
+// The address of a registered account can reset its password, so only its owner changes it.
+result<contract::CorrectedEmail> correct_order_email(request_context const& c,
+                                                     contract::EmailCorrection const& body) {
+  auto const account = TRY(others_order_in(c)).order.account;
+  auto const email = TRY(normal_email(body.email));
+  auto& guests = c.accounts.checkouts();
+  auto const before = c.accounts.accounts().profile_of(account);
+  if (!before || !guests.is_guest(account)) return refuse(refusal_code::email_not_correctable);
+  auto const grant = guest_grant{.account = account, .order = {}, .expires_at = {}};
+  auto const orders = TRY(v1::guest_orders(c, grant));
+  // The link in the email shows the code of a gift card or of credit.
+  if (std::ranges::any_of(orders, [&](stored_order const& each) {
+        return each.vouchers.voucher != voucher_id{} && !may_see_voucher(c, each.order);
+      })) {
+    return refuse(refusal_code::email_guards_voucher);
+  }
+  TRY(await_result<void>(
+      [&](auto done) { guests.correct_email(account, email, std::move(done)); }));
+  for (auto const& each : orders) {
+    if (before->email != email && each.order == each.booking) {
+      record_correction(c.records, each.order, {.staff = c.caller, .at = c.time.now()});
+    }
+  }
+  TRY(v1::confirm_bookings_again(c, grant));
+  return contract::CorrectedEmail{.tickets_sent = c.mail != nullptr &&
+                                                  std::ranges::count(orders, order_status::ticketed,
+                                                                     &stored_order::status) > 0};
+}
+
+}  // namespace
+
+void add_order_correction_endpoints(endpoint_table& table) {
+  table.add<op::correctPassengerName>(correct_passenger_name);
+  table.add<op::correctOrderEmail>(correct_order_email);
+}
+
+}  // namespace chepiao::api::console
