@@ -22,7 +22,7 @@ chepiao_suite(sim/agency-mutants TIER quick INPUTS src COMMAND node tools/mutant
 chepiao_suite(crash TIER quick PROGRAMS chepiao_crash SECONDS 70 COMMAND $<TARGET_FILE:chepiao_crash> --every 53 --jobs 2)
 chepiao_suite(crash/dense PROGRAMS chepiao_crash SECONDS 150 COMMAND $<TARGET_FILE:chepiao_crash> --every 17 --jobs 2)
 
-set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_terminals)
+set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_providers chepiao_terminals)
 add_custom_target(drill_programs DEPENDS ${drill_programs})
 chepiao_read(drill_list "${CMAKE_CURRENT_SOURCE_DIR}/drill/run.mjs")
 string(REGEX MATCHALL "from '\\./[a-z0-9-]+" drills "${drill_list}")
@@ -100,7 +100,7 @@ chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
 chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
 chepiao_unit_command(platform/base)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
-              chepiao_providers ${target} SECONDS 180 COMMAND node test/dev/commands.mjs)
+              ${target} SECONDS 180 COMMAND node test/dev/commands.mjs)
 # Alone, because the loads of its benchmark last a second at most, in which a starved server answers nothing.
 set_tests_properties(tools/commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)

@@ -1,12 +1,15 @@
-// What a takeover reads, whom it elects, and what the new leader knows of its predecessor's signed calls.
+// What a takeover reads, whom it elects, and what the new leader knows of its predecessor's signed calls and settings.
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { runCases } from '../dev/cases.mjs'
 import { Caller, newId, signedHeaders } from '../drill/agency-caller.mjs'
 import { Agency, agencySettings, office } from '../drill/agency-office.mjs'
+import { downloadNewBackup } from '../drill/backup-download.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { mockPayments, mockSignOn } from '../drill/mock-services.mjs'
 import { withStoreLocked } from '../drill/postgres.mjs'
 import { importLine, run, Server } from '../drill/server.mjs'
+import { startSmtpServer } from '../support/smtp_server.mjs'
 import { Proxy } from './proxy.mjs'
 import { startTrialCluster } from './trial-cluster.mjs'
 import { statusOf, until } from './wait.mjs'
@@ -134,6 +137,48 @@ await runCases({
     const history = Number(cluster.sql('SELECT sum(length(payload)) FROM chepiao_sales_journal.journal'))
     const after = await bytesOfHandOver()
     assert(after - before < history / 2, `${before} bytes, then ${after} with a journal of ${history}`)
+  },
+
+  async 'settings made in the console reach the follower and the next leader'() {
+    const [smtp, stripe, { issuer }] = await Promise.all([startSmtpServer(), mockPayments(cluster.folder), mockSignOn(cluster.folder)])
+    const admin = (method, path, body) => call(follower, method, `/api/v1/admin/${path}`, { token: agency.staff, body })
+    const sections = {
+      site: { address: `http://localhost:${first.port}` },
+      mail: { server: smtp.url, from: 'tickets@example.org', user: smtp.user, password: smtp.password, trusted_certificates: smtp.certificate },
+      stripe: { address: stripe.address, secret_key: 'sk_live_cluster', webhook_secrets: 'whsec_cluster' },
+      sign_on: { issuer, client_id: 'chepiao', title_en: 'Firm', title_zh: '公司' },
+    }
+    // Only a follower's own answers have a Data-Age.
+    async function showsThem(node) {
+      const { body, headers } = await call(node, 'GET', '/api/v1/settings')
+      assert.equal('data-age' in headers, node === follower)
+      assert.deepEqual([body.payment_methods, body.test_mode, body.sends_email, body.sign_in_provider?.title_en], [['stripe', 'balance'], false, true, 'Firm'])
+      return true
+    }
+    try {
+      await untilCaughtUp()
+      for (const [name, values] of Object.entries(sections)) {
+        const saved = await admin('PUT', `connections/${name}`, { values })
+        assert.equal(saved.status, 200, saved.text)
+      }
+      await until('the follower shows them', () => showsThem(follower))
+      assert.equal(run('keys', 'rotate', '--data', leader.data).code, 0)
+      await leader.stop()
+      await swapRoles()
+      await untilCaughtUp()
+      await Promise.all([leader, follower].map(showsThem))
+
+      const client = new Client(follower.port)
+      const token = await client.signIn('latecomer').finally(() => client.close())
+      assert((await smtp.emailTo('latecomer@example.org')).text.includes(sections.site.address))
+      const held = await call(follower, 'POST', '/api/v1/orders', { token, body: order(departure, 'AAA', 'CCC', 999), key: 'held' })
+      const begun = await call(follower, 'POST', `/api/v1/orders/${held.body.order_id}/payments`, { token, body: { method: 'stripe' }, key: 'begun' })
+      assert(begun.text.includes(`${stripe.address}/pay`), begun.text)
+      const verified = run('verify', '--data', await downloadNewBackup(admin, cluster.folder))
+      assert.equal(verified.code, 0, verified.out + verified.err)
+    } finally {
+      smtp.stop()
+    }
   },
 })
 if (process.exitCode !== 0) console.log(leader.output, follower.output)

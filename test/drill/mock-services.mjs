@@ -38,7 +38,7 @@ export async function mockPayments(folder) {
     [stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${address}"\n`
   const wechat = `[wechat_pay]\napp_id = "wx1"\nmerchant_id = "1"\nserial = "A1"
     private_key = "private.pem"\napi_key = "secret"\naddress = "${address}"\n`
-  return Object.assign(mock, { stripeFile: put('stripe.toml', stripe), bothFile: put('both.toml', stripe + wechat) })
+  return Object.assign(mock, { address, stripeFile: put('stripe.toml', stripe), bothFile: put('both.toml', stripe + wechat) })
 }
 
 // It redeems `code` for an ID token with `claims`, unless `tokenError` is set.
@@ -65,5 +65,5 @@ export async function mockSignOn(folder) {
       client_secret = "secret"\nredirect_uri = "${issuer}/sign-in/provider"\nmay_sign_up = true\n${extra}\n`)
     return join(folder, 'sign-on.toml')
   }
-  return mock
+  return Object.assign(mock, { issuer })
 }
