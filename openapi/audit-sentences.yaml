@@ -177,6 +177,11 @@ actions:
   deleteClient: {en: "{delete/deleted} the API client {path.0}", zh: "删除接口应用 {path.0}"}
 
   # Maintenance
+  saveConnection: {en: "{change/changed} the {path.0:term} settings[: {result.changed}]", zh: "修改{path.0:term}设置[：{result.changed}]"}
+  testConnection: {en: "{test/tested} the {path.0:term} settings", zh: "测试{path.0:term}设置"}
+  removeConnection: {en: "{remove/removed} the {path.0:term} settings", zh: "移除{path.0:term}设置"}
+  startBackup: {en: "{start/started} a backup", zh: "开始备份"}
+  downloadBackup: {en: "{download/downloaded} the backup {path.0}", zh: "下载备份 {path.0}"}
   runJob, run-job: {en: "{start/started} the daily job “[{before.text_en}|{path.0}]”", zh: "运行每日任务“[{before.text_zh}|{path.0}]”"}
   pauseJob, pause-job: {en: "{pause/paused} the daily job “[{before.text_en}|{path.0}]”", zh: "暂停每日任务“[{before.text_zh}|{path.0}]”"}
   resumeJob, resume-job:
@@ -306,6 +311,14 @@ routine:
   listPromoCodes: {en: "{view/viewed} the promo codes", zh: "查看优惠码"}
 
 terms:
+  site: {en: "site address", zh: "网站地址"}
+  mail: {en: "email", zh: "邮件"}
+  stripe: {en: "Stripe", zh: " Stripe "}
+  alipay: {en: "Alipay", zh: "支付宝"}
+  wechat_pay: {en: "WeChat Pay", zh: "微信支付"}
+  sandbox: {en: "sandbox", zh: "沙箱支付"}
+  sign_on: {en: "single sign-on", zh: "单点登录"}
+  backups: {en: "backup", zh: "备份"}
   network: {en: "operator’s details", zh: "运营方信息"}
   stations: {en: "stations", zh: "车站"}
   transfer-times: {en: "transfer times", zh: "换乘时间"}

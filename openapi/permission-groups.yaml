@@ -11,7 +11,7 @@ reports: {zh: 仪表盘和报表, en: Dashboard and reports, areas: [reports, da
 finance: {zh: 支付和账务, en: Payments and accounting, areas: [finance], operations: [listFailedPayments]}
 settings: {zh: 设置和网站, en: Settings and shop, areas: [settings, shop]}
 staff: {zh: 员工和操作日志, en: Staff and audit log, areas: [access, invitations], operations: [getLogbook, getLogbookCheckpoint]}
-system: {zh: 系统维护, en: System maintenance, areas: [maintenance]}
+system: {zh: 系统维护, en: System maintenance, areas: [maintenance, connections]}
 agency_users: {zh: 代理用户和设置, en: Agency users and settings, areas: [agency_admin_offices, agency_admin_members, agency_admin_settings]}
 agency_tasks: {zh: 代理任务和终端, en: Agency tasks and terminals, areas: [agency_signed, agency_admin_tasks, agency_admin_terminals, agency_admin_activity]}
 own: {zh: 自行购票（仅接口应用需要）, en: Buying for oneself (only API clients need these)}

@@ -836,6 +836,7 @@ schemas:
         description: "The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable."
       documents_required: {type: boolean, description: "False: a passenger needs only a name, unless their type in `passenger_types` has `needs_document`."}
       guest_checkout: {type: boolean, description: People can buy without an account.}
+      sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       sign_in_provider:

@@ -26,12 +26,14 @@ std::vector<std::string> backups_in(std::filesystem::path const& folder) {
   return is_directory(folder) ? backup_folder{folder}.names() : std::vector<std::string>{};
 }
 
-api::contract::Backups backups_json(api::request_context const& c,
-                                    std::filesystem::path const& folder) {
+api::contract::Backups backups_json(api::request_context const& c, backup_plan const& plan) {
   // Read first, so that a backup that has ended is in the list.
   auto const run = c.jobs.view_of("backup").value_or(job_view{});
-  auto out =
-      api::contract::Backups{.folder = folder.string(), .running = run.is_running, .backups = {}};
+  // A new schedule makes the job due at once, and its thread may not have begun yet.
+  auto const is_due = plan.daily_at && !run.history.is_paused && run.next <= c.time.now();
+  auto const& folder = plan.folder;
+  auto out = api::contract::Backups{
+      .folder = folder.string(), .running = run.is_running || is_due, .backups = {}};
   if (run.history.outcome == job_outcome::failed) out.failure = run.history.said;
   for (auto const& name : backups_in(folder)) {
     if (out.backups.size() == kBackupsListedMax) break;
@@ -53,14 +55,14 @@ void add_backup_endpoints(api::endpoint_table& table,
                           std::function<void()> const& wake_jobs) {
   using context = api::request_context;
   table.add<api::op::listBackups>([&settings](context const& c) -> result<api::contract::Backups> {
-    return backups_json(c, settings.backups.get().folder);
+    return backups_json(c, settings.backups.get());
   });
   table.add<api::op::startBackup>(
       [&settings, wake_jobs](context const& c) -> result<api::contract::Backups> {
         TRY(settings.require_private());
         TRY(c.jobs.ask_for("backup"));
         wake_jobs();
-        return backups_json(c, settings.backups.get().folder);
+        return backups_json(c, settings.backups.get());
       });
   // The parts of a download share one entry, whichever part is requested first.
   auto const audit = std::make_shared<api::view_audit>(table.environment->leader.value().audit_log);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <boost/json/serialize.hpp>
 
 #include "contract/connections.h"
 #include "platform/runtime/job_board.h"
@@ -181,7 +182,8 @@ void add_endpoints(api::endpoint_table& table, service& settings) {
         auto const* const of = TRY(section_in_path(c));
         auto const changed = settings.save(*of, changes_in(body), body.send_to.value_or(""));
         if (!changed) return with_reason(changed.error());
-        c.audit_summary = fmt::format("changed: {}", fmt::join(*changed, ", "));
+        c.audit_summary = boost::json::serialize(
+            boost::json::object{{"changed", fmt::format("{}", fmt::join(*changed, ", "))}});
         return overview{c, settings}.json();
       });
   table.add<api::op::testConnection>(

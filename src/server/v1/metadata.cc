@@ -140,6 +140,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .agency_only = facts.agency_only,
       .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
       .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && connected.has_mail,
+      .sends_email = connected.has_mail,
       .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
   out.languages = contract::list_of(current_wording()->languages, language_code);

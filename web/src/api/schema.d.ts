@@ -14177,6 +14177,8 @@ export interface components {
             product_kinds?: components["schemas"]["ProductKind"][];
             /** @description The timetable is sample data, not an operator's. */
             sample_data: boolean;
+            /** @description A mail server is connected, which guest checkout and password resets need. */
+            sends_email?: boolean;
             /** @description The single sign-on provider; null if there is none. */
             sign_in_provider: {
                 title_en: string;

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { locale } from '@/i18n'
+import { useSettingsStore } from '@/stores/settings'
 import ListInput from '../pricing/form/ListInput.vue'
 import NumberInput from '../pricing/form/NumberInput.vue'
 import RowList from '../pricing/form/RowList.vue'
@@ -19,6 +20,7 @@ const value = defineModel<SettingValue | undefined>({ required: true })
 const { t } = useI18n()
 const format = useFormat()
 const valueText = useValueText()
+const store = useSettingsStore()
 const listId = useId()
 
 const modelAs = <Value extends SettingValue>() => computed({ get: () => (value.value ?? undefined) as Value | undefined, set: (next) => (value.value = next) })
@@ -67,6 +69,10 @@ const isRepeated = (rate: TaxRate) => rates.value?.find(({ from, products }) => 
     <div class="space-y-1 text-sm md:pt-6">
       <p>{{ inLanguage(setting.help) }}</p>
       <p v-if="facts" class="text-muted">{{ facts }}</p>
+      <p v-if="setting.name === 'guest-checkout' && value === 'on' && store.settings?.sends_email === false" class="text-warn">
+        {{ $t('c.goLive.warnings.guests_need_mail') }}
+        <RouterLink to="/go-live" class="underline">{{ $t('c.goLive.steps.mail.title') }}</RouterLink>
+      </p>
       <p v-if="setting.overridden_by" class="text-warn">
         <StatusTag tone="warn">{{ $t('c.settings.overridden') }}</StatusTag>
         {{ $t('c.settings.overriddenBy', { source: setting.overridden_by, value: valueText(setting, setting.effective) }) }}

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed, nextTick, reactive, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import { Circle, CircleCheck } from 'lucide-vue-next'
+import { get } from '@/api/client'
+import { useResource } from '@/console/composables/useResource'
+import AsyncContent from '@/console/ui/AsyncContent.vue'
+import ConsolePage from '@/console/ui/ConsolePage.vue'
+import PageSection from '@/console/ui/PageSection.vue'
+import { useAccessStore } from '@/stores/access'
+import { useSettingsStore } from '@/stores/settings'
+import type { Connections, Section } from './api'
+import BackupList from './BackupList.vue'
+import SectionCard from './SectionCard.vue'
+import SectionForm from './SectionForm.vue'
+
+type Step = Connections['checklist'][number]['name']
+
+const router = useRouter()
+const access = useAccessStore()
+const store = useSettingsStore()
+const connections = useResource((signal) => get('/admin/connections', { signal }))
+const opened = reactive<Partial<Record<Section['name'], boolean>>>({})
+const missing = computed(() => connections.data?.checklist.filter(({ done }) => !done).map(({ name }) => name) ?? [])
+
+function sectionFor(step: Exclude<Step, 'timetable'>): Section['name'] {
+  const withTestKeys = connections.data?.sections.find(({ warnings }) => warnings.includes('test_keys'))?.name
+  if (step === 'payments') return withTestKeys ?? (store.settings?.currency === 'CNY' ? 'alipay' : 'stripe')
+  if (step === 'test_mode') return withTestKeys ?? 'sandbox'
+  return step === 'https' ? 'site' : step
+}
+
+async function goTo(step: Step): Promise<void> {
+  if (step === 'timetable') return void (await router.push('/setup'))
+  opened[sectionFor(step)] = true
+  await nextTick()
+  const card = document.querySelector(`[data-section=${sectionFor(step)}]`)
+  card?.querySelector('button')?.focus()
+  card?.scrollIntoView()
+}
+
+function show(next: Connections): void {
+  connections.data = next
+  void store.load()
+}
+
+watch(missing, (steps) => {
+  for (const step of steps) if (step !== 'timetable' && step !== 'test_mode') opened[sectionFor(step)] = true
+}, { once: true })
+</script>
+
+<template>
+  <ConsolePage :description="$t('c.goLive.description')" class="max-w-5xl">
+    <AsyncContent v-slot="{ data }" :of="connections">
+      <PageSection :heading="$t('c.goLive.checklist')" :description="$t('c.goLive.progress', { done: data.checklist.length - missing.length, all: data.checklist.length })">
+        <ul class="grid gap-x-8 gap-y-3 sm:grid-cols-2">
+          <li v-for="{ name, done } in data.checklist" :key="name" class="flex gap-2" :data-step="name" :data-done="done">
+            <component :is="done ? CircleCheck : Circle" class="mt-0.5 size-5 shrink-0" :class="done ? 'text-rail' : 'text-muted'" aria-hidden="true" />
+            <p v-if="done">{{ $t(`c.goLive.steps.${name}.title`) }} <span class="sr-only">{{ $t('c.goLive.done') }}</span></p>
+            <div v-else>
+              <button type="button" class="text-start font-medium text-rail underline" @click="goTo(name)">{{ $t(`c.goLive.steps.${name}.title`) }}</button>
+              <p class="text-sm text-muted">{{ $t(`c.goLive.steps.${name}.missing`) }}</p>
+            </div>
+          </li>
+        </ul>
+      </PageSection>
+      <SectionCard v-for="section in data.sections" :key="section.name" v-model:open="opened[section.name]" :section="section">
+        <p v-if="section.name === 'site' && section.overridden_by" class="font-mono wrap-anywhere">{{ data.site }}</p>
+        <SectionForm :section="section" @changed="show" />
+        <BackupList v-if="section.name === 'backups' && access.may('listBackups')" :section="section" @finished="connections.reload" />
+      </SectionCard>
+    </AsyncContent>
+  </ConsolePage>
+</template>

@@ -1,0 +1,121 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { post, put, remove } from '@/api/client'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useProblemText } from '@/composables/useProblemText'
+import { confirmAction } from '@/console/composables/confirm'
+import FormField from '@/console/ui/FormField.vue'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import type { Connections, Section } from './api'
+import SectionField from './SectionField.vue'
+
+type Action = 'test' | 'save'
+type Values = Record<string, string | undefined>
+
+const { section } = defineProps<{ section: Section }>()
+const emit = defineEmits<{ changed: [Connections] }>()
+
+const { t } = useI18n()
+const access = useAccessStore()
+const problemText = useProblemText()
+const form = useTemplateRef<HTMLFormElement>('form')
+const advanced = useTemplateRef<HTMLDetailsElement>('advanced')
+const path = { name: section.name }
+
+function storedValues(): Values {
+  if (section.name === 'site' && !section.stored) return { address: location.origin }
+  return Object.fromEntries(section.fields.map(({ name, secret, value }) => [name, secret ? undefined : value]))
+}
+
+const values = ref(storedValues())
+const sendTo = ref('')
+const attempted = ref<Action>()
+const succeeded = ref(false)
+
+const isEditable = computed(() => !section.overridden_by && !section.warnings.some((each) => each === 'provider_connected' || each === 'site_required'))
+const mainFields = computed(() => section.fields.filter((each) => !each.advanced && (section.stored || each.name !== 'only_refunds')))
+const advancedFields = computed(() => section.fields.filter((each) => each.advanced))
+const emptyFields = computed(() => section.fields.filter(({ name, required, secret, is_set }) => required && !(secret && is_set) && !values.value[name]?.trim()).map(({ name }) => name))
+
+async function showChange(next: Connections): Promise<void> {
+  emit('changed', next)
+  await nextTick()
+  values.value = storedValues()
+}
+
+const { run, pending, problem } = useAsyncAction(async (action: Action) => {
+  const entered = Object.fromEntries(Object.entries(values.value).filter((entry): entry is [string, string] => entry[1] !== undefined))
+  const body = { values: entered, send_to: sendTo.value.trim() || undefined }
+  if (action === 'test') await post('/admin/connections/{name}/test', { path, body })
+  else await showChange(await put('/admin/connections/{name}', { path, body }))
+  succeeded.value = true
+})
+const reason = computed(() => problem.value?.details?.['reason'] as string | undefined)
+
+function errorAt(name: string): string | undefined {
+  if (attempted.value && emptyFields.value.includes(name)) return t('c.ui.required')
+  if (problem.value?.field !== name) return undefined
+  return t(problem.value.code === 'secret_required' ? 'c.goLive.enterAgain' : 'c.goLive.checkField')
+}
+
+async function submit(action: Action): Promise<void> {
+  if (pending.value) return
+  attempted.value = action
+  succeeded.value = false
+  if (emptyFields.value.length === 0) await run(action)
+  await nextTick()
+  const wrong = form.value?.querySelector<HTMLElement>('[aria-invalid=true]')
+  if (wrong && advanced.value?.contains(wrong)) advanced.value.open = true
+  wrong?.focus()
+}
+
+async function removeSection(): Promise<void> {
+  const isProvider = section.fields.some(({ name }) => name === 'only_refunds')
+  await confirmAction({
+    heading: t('c.goLive.removeHeading', { name: t(`c.goLive.sections.${section.name}.title`) }),
+    text: t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
+    action: t('c.goLive.remove'),
+    danger: true,
+    async run() {
+      await showChange(await remove('/admin/connections/{name}', { path }))
+      attempted.value = problem.value = undefined
+    },
+  })
+}
+
+watch(values, () => (succeeded.value = false), { deep: true, flush: 'sync' })
+// Saving a provider also changes the sandbox's section.
+watch(() => JSON.stringify(section.fields), () => (values.value = storedValues()))
+</script>
+
+<template>
+  <form v-if="isEditable || (section.stored && section.name !== 'sandbox')" ref="form" class="space-y-4" novalidate @submit.prevent="submit('save')">
+    <template v-if="isEditable">
+      <div class="grid gap-4 sm:grid-cols-2">
+        <SectionField v-for="field in mainFields" :key="field.name" v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
+        <FormField v-if="section.name === 'mail'" v-model="sendTo" type="email" :label="t('c.goLive.sendTo')" :error="errorAt('send_to')" />
+      </div>
+      <details v-if="advancedFields.length" ref="advanced">
+        <summary class="w-fit cursor-pointer py-1 font-medium">{{ t('c.goLive.advanced') }}</summary>
+        <div class="mt-2 grid gap-4 sm:grid-cols-2">
+          <SectionField v-for="field in advancedFields" :key="field.name" v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
+        </div>
+      </details>
+    </template>
+    <UiNotice v-if="problem" tone="danger">
+      {{ problemText(problem) }}
+      <p v-if="reason" class="mt-1 font-mono text-sm wrap-anywhere">{{ reason }}</p>
+    </UiNotice>
+    <UiNotice v-else-if="succeeded" tone="good">{{ t(attempted === 'test' ? 'c.goLive.passed' : 'c.goLive.saved') }}</UiNotice>
+    <div class="flex flex-wrap gap-2">
+      <UiButton v-if="isEditable && access.may('saveConnection')" type="submit" variant="primary" :pending="pending && attempted === 'save'">{{ t('c.ui.save') }}</UiButton>
+      <template v-if="section.name !== 'sandbox'">
+        <UiButton v-if="isEditable && access.may('testConnection')" :pending="pending && attempted === 'test'" @click="submit('test')">{{ t('c.goLive.test') }}</UiButton>
+        <UiButton v-if="section.stored && access.may('removeConnection')" variant="danger" class="ms-auto" @click="removeSection">{{ t('c.goLive.remove') }}</UiButton>
+      </template>
+    </div>
+  </form>
+</template>
