@@ -75,8 +75,7 @@ result<outbound::letter> report_mailer::compose(report_schedule const& schedule,
                          catalog->schedule().operator_offset(deps_.time.now()), deps_.scratch}));
   return outbound::letter{
       .to = {},
-      .in = schedule.language == sheets::language::zh ? outbound::language::zh
-                                                      : outbound::language::en,
+      .in = schedule.language,
       .kind = outbound::letter_kind::report,
       .facts = {{"report", std::string{report_title(schedule.report, schedule.language)}},
                 {"period", range_text(days)},

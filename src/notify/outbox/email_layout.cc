@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "notify/outbox/letter_templates.h"
+#include "platform/i18n/translator.h"
 #include "platform/text/ascii.h"
 #include "platform/text/image_header.h"
 #include "platform/text/markup_text.h"
@@ -103,12 +103,13 @@ letter_text lay_out(email_content const& content,
                     std::string_view sender,
                     email_brand const& brand) {
   auto out = letter_text{.subject = blank_controls(content.subject), .plain = {}, .html = {}};
+  auto const footer = translator{in}("email.footer");
   auto body = std::string{};
   for (auto const& block : content.blocks) {
     out.plain += plain_block(block, in) + "\n\n";
     body += html_block(block, brand);
   }
-  out.plain += fmt::format("-- \n{}\n{}\n", blank_controls(sender), letter_end(in));
+  out.plain += fmt::format("-- \n{}\n{}\n", blank_controls(sender), footer);
   auto header = html_text(sender);
   if (auto const image = brand.logo ? read_image_header(*brand.logo) : std::nullopt) {
     auto const format = std::string{image->format == image_format::png    ? "png"
@@ -127,8 +128,8 @@ letter_text lay_out(email_content const& content,
       R"(</div><div style="padding:8px 20px">{}<p style="font-size:13px;color:#475569;)"
       R"(border-top:1px solid #e2e8f0;padding-top:16px;margin-top:24px">{}</p></div></div>)"
       "</body></html>\n",
-      in == language::zh ? "zh-CN" : "en", html_text(out.subject), brand.header, brand.on_header,
-      header, body, letter_end(in));
+      language_tag(in), html_text(out.subject), brand.header, brand.on_header, header, body,
+      html_text(footer));
   return out;
 }
 

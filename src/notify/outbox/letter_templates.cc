@@ -5,44 +5,9 @@
 namespace chepiao::outbound {
 namespace {
 
+// Emails to staff, and those about bookings that an earlier release has queued.
 letter_template in_chinese(letter_kind kind) {
   switch (kind) {
-    case letter_kind::confirm_email:
-      return {"请验证您的邮箱", R"(您好！
-
-您正在为{sender}账号验证邮箱，请点击下面的链接完成验证：
-
-[验证邮箱]({link})
-
-也可以在页面上输入验证码：
-
-*{code}*
-
-链接和验证码 {minutes} 分钟内有效，只能使用一次。如果不是您本人操作，请忽略此邮件。)"};
-    case letter_kind::recover_password:
-      return {"重置密码", R"(您好！
-
-我们收到了重置您{sender}账号密码的请求。请点击下面的链接设置新密码：
-
-[设置新密码]({link})
-
-也可以在页面上输入验证码：
-
-*{code}*
-
-链接和验证码 {minutes} 分钟内有效，只能使用一次。请勿转告他人，工作人员也不会向您索要。如果不是您本人操作，请忽略此邮件，您的密码不会改变。)"};
-    case letter_kind::password_changed:
-      return {"您的密码已更改", R"(您好！
-
-您{sender}账号的密码已于 {time} 更改，IP 地址为 {peer}。
-
-如果是您本人操作，请忽略此邮件。如果不是，请立即在登录页面选择“忘记密码”，重新设置密码。)"};
-    case letter_kind::new_sign_in:
-      return {"您的账号有新的登录", R"(您好！
-
-您的{sender}账号于 {time} 在一台新设备上登录：{device}，IP 地址为 {peer}。
-
-如果是您本人，请忽略此邮件。如果不是，请立即更改密码，并在账号页面退出该设备。)"};
     case letter_kind::order_ticketed:
       return {"出票成功：{journey}", R"(您好！
 
@@ -105,16 +70,6 @@ letter_template in_chinese(letter_kind kind) {
 *{journey}*
 
 座位为您保留到 {until}。请在此之前支付订单 {#order}，否则座位将自动释放。)"};
-    case letter_kind::seats_seen:
-      return {"有票了：{journey}", R"(您好！
-
-您关注的行程现在有余票：
-
-*{journey}*
-
-我们没有为您下单，余票可能很快售完，请尽快购买。
-
-?[前往购票]({link}))"};
     case letter_kind::waitlist_joined:
       return {"请支付候补预付款：{journey}", R"(您好！
 
@@ -123,18 +78,6 @@ letter_template in_chinese(letter_kind kind) {
 *{journey}*
 
 请在 {until} 之前支付订单 {#order} 的预付款，支付后才开始排队。候补期间任务不再另行下单；如未兑现，预付款将全额退回。)"};
-    case letter_kind::watch_stopped:
-      return {"抢票任务已停止：{journey}", R"(您好！
-
-您的抢票任务无法完成，已经停止：
-
-*{journey}*
-
-原因：{why}
-
-任务没有下单。如仍需购票，请修改条件后新建任务。
-
-?[查看抢票任务]({link}))"};
     case letter_kind::schedule_changed:
       return {"车次信息有调整：{journey}", R"(您好！
 
@@ -242,48 +185,13 @@ letter_template in_chinese(letter_kind kind) {
 *{journey}*
 
 如果不是您本人操作，请忽略此邮件。)"};
+    default:
+      std::unreachable();
   }
-  std::unreachable();
 }
 
 letter_template in_english(letter_kind kind) {
   switch (kind) {
-    case letter_kind::confirm_email:
-      return {"Verify your email address", R"(Hello,
-
-Please verify the email address for your {sender} account:
-
-[Verify email address]({link})
-
-Or enter this code:
-
-*{code}*
-
-The link and code expire in {minutes} minutes and can be used once. If you did not request this, you can safely ignore this email.)"};
-    case letter_kind::recover_password:
-      return {"Reset your password", R"(Hello,
-
-We received a request to reset the password for your {sender} account.
-
-[Reset password]({link})
-
-Or enter this code:
-
-*{code}*
-
-The link and code expire in {minutes} minutes and can be used once. Do not share them: we will never ask you for them. If you did not request this, ignore this email and your password will stay the same.)"};
-    case letter_kind::password_changed:
-      return {"Your password has been changed", R"(Hello,
-
-The password for your {sender} account was changed on {time} from IP address {peer}.
-
-If this was you, you do not need to do anything. If not, select "Forgot your password?" on the sign-in page and reset it straight away.)"};
-    case letter_kind::new_sign_in:
-      return {"New sign-in to your account", R"(Hello,
-
-Your {sender} account was signed in to from a new device on {time}: {device}, IP address {peer}.
-
-If this was you, you do not need to do anything. If not, change your password straight away and sign out of that device in your account settings.)"};
     case letter_kind::order_ticketed:
       return {"Your tickets: {journey}", R"(Hello,
 
@@ -350,16 +258,6 @@ Your watch job has found seats and reserved them for you:
 *{journey}*
 
 Please pay for booking {#order} online by {until}, or the seats will be released.)"};
-    case letter_kind::seats_seen:
-      return {"Seats available: {journey}", R"(Hello,
-
-Seats are now available for the journey you are watching:
-
-*{journey}*
-
-We have not reserved them, and they may sell out quickly.
-
-?[Book now]({link}))"};
     case letter_kind::waitlist_joined:
       return {"Pay your deposit to join the waitlist: {journey}", R"(Hello,
 
@@ -368,18 +266,6 @@ The trains you are watching are sold out, so your watch job has made a waitlist 
 *{journey}*
 
 To join the waitlist, pay the deposit for booking {#order} online by {until}. The job will not book anything else while you wait. If no seats become available, we will refund the deposit in full.)"};
-    case letter_kind::watch_stopped:
-      return {"Your watch job has stopped: {journey}", R"(Hello,
-
-We have stopped your watch job because it cannot get you tickets:
-
-*{journey}*
-
-Reason: {why}
-
-Nothing has been booked. If you still want to travel, create a new job with different details.
-
-?[View your watch jobs]({link}))"};
     case letter_kind::schedule_changed:
       return {"Schedule change: {journey}", R"(Hello,
 
@@ -487,19 +373,76 @@ You asked us to resend the link to this booking:
 *{journey}*
 
 If you did not request it, you can safely ignore this email.)"};
+    default:
+      std::unreachable();
   }
-  std::unreachable();
 }
 
 }  // namespace
 
 letter_template template_of(letter_kind kind, language in) {
-  return in == language::zh ? in_chinese(kind) : in_english(kind);
-}
+  switch (kind) {
+    case letter_kind::confirm_email:
+      return {"@email.verify.subject", R"(@email.greeting
 
-std::string_view letter_end(language in) {
-  return in == language::zh ? "此邮件由系统自动发送，请勿回复。"
-                            : "This is an automated email. Please do not reply.";
+@email.verify.intro
+
+[@email.verify.button]({link})
+
+@email.enter_code
+
+*{code}*
+
+@email.verify.note)"};
+    case letter_kind::recover_password:
+      return {"@email.reset.subject", R"(@email.greeting
+
+@email.reset.intro
+
+[@email.reset.button]({link})
+
+@email.enter_code
+
+*{code}*
+
+@email.reset.note)"};
+    case letter_kind::password_changed:
+      return {"@email.password_changed.subject", R"(@email.greeting
+
+@email.password_changed.intro
+
+@email.password_changed.note)"};
+    case letter_kind::new_sign_in:
+      return {"@email.sign_in.subject", R"(@email.greeting
+
+@email.sign_in.intro
+
+@email.sign_in.note)"};
+    case letter_kind::seats_seen:
+      return {"@email.seats_seen.subject", R"(@email.greeting
+
+@email.seats_seen.intro
+
+*{journey}*
+
+@email.seats_seen.note
+
+?[@email.seats_seen.button]({link}))"};
+    case letter_kind::watch_stopped:
+      return {"@email.watch_stopped.subject", R"(@email.greeting
+
+@email.watch_stopped.intro
+
+*{journey}*
+
+@email.watch_stopped.reason
+
+@email.watch_stopped.note
+
+?[@email.watch_stopped.button]({link}))"};
+    default:
+      return in == language::zh ? in_chinese(kind) : in_english(kind);
+  }
 }
 
 }  // namespace chepiao::outbound

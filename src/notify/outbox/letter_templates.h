@@ -10,6 +10,7 @@ namespace chepiao::outbound {
 // "[words](link)", a link to press, or "*code*", something to read off. One that
 // begins with "?" is left out unless the letter has all its facts. {#name} stands for a fact
 // that is an order number, and shows the short booking reference instead if the email has one.
+// In place of words, "@key" names a text of the catalog, in which only placeholders have a meaning.
 struct letter_template {
   std::string_view subject;
   std::string_view body;
@@ -17,7 +18,6 @@ struct letter_template {
 
 letter_template template_of(letter_kind, language);
 
-// The last lines of every letter.
-std::string_view letter_end(language);
+
 
 }  // namespace chepiao::outbound

@@ -127,7 +127,7 @@ std::string mail_message(mail_head const& head, letter_text const& text) {
       "Message-ID: <{}@{}>\r\nAuto-Submitted: auto-generated\r\nContent-Language: {}\r\n"
       "MIME-Version: 1.0\r\n{}",
       date, in_header(head.from), in_header(head.to), encoded_header(text.subject), head.id, domain,
-      head.in == language::zh ? "zh-CN" : "en", with_files("=+" + head.id, words, text));
+      language_tag(head.in), with_files("=+" + head.id, words, text));
 }
 
 }  // namespace chepiao::outbound

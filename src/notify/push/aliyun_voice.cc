@@ -14,6 +14,7 @@
 #include "platform/text/form.h"
 #include "platform/text/hex.h"
 #include "platform/text/typed_text.h"
+#include "platform/i18n/translator.h"
 
 // A call that reads a template aloud: https://help.aliyun.com/zh/vms/developer-reference/
 // api-dyvmsapi-2017-05-25-singlecallbytts. Signed as RPC requests are:
@@ -47,7 +48,7 @@ std::string without_urls(std::string text, std::string_view replacement) {
 }
 
 std::string tts_variable(message const& m, std::string const& name) {
-  auto const* const website = m.language == outbound::language::zh ? "网站" : "the website";
+  auto const website = translator{m.language}("push.website");
   auto const fact = name == "title" ? m.says.title : value_or(m.facts, name, "");
   return name == "host" && !fact.empty() ? website : without_urls(blank_controls(fact), website);
 }

@@ -8,7 +8,7 @@
 namespace chepiao::channels {
 
 struct words {
-  std::string title;  // at most 32 bytes: the shortest that a service takes
+  std::string title;  // built-in ones have at most 32 bytes, which every service takes
   std::string text;   // lines
 };
 

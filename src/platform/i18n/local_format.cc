@@ -134,6 +134,10 @@ std::string local_duration(milliseconds span, language in) {
   return total < 60 ? rest : total % 60 == 0 ? hours : hours + space + rest;
 }
 
+std::string local_list(std::vector<std::string> const& items, language in) {
+  return fmt::format("{}", fmt::join(items, in == language::zh ? "、" : ", "));
+}
+
 std::string plural_category(std::int32_t number, language in) {
   thread_local auto all = std::map<language, std::unique_ptr<icu::PluralRules>>{};
   auto& rules = all[in];

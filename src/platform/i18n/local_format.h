@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "platform/base/instant.h"
 #include "platform/base/language.h"
@@ -29,6 +30,9 @@ std::string local_time(instant, seconds utc_offset, language);
 std::string numeric_time(instant, seconds utc_offset, language);
 // "2 h 5 min", "2小时5分钟"; rounded up.
 std::string local_duration(milliseconds, language);
+
+// "A, B", "A、B"
+std::string local_list(std::vector<std::string> const&, language);
 
 // As CLDR names it: "one", "many", "other".
 std::string plural_category(std::int32_t, language);

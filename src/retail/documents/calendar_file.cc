@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "platform/text/utf8.h"
-#include "retail/documents/ticket_pdf.h"
+#include "platform/i18n/translator.h"
 
 namespace chepiao {
 namespace {
@@ -61,8 +61,7 @@ std::string seats_and_changes(calendar_event const& leg) {
 std::string calendar_of(calendar_header const& header,
                         std::span<calendar_event const> events,
                         paper_language language) {
-  // Some calendars ignore STATUS in an imported file.
-  auto const* const cancelled = language == paper_language::zh ? "已取消：" : "Cancelled: ";
+  auto const say = translator{language};
   auto out = std::string{};
   line(out, "BEGIN", "VCALENDAR");
   line(out, "VERSION", "2.0");
@@ -76,13 +75,13 @@ std::string calendar_of(calendar_header const& header,
     line(out, "DTSTAMP", stamp(header.written_at));
     line(out, "DTSTART", stamp(first.departs_at));
     line(out, "DTEND", stamp(first.arrives_at));
-    line(out, "SUMMARY",
-         ics_text(fmt::format("{}{} {} - {}", each.is_cancelled ? cancelled : "", first.service,
-                              first.from, first.to)));
+    auto const journey = fmt::format("{} {} - {}", first.service, first.from, first.to);
+// Some calendars ignore STATUS in an imported file.
+line(out, "SUMMARY", ics_text(each.is_cancelled ? say("ticket.calendar_cancelled", {{"journey", journey}}) : journey));
     line(out, "LOCATION", ics_text(first.from));
     line(out, "DESCRIPTION",
          ics_text(fmt::format("{}{} {}", each.is_cancelled ? "" : seats_and_changes(each),
-                              ticket_labels_in(language).reference, header.reference)));
+                              say("ticket.reference"), header.reference)));
     line(out, "END", "VEVENT");
   }
   line(out, "END", "VCALENDAR");

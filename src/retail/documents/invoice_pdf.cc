@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include <fmt/format.h>
-
+#include "platform/base/currency_digits.h"
+#include "platform/i18n/local_format.h"
 #include "platform/render/page_pen.h"
-#include "platform/text/amount_text.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao {
@@ -48,7 +47,8 @@ std::string item_in_reading_order(std::string_view item) {
 }
 
 // Returns the y below the party.
-double draw_party(page_pen& p, double x, double y, char const* role, invoice_party const& who) {
+double draw_party(
+    page_pen& p, double x, double y, std::string_view role, invoice_party const& who, language in) {
   auto const add = [&](std::string_view text, text_style style, double height_max) {
     auto const block = p.fit(text, style, {235, height_max});
     p.text(x, y, block);
@@ -57,7 +57,7 @@ double draw_party(page_pen& p, double x, double y, char const* role, invoice_par
   add(role, kSmall, 14);
   add(who.name, {.size = 12, .bold = true}, 140);
   if (!who.tax_number.empty()) {
-    add("税号 Tax number  " + who.tax_number, {.size = 9}, 42);
+    add(invoice_text("invoice.tax_number", in) + "  " + who.tax_number, {.size = 9}, 42);
   }
   if (!who.address.empty()) {
     add(who.address, {.size = 9}, 110);
@@ -72,34 +72,43 @@ void draw_amount(page_pen& p, double right, double y, std::string_view amount, b
 
 double draw_head(page_pen& p, paper_invoice const& i) {
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
-  p.text(kLeft, 44, is_invoice ? "发票 Invoice" : "红字发票 Credit note",
-         {.size = 20, .bold = true});
+  p.text(kLeft, 44,
+         p.fit(invoice_text(is_invoice ? "invoice.title" : "invoice.credit_note", i.in),
+               {.size = 20, .bold = true}, {360, 32}));
   p.text_before(kRight, 44, i.number, {.size = 14, .bold = true});
-  p.text_before(kRight, 64, i.date, {.size = 10});
-  p.text(kLeft, 76, "订单 Order  " + i.order, kSmall);
+  auto const day = parse_service_day(i.date);
+  p.text_before(kRight, 64, day ? numeric_date(*day, i.in) : i.date, {.size = 10});
+  p.text(kLeft, 76, invoice_text("ticket.order", i.in) + "  " + i.order, kSmall);
   if (!i.reference.empty()) {
-    p.text(kLeft, 87, "预订号 Booking ref.  " + i.reference, {.size = 8, .bold = true});
+    p.text(kLeft, 87, invoice_text("ticket.reference", i.in) + "  " + i.reference,
+           {.size = 8, .bold = true});
   }
   if (!i.corrects.empty()) {
-    p.text_before(kRight, 78, "对应发票 Corrects  " + i.corrects, kSmall);
+    p.text_before(kRight, 78, invoice_text("invoice.corrects", i.in) + "  " + i.corrects, kSmall);
   }
-  auto const seller_end = draw_party(p, kLeft, 104, "销售方 Seller", i.seller);
-  auto const buyer_end = draw_party(p, kLeft + 255, 104, "购买方 Buyer", i.buyer);
+  auto const seller_end =
+      draw_party(p, kLeft, 104, invoice_text("invoice.seller", i.in), i.seller, i.in);
+  auto const buyer_end =
+      draw_party(p, kLeft + 255, 104, invoice_text("invoice.buyer", i.in), i.buyer, i.in);
   auto const y = std::max({178.0, seller_end + 14, buyer_end + 14});
-  p.text(kLeft, y, "项目 Item", kSmall);
-  p.text_before(kNetColumn, y, "不含税 Net", kSmall);
-  p.text_before(kRight, y, "含税 Gross", kSmall);
+  p.text(kLeft, y, invoice_text("invoice.item", i.in), kSmall);
+  p.text_before(kNetColumn, y, invoice_text("invoice.net", i.in), kSmall);
+  p.text_before(kRight, y, invoice_text("invoice.gross", i.in), kSmall);
   p.line(kLeft, y + 14, kRight - kLeft);
   return y + 22;
 }
 
-void draw_sum(page_pen& p, double y, char const* name, std::string const& amount, bool bold) {
+void draw_sum(page_pen& p, double y, std::string_view name, std::string const& amount, bool bold) {
   p.text_before(kNetColumn, y, name, {.size = 10, .bold = bold});
   draw_amount(p, kRight, y, amount, bold);
 }
 
-std::string rate_text(std::int32_t permille) {
-  return fmt::format("{}.{} %", permille / 10, permille % 10);
+std::string rate_text(std::int32_t permille, language in) {
+  return local_decimal(permille, 1, in) + " %";
+}
+
+std::string invoice_amount(minor_units amount, paper_invoice const& i) {
+  return local_decimal(count(amount), minor_digits(i.money), i.in);
 }
 
 void draw_sums(page_pen& p, paper_invoice const& i, double y) {
@@ -111,34 +120,36 @@ void draw_sums(page_pen& p, paper_invoice const& i, double y) {
   }
   p.line(kLeft, y + 2, kRight - kLeft);
   y += 12;
-  draw_sum(p, y, "不含税合计 Net", amount_text(i.net(), i.money), false);
+  draw_sum(p, y, invoice_text("invoice.net_total", i.in), invoice_amount(i.net(), i), false);
   for (auto const& each : rates) {
     y += kSumHeight;
-    auto const base = rates.size() > 1 ? " × " + amount_text(each.net, i.money) : "";
-    auto const name = "税额 Tax " + rate_text(each.permille) + base;
+    auto const base = rates.size() > 1 ? " × " + invoice_amount(each.net, i) : "";
+    auto const name =
+        invoice_text("invoice.tax", i.in) + " " + rate_text(each.permille, i.in) + base;
     if (i.is_taxed()) {
-      draw_sum(p, y, name.c_str(), amount_text(each.gross - each.net, i.money), false);
+      draw_sum(p, y, name, invoice_amount(each.gross - each.net, i), false);
     } else {
-      draw_sum(p, y, "不征税 Not subject to VAT", "", false);
+      draw_sum(p, y, invoice_text("invoice.untaxed", i.in), "", false);
     }
   }
-  draw_sum(p, y + 20, "价税合计 Total",
-           fmt::format("{} {}", i.money.text(), amount_text(i.gross(), i.money)), true);
+  draw_sum(p, y + 20, invoice_text("invoice.total", i.in), printed_money(i.gross(), i.money, i.in),
+           true);
 }
 
 void draw(page_pen& p, paper_invoice const& i) {
   auto const has_several_rates = i.subtotals().size() > 1;
   auto y = draw_head(p, i);
   for (auto const& l : i.lines) {
-    auto const text = has_several_rates ? l.text + ", " + rate_text(i.permille_of(l)) : l.text;
+    auto const text =
+        has_several_rates ? l.text + ", " + rate_text(i.permille_of(l), i.in) : l.text;
     auto const item = p.fit(item_in_reading_order(text), {.size = 10}, kItemRoom);
     if (y + item.height > kItemsBottom) {
       p.next_page();
       y = draw_head(p, i);
     }
     p.text(kLeft, y, item);
-    draw_amount(p, kNetColumn, y, amount_text(l.net, i.money));
-    draw_amount(p, kRight, y, amount_text(l.gross, i.money));
+    draw_amount(p, kNetColumn, y, invoice_amount(l.net, i));
+    draw_amount(p, kRight, y, invoice_amount(l.gross, i));
     y += item.height + kItemGap;
   }
   draw_sums(p, i, y);
@@ -147,7 +158,8 @@ void draw(page_pen& p, paper_invoice const& i) {
 }  // namespace
 
 std::string pdf_of(std::span<paper_invoice const> all) {
-  return pdf_drawn("Invoice", [&](page_pen& p) {
+  auto const title = all.empty() ? "" : invoice_text("invoice.title", all.front().in);
+  return pdf_drawn(title.c_str(), [&](page_pen& p) {
     for (auto const& i : all) {
       if (&i != all.data()) {
         p.next_page();

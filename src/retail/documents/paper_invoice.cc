@@ -4,11 +4,13 @@
 #include <map>
 
 #include "platform/base/bytes.h"
+#include "platform/i18n/translator.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kVersion = std::uint8_t{1};
+constexpr auto kVersion = std::uint8_t{1};  // in Chinese and English
+constexpr auto kVersionWithLanguage = std::uint8_t{2};
 
 void put_party(byte_writer& out, invoice_party const& p) {
   for (auto const* text : {&p.name, &p.tax_number, &p.address, &p.country}) {
@@ -63,6 +65,10 @@ std::vector<tax_subtotal> paper_invoice::subtotals() const {
   return out;
 }
 
+std::string invoice_text(std::string_view key, language in) {
+ return translator{in}(key) + (in == language::zh ? " " + translator{language::en}(key) : "");
+}
+
 void take_tax_out(paper_invoice& of) {
   auto sums = std::map<std::int32_t, tax_subtotal>{};
   for (auto& l : of.lines) {
@@ -75,7 +81,7 @@ void take_tax_out(paper_invoice& of) {
 
 std::vector<std::byte> to_bytes(paper_invoice const& i) {
   auto out = byte_writer{};
-  out.put(kVersion);
+  if (i.in == language::zh) { out.put(kVersion); } else { out.put(kVersionWithLanguage); out.put(i.in); }
   out.put(i.what);
   for (auto const* text : {&i.corrects, &i.date, &i.order}) {
     out.put_text(*text);
@@ -108,7 +114,9 @@ std::vector<std::byte> to_bytes(paper_invoice const& i) {
 paper_invoice invoice_in(std::span<std::byte const> bytes) {
   auto in = byte_reader{bytes};
   auto out = paper_invoice{};
-  if (in.get<std::uint8_t>() != kVersion) {
+  auto const version = in.get<std::uint8_t>();
+if (version == kVersionWithLanguage) { out.in = in.get<language>(); }
+if ((version != kVersion && version != kVersionWithLanguage) || out.in > kLanguages.back()) {
     throw corrupt_bytes{"an invoice of another release"};
   }
   out.what = in.get<paper_invoice::kind>();

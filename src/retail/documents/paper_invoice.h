@@ -6,8 +6,10 @@
 #include <span>
 #include <string>
 #include <vector>
+#include <string_view>
 
 #include "platform/base/money.h"
+#include "platform/base/language.h"
 
 namespace chepiao {
 
@@ -50,6 +52,7 @@ struct paper_invoice {
   std::int32_t tax_permille = 0;  // the general rate, contained in what was paid
   std::vector<invoice_line> lines = {};
   std::string reference = {};  // of the booking; empty on invoices of earlier releases
+  language in = language::zh;
 
   minor_units gross() const;
   minor_units net() const;
@@ -60,6 +63,9 @@ struct paper_invoice {
   std::vector<tax_subtotal> subtotals() const;  // in the order of their first lines
   friend bool operator==(paper_invoice const&, paper_invoice const&) = default;
 };
+
+// A text of the catalog as an invoice has it: Chinese is followed by English.
+std::string invoice_text(std::string_view key, language);
 
 // Sets what each line is without tax. The sum of each rate is rounded once, half up, and its lines
 // add up to it.

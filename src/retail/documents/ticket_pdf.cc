@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/i18n/translator.h"
 #include "platform/render/aztec.h"
 #include "platform/render/page_pen.h"
 
@@ -27,25 +28,6 @@ constexpr auto kSecondColumn = kFirstColumn + 182;
 constexpr auto kTextRight = kBarcodeLeft - 10;
 constexpr auto kColumnWidth = kTextRight - kSecondColumn;
 constexpr auto kLabelStyle = text_style{.size = 8, .grey = 0.45};
-
-constexpr auto kChinese = ticket_labels{"电子客票",
-                                        "订单",
-                                        "预订号",
-                                        "票号",
-                                        "乘车人",
-                                        "席位",
-                                        "票价",
-                                        "请携带购票时使用的有效身份证件原件乘车。",
-                                        "测试票 · 未实际付款"};
-constexpr auto kEnglish = ticket_labels{"E-ticket",
-                                        "Order",
-                                        "Booking ref.",
-                                        "Ticket",
-                                        "Passenger",
-                                        "Seat",
-                                        "Fare",
-                                        "Please carry the ID document shown on this ticket.",
-                                        "TEST TICKET · no money was paid"};
 
 // One ticket, laid out from top to bottom so that its height is known before it is put on a page.
 // The rooms of its texts add up to less than a page.
@@ -134,7 +116,7 @@ class ticket_layout {
   }
 
   double add_field(
-      double x, double y, char const* label, std::string_view value, double size = 11) {
+      double x, double y, std::string_view label, std::string_view value, double size = 11) {
     y = add(x, y, label, kLabelStyle, {kColumnWidth, 14});
     return add(x, y + 1, value, {.size = size}, {kColumnWidth, 84});
   }
@@ -147,8 +129,17 @@ class ticket_layout {
 
 }  // namespace
 
-ticket_labels const& ticket_labels_in(paper_language language) {
-  return language == paper_language::zh ? kChinese : kEnglish;
+ticket_labels ticket_labels_in(paper_language language) {
+  auto const say = translator{language};
+  return {.title = say("ticket.title"),
+          .order = say("ticket.order"),
+          .reference = say("ticket.reference"),
+          .ticket = say("ticket.number"),
+          .passenger = say("ticket.passenger"),
+          .place = say("ticket.seat.title"),
+          .price = say("ticket.price"),
+          .note = say("ticket.note"),
+          .test = say("ticket.test")};
 }
 
 void draw_barcode(page_pen& p, double x, double y, double side, std::string const& says) {
@@ -168,12 +159,14 @@ void draw_barcode(page_pen& p, double x, double y, double side, std::string cons
 double draw_tickets(page_pen& p, paper_order const& order, paper_language language) {
   auto const& l = ticket_labels_in(language);
   auto const begin_page = [&] {
-    p.text(kMargin, kMargin - 8, l.title, {.size = 16, .bold = true});
-    p.text(kMargin + 100, kMargin - 1, fmt::format("{} {}", l.order, order.number),
-           {.size = 9, .grey = 0.45});
+    p.text(kMargin, kMargin - 8, p.fit(l.title, {.size = 16, .bold = true}, {96, 26}));
+    p.text(kMargin + 100, kMargin - 1,
+           p.fit(fmt::format("{} {}", l.order, order.number), {.size = 9, .grey = 0.45},
+                 {kTextRight - kMargin - 100, 16}));
     if (!order.reference.empty()) {
-      p.text(kBarcodeLeft, kMargin - 4, fmt::format("{} {}", l.reference, order.reference),
-             {.size = 11, .bold = true});
+      p.text(kBarcodeLeft, kMargin - 4,
+             p.fit(fmt::format("{} {}", l.reference, order.reference), {.size = 11, .bold = true},
+                   {kPageWidth - kMargin - kBarcodeLeft, 20}));
     }
     return kFirstTicketTop;
   };
@@ -191,7 +184,7 @@ double draw_tickets(page_pen& p, paper_order const& order, paper_language langua
 }
 
 std::string pdf_of(paper_order const& order, paper_language language) {
-  return pdf_drawn(ticket_labels_in(language).title,
+  return pdf_drawn(ticket_labels_in(language).title.c_str(),
                    [&](page_pen& p) { draw_tickets(p, order, language); });
 }
 

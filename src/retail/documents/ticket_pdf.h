@@ -10,17 +10,17 @@ class page_pen;
 
 // The fixed words on a ticket.
 struct ticket_labels {
-  char const* title;
-  char const* order;
-  char const* reference;
-  char const* ticket;
-  char const* passenger;
-  char const* place;
-  char const* price;
-  char const* note;
-  char const* test;
+  std::string title;
+  std::string order;
+  std::string reference;
+  std::string ticket;
+  std::string passenger;
+  std::string place;
+  std::string price;
+  std::string note;
+  std::string test;
 };
-ticket_labels const& ticket_labels_in(paper_language);
+ticket_labels ticket_labels_in(paper_language);
 
 // The tickets as an A4 PDF, each with its barcode as squares that print sharply. No text is cut: a
 // ticket with long names grows, so a page holds up to three. Throws std::runtime_error.

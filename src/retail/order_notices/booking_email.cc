@@ -20,15 +20,16 @@ std::string draft::train(leg_facts const& leg) const {
 
 std::string draft::passenger(passenger_id id) const {
   auto const name = buyers.name(id, update.first_order().order);
-  return name.empty() ? say("乘车人", "Passenger") : name;
+  return name.empty() ? say("ticket.passenger") : name;
 }
 
 std::string draft::names(std::vector<passenger_id> const& people) const {
-  auto out = std::string{};
+  auto out = std::vector<std::string>{};
+  out.reserve(people.size());
   for (auto const id : people) {
-    out += (out.empty() ? "" : say("、", ", ")) + passenger(id);
+    out.push_back(passenger(id));
   }
-  return out;
+  return local_list(out, in);
 }
 
 bool draft::has_others_than(std::vector<passenger_id> const& people) const {
@@ -57,26 +58,21 @@ outbound::email_content compose(draft email, booking_link const& link) {
   add_news(email);
   add_card(email, !link.has_token);
   auto const must_choose = add_options(email);
-  email.content.blocks.push_back(
-      {.style = block_style::button,
-       .text = email.update.news.front().job ? email.say("立即支付", "Pay now")
-               : must_choose                 ? email.say("选择处理方式", "Choose what to do")
-                                             : email.say("查看订单", "View your booking"),
-       .detail = link.address});
+  email.content.blocks.push_back({.style = block_style::button,
+                                  .text = email.update.news.front().job
+                                              ? email.say("email.booking.pay")
+                                          : must_choose ? email.say("email.booking.choose")
+                                                        : email.say("email.booking.view"),
+                                  .detail = link.address});
   add_void_tickets(email);
   add_itinerary(email);
   add_amounts(email);
   if (email.update.first_order().card) {
     if (link.has_token) {
-      email.add(email.say("凭上方链接即可查看订单或申请退款，请勿转发。",
-                          "Anyone who has the link above can view or refund this booking, so keep "
-                          "it private."),
-                block_style::note);
+      email.add(email.say("email.booking.card_link_note"), block_style::note);
     }
   } else if (std::ranges::any_of(email.update.news, brings_tickets)) {
-    email.add(
-        email.say("购票时填写了身份证件的，请携带该证件原件乘车。",
-                  "If you entered an ID document when you booked, please bring it with you."));
+    email.add(email.say("email.booking.bring_document"));
   }
   return std::move(email.content);
 }

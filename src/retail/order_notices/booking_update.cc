@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <stdexcept>
 #include <utility>
 
+#include "catalog/timetable/service_mode.h"
 #include "sales/journeys/journeys.h"
 #include "sales/read_model/order_view.h"
 
@@ -28,6 +30,20 @@ order_view const& booking_update::order(order_id id) const {
     throw std::out_of_range{"the booking lacks order " + to_text(id)};
   }
   return *found;
+}
+
+std::optional<transport_mode> booking_update::common_mode(timetable const& schedule) const {
+  auto modes = std::set<transport_mode>{};
+  auto const add = [&](auto const& legs) {
+    for (auto const& leg : legs) {
+      modes.insert(mode_of(schedule, leg.departure.service));
+    }
+  };
+  for (auto const& each : booking.orders) {
+    add(each.tickets);
+    if (each.waits_for) add(each.waits_for->wishes);
+  }
+  return modes.size() == 1 ? std::optional{*modes.begin()} : std::nullopt;
 }
 
 bool booking_update::may_have_remedies() const {

@@ -2,8 +2,10 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
+#include "platform/base/transport_mode.h"
 #include "retail/order_notices/order_news.h"
 #include "sales/journeys/booking_view.h"
 #include "sales/live_catalog/live_catalog.h"
@@ -23,6 +25,9 @@ struct booking_update {
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }
   order_view const& order(order_id) const;  // throws std::out_of_range
+
+  // Nothing if its legs have different modes, or if it has no legs.
+  std::optional<transport_mode> common_mode(timetable const&) const;
 
   // Whether the engine may have remedies for it, which the order store does not know.
   bool may_have_remedies() const;

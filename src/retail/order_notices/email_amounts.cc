@@ -34,13 +34,13 @@ amount_rows price_rows(draft const& d, order_view const& order) {
     }
     for (auto const& each : ticket.offer->discounts) {
       if (each.amount > minor_units{}) {
-        add_to_row(discounts, std::string{d.words().discount(each.kind)}, minus(each.amount));
+        add_to_row(discounts, d.words().discount(each.kind), minus(each.amount));
       }
     }
   }
   out.insert(out.end(), discounts.begin(), discounts.end());
   if (order.promo) {
-    out.emplace_back(d.say("优惠码 {}", "Promo code {}", order.promo->code),
+    out.emplace_back(d.say("email.payment.promo", {{"code", order.promo->code}}),
                      minus(order.promo->discount));
   }
   auto fares = order.total;
@@ -48,25 +48,26 @@ amount_rows price_rows(draft const& d, order_view const& order) {
     fares = fares - amount;
   }
   out.emplace(out.begin(),
-              order.replaces ? d.say("新车票", "New tickets") : d.say("票价", "Tickets"), fares);
+              order.replaces ? d.say("email.payment.new_tickets") : d.say("email.payment.tickets"),
+              fares);
   return out;
 }
 
 std::string lost_discount_label(draft const& d) {
-  return d.say("其余车票不再享有的优惠", "Discount that your other tickets lose");
+  return d.say("email.payment.discount_lost");
 }
 
 void add_change_rows(draft const& d, order_id id, exchange_view const& change, amount_rows& out) {
   auto const reclaimed = d.update.reclaimed.at(id);
   if (!change.keeps_places) {
-    out.emplace_back(d.say("改签费", "Change fee"), change.fee - reclaimed);
+    out.emplace_back(d.say("ticket.fee.change"), change.fee - reclaimed);
   } else if (change.fee > minor_units{}) {
-    out.emplace_back(d.say("取消附加服务的手续费", "Fee for removed extras"), change.fee);
+    out.emplace_back(d.say("ticket.fee.extras"), change.fee);
   }
   if (reclaimed > minor_units{}) {
     out.emplace_back(lost_discount_label(d), reclaimed);
   }
-  out.emplace_back(d.say("原车票抵扣", "Credit for old tickets"), minus(change.credit));
+  out.emplace_back(d.say("email.payment.old_tickets"), minus(change.credit));
 }
 
 amount_rows sale_rows(draft const& d, order_news const& news) {
@@ -74,27 +75,26 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
   auto const by_voucher = order.vouchers.redeemed;
   auto out = price_rows(d, order);
   auto paid = order.total;
-  auto label = order.card ? d.say("实付", "Total paid") : d.say("实付票款", "Total paid");
+  auto label = order.card ? d.say("email.payment.card_total") : d.say("email.payment.total");
   if (order.replaces) {
     add_change_rows(d, order.order, *order.replaces, out);
     paid += order.replaces->fee - order.replaces->credit;
-    label = d.say("补付", "Extra paid");
+    label = d.say("email.payment.extra");
   } else if (order.waits_for) {
-    out.emplace_back(by_voucher == minor_units{}
-                         ? d.say("已付预付款", "Deposit paid")
-                         : d.say("已付预付款（含代金券 {}）", "Deposit paid, {} of it by voucher",
-                                 d.money(by_voucher)),
+    out.emplace_back(by_voucher == minor_units{} ? d.say("email.payment.deposit")
+                                                 : d.say("email.payment.deposit_with_voucher",
+                                                         {{"amount", d.money(by_voucher)}}),
                      minus(order.waits_for->deposit));
     paid = {};
-    label = d.say("补付", "Extra paid");
+    label = d.say("email.payment.extra");
   }
   if (by_voucher > minor_units{} && !order.waits_for) {
-    out.emplace_back(d.say("代金券支付", "Paid by voucher"), minus(by_voucher));
+    out.emplace_back(d.say("email.payment.voucher"), minus(by_voucher));
     paid = paid - by_voucher;
-    label = d.say("另行支付", "Rest paid");
+    label = d.say("email.payment.rest");
   }
   if (news.amount > minor_units{}) {
-    out.emplace_back(d.say("退款", "Refund"), news.amount);
+    out.emplace_back(d.say("email.payment.refund"), news.amount);
   } else {
     out.emplace_back(label, paid);
   }
@@ -114,22 +114,22 @@ amount_rows refund_rows(draft const& d) {
       reclaimed += news.reclaimed;
     }
   }
-  auto out = amount_rows{{d.say("所退车票", "Refunded tickets"), amount + fee - restored}};
+  auto out = amount_rows{{d.say("email.payment.refunded_tickets"), amount + fee - restored}};
   if (auto const& order = d.update.first_order(); order.card) {
     out = price_rows(d, order);
     if (auto const used = order.total - amount - fee; used > minor_units{}) {
-      out.emplace_back(d.say("已使用部分", "Already used"), minus(used));
+      out.emplace_back(d.say("email.payment.used"), minus(used));
     }
   }
-  out.emplace_back(d.say("退票费", "Refund fee"), minus(fee - reclaimed));
+  out.emplace_back(d.say("ticket.fee.refund"), minus(fee - reclaimed));
   if (reclaimed > minor_units{}) {
     out.emplace_back(lost_discount_label(d), minus(reclaimed));
   }
   if (restored > minor_units{}) {
-    out.emplace_back(d.say("退还此前扣回的优惠", "Discount that you had paid back"), restored);
+    out.emplace_back(d.say("email.payment.discount_restored"), restored);
   }
-  out.emplace_back(credited_by(d.update) == minor_units{} ? d.say("退款", "Refund")
-                                                          : d.say("存入代金券", "Credit"),
+  out.emplace_back(credited_by(d.update) == minor_units{} ? d.say("email.payment.refund")
+                                                          : d.say("email.payment.credit"),
                    amount);
   return out;
 }
@@ -150,14 +150,13 @@ amount_rows booking_rows(draft const& d) {
     return {};
   }
   auto const& promo = d.update.first_order().promo;
-  auto out =
-      amount_rows{{promo ? d.say("累计支付（已优惠 {}）", "Paid so far, after a discount of {}",
-                                 d.money(promo->discount))
-                         : d.say("累计支付", "Paid so far"),
-                   paid}};
+  auto out = amount_rows{
+      {promo ? d.say("email.payment.so_far_discounted", {{"amount", d.money(promo->discount)}})
+             : d.say("email.payment.so_far"),
+       paid}};
   if (returned + fees > minor_units{}) {
-    out.emplace_back(d.say("累计退款", "Refunds"), minus(returned));
-    out.emplace_back(d.say("合计（含手续费 {}）", "Total, including {} in fees", d.money(fees)),
+    out.emplace_back(d.say("email.payment.refunds"), minus(returned));
+    out.emplace_back(d.say("email.payment.total_with_fees", {{"amount", d.money(fees)}}),
                      paid - returned);
   }
   return out;
@@ -174,17 +173,11 @@ std::string payment_refund_route(draft const& d) {
   }
   methods.erase(payment_method::voucher);
   if (!methods.contains(payment_method::counter)) {
-    return methods == std::set{payment_method::balance}
-               ? d.say("退款将退至您的账户余额。", "Refunds go to your account balance.")
-               : d.say("退款将原路退回。", "Refunds go back to your original payment method.");
+    return methods == std::set{payment_method::balance} ? d.say("email.payment.to_balance")
+                                                        : d.say("email.payment.to_method");
   }
-  return d.say("在窗口支付的票款不会自动退回；如尚未领取退款，请凭预订号 {} 到售票窗口领取。",
-               "Money paid at the counter is refunded there: unless you already have it, collect "
-               "it at our ticket office with booking reference {}.",
-               d.reference()) +
-         (methods.size() > 1
-              ? d.say("在线支付的部分将原路退回。", " Money paid online goes back the way it came.")
-              : "");
+  return d.say("email.payment.at_counter", {{"reference", d.reference()}}) +
+         (methods.size() > 1 ? d.space() + d.say("email.payment.online_part") : "");
 }
 
 }  // namespace
@@ -222,12 +215,9 @@ std::string refund_route(draft const& d) {
     return payment_refund_route(d);
   }
   if (by_voucher >= paid) {
-    return d.say("退款将退回您支付时使用的代金券。",
-                 "Refunds go back to the voucher that you paid with.");
+    return d.say("email.payment.to_voucher");
   }
-  return payment_refund_route(d) +
-         d.say("用代金券支付的部分只退回该代金券。",
-               " The part that you paid by voucher can only go back to that voucher.");
+  return payment_refund_route(d) + d.space() + d.say("email.payment.voucher_part");
 }
 
 void add_amounts(draft& d) {
@@ -248,7 +238,7 @@ void add_amounts(draft& d) {
   if (tables.size() == 1 && std::ranges::all_of(tables.front(), is_zero)) {
     return;
   }
-  d.add(d.say("费用明细", "Payment"), block_style::heading);
+  d.add(d.say("email.payment.title"), block_style::heading);
   for (auto const& table : tables) {
     auto& block = d.content.blocks.emplace_back(email_block{.style = block_style::amounts});
     for (auto const& [label, amount] : table) {

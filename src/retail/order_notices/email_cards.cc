@@ -12,21 +12,21 @@ namespace {
 
 void add_voucher_code(draft& d, voucher_id voucher) {
   if (!d.buyers.voucher_code) {
-    d.add(d.say("兑换码请在订单页面查看。", "Its code is on your booking page."));
+    d.add(d.say("email.card.code_on_page"));
     return;
   }
   d.add(d.buyers.voucher_code(voucher), block_style::highlight);
-  d.add(d.say("支付时输入兑换码，余额可下次使用。任何知道兑换码的人都能使用，请妥善保管。",
-              "Enter this code when you pay. What is left stays on it. Anyone who knows the code "
-              "can spend it, so keep it safe."));
+  d.add(d.say("ticket.voucher.note"));
 }
 
 std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pass) {
   auto out = std::vector<outbound::email_row>{
-      {d.say("持票人", "Holder"), d.passenger(pass.holder) + " · " +
-                                      d.words().passenger(pass.holder_type, pass.holder_category)},
-      {d.say("有效期", "Valid"), d.say("{}至{}", "{} to {}", local_date(pass.first_day, d.in),
-                                       local_date(pass.last_day, d.in))}};
+      {d.say("ticket.pass.holder"),
+       d.passenger(pass.holder) + " · " +
+           d.words().passenger(pass.holder_type, pass.holder_category)},
+      {d.say("ticket.pass.valid"),
+       d.say("email.card.period", {{"first", local_date(pass.first_day, d.in)},
+                                   {"last", local_date(pass.last_day, d.in)}})}};
   for (auto& [label, value] : d.words().validity(pass, d.schedule)) {
     out.push_back({std::move(label), std::move(value)});
   }
@@ -36,22 +36,19 @@ std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pas
 }  // namespace
 
 headline card_headline(draft const& d, order_news const& news, card_terms const& card) {
-  auto const kind =
-      card.kind == product_kind::pass ? d.say("通票", "pass") : d.say("礼品卡", "gift card");
-  auto const& name = d.words().name(card.name);
+  auto const values = text_map{{"name", d.words().name(card.name)},
+                               {"operator", d.schedule.name},
+                               {"reference", d.reference()}};
+  auto const say = [&](char const* of_pass, char const* of_gift_card) {
+    return d.say(card.kind == product_kind::pass ? of_pass : of_gift_card, values);
+  };
   if (news.is_refund()) {
-    return {d.say("{}已退款", "Your {} has been refunded", kind),
-            d.say("您的{}“{}”（订单 {}）已退款，不能再使用。",
-                  "We have refunded your {} “{}” (booking {}), and it can no longer be used.", kind,
-                  name, d.reference())};
+    return {say("email.subject.pass_refunded", "email.subject.gift_refunded"),
+            say("email.card.pass_refunded", "email.card.gift_refunded")};
   }
-  return {d.say("您的{}：{}", "Your {}: {}", kind, name),
-          news.is_copy
-              ? d.say("以下是订单 {} 的当前状态。", "Here is booking {} as it stands now.",
-                      d.reference())
-              : d.say("感谢您使用{}，您的{}已购买成功，订单 {}。",
-                      "Thank you for your purchase from {}. Your {} is ready, as booking {}.",
-                      d.schedule.name, kind, d.reference())};
+  return {say("email.subject.pass", "email.subject.gift"),
+          news.is_copy ? d.say("email.card.copy", values)
+                       : say("email.card.pass_ready", "email.card.gift_ready")};
 }
 
 void add_card(draft& d, bool has_account) {
@@ -65,21 +62,14 @@ void add_card(draft& d, bool has_account) {
   d.content.blocks.push_back(
       {.style = block_style::card,
        .text = d.words().name(terms.name),
-       .detail = is_valid ? "" : d.say("已退款，不能再使用", "Refunded: no longer valid"),
+       .detail = is_valid ? "" : d.say("email.card.void"),
        .rows = is_pass ? pass_rows(d, terms)
                        : std::vector<outbound::email_row>{
-                             {d.say("面值", "Value"), d.money(terms.price)}}});
+                             {d.say("email.card.value"), d.money(terms.price)}}});
   if (is_valid && is_pass && !has_account) {
-    d.add(
-        d.say("每次乘车前请凭通票到售票窗口预订座位，无需另付票款。"
-              "此通票未关联账户，不能在线预订。上车时出示通票或车票的条码。",
-              "Before each ride, show your pass at our ticket office to reserve a seat, at no "
-              "fare. It cannot reserve online, because it was bought without an account. When you "
-              "board, show the barcode of the pass or of the ticket."));
+    d.add(d.say("email.card.reserve_at_counter"));
   } else if (is_valid && is_pass) {
-    d.add(d.say("每次乘车前请凭通票预订座位，无需另付票款。上车时出示通票或车票的条码。",
-                "Reserve a seat with your pass before each ride, at no fare. When you board, show "
-                "the barcode of the pass or of the ticket."));
+    d.add(d.say("email.card.reserve"));
   } else if (is_valid) {
     add_voucher_code(d, order.vouchers.voucher);
   }
@@ -88,9 +78,7 @@ void add_card(draft& d, bool has_account) {
 void add_credit(draft& d) {
   for (auto const& news : d.update.news) {
     if (news.credit != voucher_id{} && news.amount > minor_units{}) {
-      d.add(d.say("退款 {} 已存入代金券，不会退回原支付方式。兑换码：",
-                  "Your refund of {} is credit on a voucher, and is not paid out. Its code is:",
-                  d.money(news.amount)));
+      d.add(d.say("email.card.credit", {{"amount", d.money(news.amount)}}));
       add_voucher_code(d, news.credit);
     }
   }

@@ -7,8 +7,10 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/service_mode.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/translator.h"
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
 #include "sales/journeys/offer_text.h"
@@ -28,15 +30,14 @@ struct draft {
   buyer_lookup const& buyers;
   outbound::language in;
   outbound::email_content content = {};
+  translator say = {in, update.common_mode(schedule)};
 
-  bool is_chinese() const { return in == outbound::language::zh; }
-  offer_text words() const { return {is_chinese()}; }
-  template <typename... Args>
-  std::string say(fmt::format_string<Args const&...> zh,
-                  fmt::format_string<Args const&...> en,
-                  Args const&... args) const {
-    return fmt::format(is_chinese() ? zh : en, args...);
+  offer_text words() const { return {in}; }
+  // For a text about one leg, whose mode may differ from the others'.
+  translator on(leg_facts const& leg) const {
+    return {in, mode_of(schedule, leg.departure.service)};
   }
+  std::string space() const { return in == language::zh ? "" : " "; }  // between sentences
   void add(std::string text, block_style style = block_style::paragraph) {
     content.blocks.push_back({.style = style, .text = std::move(text)});
   }
@@ -45,8 +46,8 @@ struct draft {
   std::string money(minor_units amount) const {
     return local_money(amount, update.first_order().money, in);
   }
-  std::string const& station(leg_end const& end) const {
-    return is_chinese() ? end.station.name : end.station.name_en;
+  std::string station(leg_end const& end) const {
+    return say.place(end.station.name, end.station.name_en);
   }
   std::string time(leg_end const&, instant) const;  // by the clock of that station
   std::string train(leg_facts const&) const;        // "G1 Aton – Bton"

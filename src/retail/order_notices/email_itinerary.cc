@@ -13,16 +13,18 @@
 namespace chepiao::booking_mail {
 namespace {
 
-std::string seat_name(draft const& d, held_ticket const& ticket) {
+std::string seat_name(draft const& d, held_ticket const& ticket, leg_facts const& leg) {
   switch (ticket.place) {
     case ticket_place::seat:
-      return d.say("{}车{}号", "Coach {}, seat {}", ticket.coach, ticket.label);
+      return d.on(leg)(has_coach_number(d.schedule, ticket) ? "email.itinerary.coach_and_seat"
+                                                            : "ticket.seat.number",
+                       {{"coach", ticket.coach}, {"seat", ticket.label}});
     case ticket_place::standing:
-      return d.say("无座", "Standing");
+      return d.say("ticket.seat.standing");
     case ticket_place::lap:
-      return d.say("不占座", "On a lap");
+      return d.say("email.itinerary.lap");
     case ticket_place::none:
-      return d.say("暂无座位", "No seat");
+      return d.say("email.itinerary.no_seat");
   }
   std::unreachable();
 }
@@ -31,16 +33,16 @@ std::string class_name(draft const& d, place_class_id id) {
   auto const& all = d.schedule.place_classes;
   auto const index = std::size_t{std::to_underlying(id)};
   // A later timetable may have fewer classes.
-  return index >= all.size() ? "" : d.is_chinese() ? all[index].name_zh : all[index].name_en;
+  return index >= all.size() ? "" : d.say.name(all[index].name_zh, all[index].name_en);
 }
 
 outbound::email_row ticket_row(draft const& d, ticket_id id, leg_facts const& leg) {
   auto const& order = d.update.order(id.order);
   auto const& ticket = order.tickets.at(id.index);
   auto parts =
-      std::vector<std::string>{seat_name(d, ticket), class_name(d, ticket.place_class),
+      std::vector<std::string>{seat_name(d, ticket, leg), class_name(d, ticket.place_class),
                                ticket.place == ticket_place::lap
-                                   ? d.say("婴幼儿", "Infant")
+                                   ? d.say("names.infant")
                                    : d.words().passenger(ticket.type, ticket.offer->passenger)};
   std::ranges::move(d.words().products(*ticket.offer), std::back_inserter(parts));
   parts.push_back(d.money(ticket.price));
@@ -56,24 +58,26 @@ std::string conditions_text(draft const& d, ticket_id id) {
   auto const& ticket = d.update.order(id.order).tickets.at(id.index);
   auto notes = std::vector<std::string>{};
   if (!d.update.may_have_remedies()) {
-    notes =
-        restriction_notes(*d.update.rules, ticket, d.money(ticket.offer->forfeit), d.is_chinese());
+    notes = restriction_notes(*d.update.rules, ticket, d.money(ticket.offer->forfeit), d.in);
   }
-  notes.push_back(proof_note(*d.update.prices, ticket, d.is_chinese()));
+  notes.push_back(proof_note(*d.update.prices, ticket, d.in));
   std::erase(notes, "");
   return notes.empty() ? "" : fmt::format(" · {}", fmt::join(notes, " · "));
 }
 
 std::string stop_text(draft const& d,
+                      leg_facts const& leg,
                       leg_end const& end,
                       instant expected,
                       std::string const& platform) {
   auto out = d.time(end, expected);
   if (expected > end.at) {
-    out +=
-        d.say("（预计，晚点{}）", " (expected, {} late)", local_duration(expected - end.at, d.in));
+    out += d.space() +
+           d.say("email.itinerary.expected", {{"delay", local_duration(expected - end.at, d.in)}});
   }
-  return platform.empty() ? out : out + d.say(" · {} 站台", " · Platform {}", platform);
+  return platform.empty()
+             ? out
+             : out + " · " + d.on(leg)("email.itinerary.platform", {{"platform", platform}});
 }
 
 std::string leg_warning(draft const& d, journey_leg const& leg) {
@@ -81,15 +85,15 @@ std::string leg_warning(draft const& d, journey_leg const& leg) {
     case leg_state::valid:
       return {};
     case leg_state::not_running:
-      return d.say("停运或不停靠", "Cancelled or not stopping");
+      return d.say("email.itinerary.not_running");
     case leg_state::lost:
       return d.pass_rides_in(leg.tickets) == leg.tickets.size()
-                 ? d.say("已停运，预订已取消", "Cancelled")
-                 : d.say("已停运，已退票", "Cancelled and refunded");
+                 ? d.say("email.itinerary.cancelled")
+                 : d.say("email.itinerary.cancelled_refunded");
     case leg_state::missed:
-      return d.say("换乘时间不足", "Not enough time to change");
+      return d.say("email.itinerary.missed");
     case leg_state::unreachable:
-      return d.say("前一程受阻，无法赶上", "Cannot be reached");
+      return d.say("email.itinerary.unreachable");
   }
   std::unreachable();
 }
@@ -105,15 +109,17 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
   if (!now.numbers.empty()) {
     auto const arrives = expected_arrival(route);
     out.rows = {
-        {d.say("出发", "Departs"),
-         stop_text(d, now.from, leaves_at(route), route.status.departure_platform)},
-        {d.say("到达", "Arrives"), stop_text(d, now.to, arrives, route.status.arrival_platform)},
-        {d.say("历时", "Duration"), local_duration(arrives - leaves_at(route), d.in)}};
+        {d.say("email.itinerary.departs"),
+         stop_text(d, now, now.from, leaves_at(route), route.status.departure_platform)},
+        {d.say("email.itinerary.arrives"),
+         stop_text(d, now, now.to, arrives, route.status.arrival_platform)},
+        {d.say("email.itinerary.duration"), local_duration(arrives - leaves_at(route), d.in)}};
   }
   if (route.changed) {
-    out.rows.push_back({d.say("购票时为", "You booked"),
-                        d.say("{}，{} 到达", "{}, arriving {}", local_journey(route.sold, d.in),
-                              d.time(route.sold.to, route.sold.to.at))});
+    out.rows.push_back({d.say("email.itinerary.booked"),
+                        d.say("email.itinerary.booked_times",
+                              {{"journey", local_journey(route.sold, d.in)},
+                               {"time", d.time(route.sold.to, route.sold.to.at)}})});
   }
   for (auto const id : leg.tickets) {
     auto& row = out.rows.emplace_back(ticket_row(d, id, now));
@@ -125,16 +131,16 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
 }
 
 void add_journey(draft& d, party_journey const& journey) {
-  d.add(d.say("您的行程：{} – {}", "Your journey: {} – {}",
-              d.station(journey.legs.front().route.current().from),
-              d.station(journey.legs.back().route.current().to)),
+  d.add(d.say("email.itinerary.title",
+              {{"from", d.station(journey.legs.front().route.current().from)},
+               {"to", d.station(journey.legs.back().route.current().to)}}),
         block_style::heading);
   journey_leg const* before = nullptr;
   for (auto const& leg : journey.legs) {
     if (before != nullptr && leg.state == leg_state::valid) {
       auto const gap =
           std::max<milliseconds>(leaves_at(leg.route) - expected_arrival(before->route), {});
-      d.add(d.say("换乘时间：{}", "Time to change: {}", local_duration(gap, d.in)),
+      d.add(d.say("email.itinerary.connection", {{"duration", local_duration(gap, d.in)}}),
             block_style::note);
     }
     d.content.blocks.push_back(leg_card(d, leg));
@@ -143,7 +149,7 @@ void add_journey(draft& d, party_journey const& journey) {
 }
 
 void add_waitlist(draft& d, waiting_view const& request) {
-  auto card = email_block{block_style::card, d.say("候补需求", "Waitlist request")};
+  auto card = email_block{block_style::card, d.say("email.itinerary.waitlist")};
   for (auto const& choice : request.wishes) {
     if (choice.leg) {
       card.rows.push_back({class_name(d, choice.place_class), local_journey(*choice.leg, d.in)});
@@ -187,11 +193,10 @@ void add_itinerary(draft& d) {
 
 void add_void_tickets(draft& d) {
   auto const ended = ticket_ids_in(void_tickets(d.update));
-  auto const warning = d.update.kind() != letter_kind::order_refunded
-                           ? d.say("已改签，原车票失效", "Replaced: no longer valid")
-                       : d.pass_rides_in(ended) == ended.size()
-                           ? d.say("预订已取消，车票失效", "Cancelled: no longer valid")
-                           : d.say("已退票，车票失效", "Refunded: no longer valid");
+  auto const warning =
+      d.update.kind() != letter_kind::order_refunded ? d.say("email.itinerary.void_replaced")
+      : d.pass_rides_in(ended) == ended.size()       ? d.say("email.itinerary.void_cancelled")
+                                                     : d.say("email.itinerary.void_refunded");
   auto cards = std::vector<email_block>{};
   for (auto const id : ended) {
     auto const& leg = d.update.order(id.order).routes.at(id.index).current();

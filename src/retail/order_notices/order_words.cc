@@ -1,12 +1,11 @@
 #include "retail/order_notices/order_words.h"
 
 #include <algorithm>
-#include <string_view>
 
 #include <fmt/format.h>
 
 #include "platform/i18n/local_format.h"
-#include "platform/text/amount_text.h"
+#include "platform/i18n/translator.h"
 #include "sales/live_catalog/offset_at.h"
 
 namespace chepiao {
@@ -29,26 +28,20 @@ std::vector<leg_facts> legs_of(order_view const& order,
 }
 
 std::string train_and_stations(leg_facts const& leg, outbound::language language) {
-  auto const name_of = [&](leg_end const& end) -> std::string const& {
-    return language == outbound::language::en ? end.station.name_en : end.station.name;
+  auto const name_of = [&](leg_end const& end) {
+    return translator{language}.place(end.station.name, end.station.name_en);
   };
   return fmt::format("{} {} – {}", leg.numbers.front(), name_of(leg.from), name_of(leg.to));
 }
 
 }  // namespace
 
-std::string clock_of(instant when, seconds utc_offset) {
-  constexpr auto kMinutes = std::size_t{16};  // of 2026-11-23T07:00:00+08:00
-  auto text = to_rfc3339(when, utc_offset).substr(0, kMinutes);
-  std::ranges::replace(text, 'T', ' ');
-  return text;
-}
-
 std::string journey_of(leg_facts const& leg, outbound::language language) {
   if (leg.numbers.empty()) {
-    return to_text(leg.departure.day);
+    return numeric_date(leg.departure.day, language);
   }
-  return train_and_stations(leg, language) + ", " + clock_of(leg.from.at, leg.from.utc_offset);
+  return train_and_stations(leg, language) + ", " +
+         numeric_time(leg.from.at, leg.from.utc_offset, language);
 }
 
 std::string local_journey(leg_facts const& leg, outbound::language language) {
@@ -68,10 +61,6 @@ leg_facts waitlisted_leg(std::span<waiting_wish const> choices,
       leg_facts{.departure = choice.departure, .numbers = {}, .kind = {}, .from = {}, .to = {}});
 }
 
-std::string words_of(minor_units amount, currency const& money) {
-  return fmt::format("{} {}", money.text(), amount_text(amount, money));
-}
-
 std::string journey_of(order_view const& order,
                        std::uint64_t tickets,
                        outbound::language language,
@@ -86,12 +75,14 @@ std::string journey_of(order_view const& order,
   return fmt::format("{}", fmt::join(legs, "; "));
 }
 
-std::string deadline_of(timetable const& schedule, order_view const& order) {
+std::string deadline_of(timetable const& schedule, order_view const& order, language in) {
   auto const legs = legs_of(order, ~std::uint64_t{0});
   auto const until = order.expires_at;
-  return clock_of(until, legs.empty() || legs.front().numbers.empty()
-                             ? schedule.operator_offset(until)
-                             : offset_at(schedule, legs.front().from, until));
+  return numeric_time(until,
+                      legs.empty() || legs.front().numbers.empty()
+                          ? schedule.operator_offset(until)
+                          : offset_at(schedule, legs.front().from, until),
+                      in);
 }
 
 }  // namespace chepiao

@@ -7,16 +7,9 @@
 
 #include "catalog/timetable/timetable.h"
 #include "notify/outbox/letter.h"
-#include "platform/base/money.h"
 #include "sales/command/reply.h"
 
 namespace chepiao {
-
-// "CNY 553.00"
-std::string words_of(minor_units, currency const&);
-
-// "2026-11-23 07:00"
-std::string clock_of(instant, seconds utc_offset);
 
 // "G1 北京南 – 上海虹桥, 2026-11-23 07:00"; only the day if the leg is unknown. Stations are named
 // in the language given.
@@ -34,6 +27,6 @@ std::string journey_of(order_view const&,
                        std::optional<departure_id> = {});
 
 // Until when an order is to be paid: "2026-11-22 12:00", by the clock where the journey begins.
-std::string deadline_of(timetable const&, order_view const&);
+std::string deadline_of(timetable const&, order_view const&, language);
 
 }  // namespace chepiao

@@ -88,7 +88,8 @@ std::string text_of(channel_settings const& s) {
   }
   return json::serialize(json::object{{"name", s.name},
                                       {"kind", s.kind},
-                                      {"english", s.speaks == outbound::language::en},
+                                      {"english", s.speaks != language::zh},  // for older releases
+{"language", language_code(s.speaks)},
                                       {"events", std::move(events)},
                                       {"with", std::move(with)}});
 }
@@ -99,7 +100,8 @@ channel_settings settings_in(std::string const& text) {
       .name = json::value_to<std::string>(all.at("name")),
       .kind = json::value_to<std::string>(all.at("kind")),
       .speaks = all.at("english").as_bool() ? outbound::language::en : outbound::language::zh};
-  for (auto const& each : all.at("events").as_array()) {
+  if (auto const* const code = all.if_contains("language")) { out.speaks = parse_language(code->as_string()).value_or(out.speaks); }
+for (auto const& each : all.at("events").as_array()) {
     if (auto const known = channels::event_named(each.as_string())) {
       out.events.push_back(*known);
     }
@@ -134,7 +136,7 @@ channels::notice notice_of(outbound::letter const& about, std::string const& sit
   for (auto const* const name :
        {"order", "journey", "until", "why", "was", "delay", "departs", "arrives", "seats",
         "platform", "arrival_platform", "offer", "late_train", "free_order", "reference",
-        "unreachable"}) {
+        "unreachable", outbound::kModeFact}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }

@@ -11,7 +11,9 @@
 #include <fmt/format.h>
 
 #include "platform/base/order_reference.h"
+#include "platform/i18n/local_format.h"
 #include "retail/order_notices/order_words.h"
+#include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
 
 namespace chepiao {
@@ -41,28 +43,32 @@ class fact_lists {
   std::map<std::string, std::vector<std::string>> lists_;
 };
 
-void add_times(fact_lists& facts, ticket_route const& route) {
+void add_times(fact_lists& facts, ticket_route const& route, outbound::language language) {
   auto const& now = route.current();
-  facts.add("departs", clock_of(now.from.at + route.status.departure_delay, now.from.utc_offset));
-  facts.add("arrives", clock_of(expected_arrival(route), now.to.utc_offset));
+  facts.add("departs", numeric_time(now.from.at + route.status.departure_delay, now.from.utc_offset,
+                                    language));
+  facts.add("arrives", numeric_time(expected_arrival(route), now.to.utc_offset, language));
 }
 
 void add_schedule(fact_lists& facts,
+                  timetable const& schedule,
                   held_ticket const& ticket,
                   ticket_route const& route,
                   outbound::language language) {
-  facts.add("arrives", clock_of(route.current().to.at, route.current().to.utc_offset));
+  facts.add("arrives",
+            numeric_time(route.current().to.at, route.current().to.utc_offset, language));
   if (route.changed) {
     facts.add("was", journey_of(route.sold, language));
-    facts.add("was_arriving", clock_of(route.sold.to.at, route.sold.to.utc_offset));
+    facts.add("was_arriving", numeric_time(route.sold.to.at, route.sold.to.utc_offset, language));
   }
   if (ticket.place == ticket_place::seat) {
-    facts.add("seats", ticket.coach + " " + ticket.label);
+    facts.add("seats", has_coach_number(schedule, ticket) ? ticket.coach + " " + ticket.label
+                                                          : ticket.label);
   }
 }
 
-void add_delay(fact_lists& facts, ticket_route const& route) {
-  add_times(facts, route);
+void add_delay(fact_lists& facts, ticket_route const& route, outbound::language language) {
+  add_times(facts, route, language);
   auto const delay = std::max(route.status.departure_delay, route.status.arrival_delay);
   if (delay > seconds{0}) {
     facts.add("delay", std::to_string(std::chrono::ceil<std::chrono::minutes>(delay).count()));
@@ -70,6 +76,7 @@ void add_delay(fact_lists& facts, ticket_route const& route) {
 }
 
 void add_train_change(fact_lists& facts,
+                      timetable const& schedule,
                       letter_kind kind,
                       order_view const& order,
                       std::uint64_t tickets,
@@ -84,9 +91,9 @@ void add_train_change(fact_lists& facts,
     }
     facts.add("journey", journey_of(route.current(), language));
     if (kind == letter_kind::schedule_changed) {
-      add_schedule(facts, order.tickets[i], route, language);
+      add_schedule(facts, schedule, order.tickets[i], route, language);
     } else if (kind == letter_kind::train_delayed || kind == letter_kind::running_again) {
-      add_delay(facts, route);
+      add_delay(facts, route, language);
     } else if (kind == letter_kind::connection_missed && route.alternative) {
       facts.add("offer", journey_of(*route.alternative, language));
     }
@@ -114,7 +121,7 @@ void add_broken_journey(fact_lists& facts,
       // The delay that causes a missed connection has no message of its own.
       if (feeder.status.arrival_delay > seconds{0}) {
         facts.add("late_train", journey_of(feeder.current(), language));
-        add_delay(facts, feeder);
+        add_delay(facts, feeder, language);
       }
     } else if (leg.state == leg_state::missed || leg.state == leg_state::unreachable) {
       facts.add("unreachable", journey_of(leg.route.current(), language));
@@ -132,15 +139,19 @@ outbound::letter push_message(booking_update const& update,
   auto facts = fact_lists{};
   facts.add("order", to_text(order.order));
   facts.add("reference", to_text(reference_of(update.first_order().order)));
+  if (auto const mode = update.common_mode(schedule)) {
+    facts.add(outbound::kModeFact, std::string{name_of(*mode)});
+  }
   if (outbound::is_train_change(news.kind)) {
     for (auto const& each : update.news) {
       if (each.kind == news.kind) {
-        add_train_change(facts, each.kind, update.order(each.order), each.tickets, to.speaks);
+        add_train_change(facts, schedule, each.kind, update.order(each.order), each.tickets,
+                         to.speaks);
       }
     }
   } else {
-    facts.add("until", deadline_of(schedule, order));
-    facts.add("amount", words_of(news.amount, order.money));
+    facts.add("until", deadline_of(schedule, order, to.speaks));
+    facts.add("amount", printed_money(news.amount, order.money, to.speaks));
   }
   for (auto const& journey : update.booking.journeys) {
     add_broken_journey(facts, news.kind, journey, to.speaks);

@@ -7,6 +7,7 @@
 
 #include "catalog/timetable/place_index.h"
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/translator.h"
 #include "platform/text/form.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/live_catalog/itinerary_of.h"
@@ -29,10 +30,10 @@ outbound::letter letter_about(timetable const& schedule,
   auto const first = leg(found.way);
   auto const last = leg(found.then.value_or(found.way));
   auto journey = text(first) + (found.then ? "; " + text(last) : "");
-  auto const leaves = clock_of(first.from.at, first.from.utc_offset);
+  auto const leaves = to_rfc3339(first.from.at, first.from.utc_offset);
   auto const search = to_form({{"from", first.from.station.code},
                                {"to", last.to.station.code},
-                               {"date", leaves.substr(0, leaves.find(' '))}});
+                               {"date", leaves.substr(0, leaves.find('T'))}});
   return {.to = to.address,
           .in = to.speaks,
           .kind = outbound::letter_kind::seats_seen,
@@ -43,21 +44,20 @@ outbound::letter letter_about(timetable const& schedule,
                               watch_failure const& failure,
                               recipient const& to,
                               std::string const& site) {
-  auto const is_chinese = to.speaks == outbound::language::zh;
+  auto const say = translator{to.speaks};
   auto const name = [&](std::string const& typed) {
     auto const place = place_index_of(schedule).resolve(typed);
-    return !place ? typed : is_chinese ? place->name : place->name_en;
+    return !place ? typed : say.place(place->name, place->name_en);
   };
   auto const& route = failure.wish.ways.front();
   auto const day = std::ranges::min(failure.wish.days);
-  auto const date = to.is_channel ? to_text(day) : local_date(day, to.speaks);
-  auto const& why = row_of(failure.why);
+  auto const date = to.is_channel ? numeric_date(day, to.speaks) : local_date(day, to.speaks);
   return {.to = to.address,
           .in = to.speaks,
           .kind = outbound::letter_kind::watch_stopped,
           .facts = {{"journey", fmt::format("{} – {}, {}", name(route.from), name(route.to), date)},
                     {"link", site + "/watch"},
-                    {"why", std::string{is_chinese ? why.text_zh : why.text_en}}}};
+                    {"why", say.reason(failure.why)}}};
 }
 
 }  // namespace chepiao

@@ -2,27 +2,26 @@
 
 #include <algorithm>
 #include <functional>
+#include <span>
 
 #include <fmt/format.h>
 
 #include "catalog/timetable/english_name.h"
+#include "platform/i18n/local_format.h"
+#include "platform/i18n/translator.h"
 
 namespace chepiao {
 namespace {
 
 // The first few, since a fare area may have hundreds of stations.
-std::string scope_list(std::vector<std::string> const& items, bool is_chinese, auto const& name) {
+std::string scope_list(std::vector<std::string> const& items, language in, auto const& name) {
   constexpr auto kListedMax = std::size_t{12};
-  auto out = std::string{};
-  for (auto i = std::size_t{0}; i < std::min(items.size(), kListedMax); ++i) {
-    out += i == 0 ? "" : is_chinese ? "、" : ", ";
-    out += name(items[i]);
-  }
-  if (items.size() > kListedMax) {
-    out += is_chinese ? fmt::format("等 {} 个", items.size())
-                      : fmt::format(" and {} more", items.size() - kListedMax);
-  }
-  return out;
+  auto names = std::vector<std::string>(std::min(items.size(), kListedMax));
+  std::ranges::transform(std::span{items}.first(names.size()), names.begin(), name);
+  auto list = local_list(names, in);
+  if (items.size() <= kListedMax) return list;
+  return translator{in}("ticket.pass.more",
+                        {{"list", list}, {"number", std::to_string(items.size() - kListedMax)}});
 }
 
 }  // namespace
@@ -38,25 +37,29 @@ std::vector<counted_extra> counted_extras(ticket_offer const& offer) {
   return out;
 }
 
+std::string offer_text::name(coded_name const& of) const {
+  return translator{in}.name(of.name_zh, of.name_en);
+}
+
 std::string offer_text::passenger(passenger_type type, coded_name const& category) const {
   if (!category.code.empty()) {
     return name(category);
   }
   switch (type) {
     case passenger_type::adult:
-      return is_chinese ? "成人" : "Adult";
+      return translator{in}("names.adult");
     case passenger_type::child:
-      return is_chinese ? "儿童" : "Child";
+      return translator{in}("names.child");
     case passenger_type::student:
-      return is_chinese ? "学生" : "Student";
+      return translator{in}("names.student");
     case passenger_type::disabled:
-      return is_chinese ? "残疾军人" : "Disabled veteran";
+      return translator{in}("names.disabled");
   }
   std::unreachable();
 }
 
 std::string offer_text::fare(ticket_offer const& offer) const {
-  return offer.pass ? (is_chinese ? "通票：" : "Pass: ") + name(offer.pass->name)
+  return offer.pass ? translator{in}("ticket.pass.fare", {{"name", name(offer.pass->name)}})
                     : name(offer.product);
 }
 
@@ -64,14 +67,14 @@ std::string offer_text::extra(counted_extra const& of) const {
   return of.units == 1 ? name(of.name) : fmt::format("{} × {}", name(of.name), of.units);
 }
 
-std::string_view offer_text::discount(discount_kind kind) const {
+std::string offer_text::discount(discount_kind kind) const {
   switch (kind) {
     case discount_kind::transfer:
-      return is_chinese ? "换乘优惠" : "Transfer discount";
+      return translator{in}("ticket.discount.transfer");
     case discount_kind::return_trip:
-      return is_chinese ? "往返优惠" : "Return discount";
+      return translator{in}("ticket.discount.return");
     case discount_kind::group:
-      return is_chinese ? "团体优惠" : "Group discount";
+      return translator{in}("ticket.discount.group");
   }
   std::unreachable();
 }
@@ -88,29 +91,29 @@ std::vector<std::string> offer_text::products(ticket_offer const& offer) const {
 std::vector<std::pair<std::string, std::string>> offer_text::validity(
     card_terms const& pass, timetable const& schedule) const {
   auto out = std::vector<std::pair<std::string, std::string>>{};
-  auto const word = [&](char const* zh, char const* en) { return is_chinese ? zh : en; };
+  auto const say = translator{in};
   auto const add = [&](char const* label, std::vector<std::string> const& items, auto const& name) {
     if (!items.empty()) {
-      out.emplace_back(label, scope_list(items, is_chinese, name));
+      out.emplace_back(say(label), scope_list(items, in, name));
     }
   };
   auto const station_name = [&](std::string const& code) {
     auto const id = schedule.station_by_code(code);
     auto const* const station = id ? schedule.find(*id) : nullptr;
     if (station == nullptr) return code;
-    return is_chinese ? station->name : std::string{english_name(*station)};
+    return say.place(station->name, english_name(*station));
   };
   auto const class_name = [&](std::string const& code) {
     auto const found = std::ranges::find(schedule.place_classes, code, &place_class::code);
     if (found == schedule.place_classes.end()) return code;
-    return is_chinese ? found->name_zh : found->name_en;
+    return say.name(found->name_zh, found->name_en);
   };
-  out.emplace_back(word("乘车次数", "Rides"),
-                   pass.rides == 0 ? word("不限", "Unlimited") : std::to_string(pass.rides));
-  add(word("适用车站", "Valid between"), pass.scope.stations, station_name);
-  add(word("适用席别", "Classes"), pass.scope.classes, class_name);
-  add(word("适用车型", "Kinds of service"), pass.scope.kinds, std::identity{});
-  add(word("适用车次", "Services"), pass.scope.numbers, std::identity{});
+  out.emplace_back(say("ticket.pass.rides"),
+                   pass.rides == 0 ? say("ticket.pass.unlimited") : std::to_string(pass.rides));
+  add("ticket.pass.stations", pass.scope.stations, station_name);
+  add("ticket.pass.classes", pass.scope.classes, class_name);
+  add("ticket.pass.kinds", pass.scope.kinds, std::identity{});
+  add("ticket.pass.services", pass.scope.numbers, std::identity{});
   return out;
 }
 

@@ -2,11 +2,11 @@
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
+#include "platform/base/language.h"
 #include "sales/event/card.h"
 #include "sales/event/ticket_offer.h"
 
@@ -23,17 +23,15 @@ struct counted_extra {
 std::vector<counted_extra> counted_extras(ticket_offer const&);
 
 struct offer_text {
-  bool is_chinese = false;
+  language in = language::en;
 
-  std::string const& name(coded_name const& of) const {
-    return is_chinese ? of.name_zh : of.name_en;
-  }
+  std::string name(coded_name const&) const;
   // The operator's name for the type if `category` has a code.
   std::string passenger(passenger_type, coded_name const& category) const;
   // "Saver" or "Pass: Ten-trip card"; empty for the standard fare.
   std::string fare(ticket_offer const&) const;
   std::string extra(counted_extra const&) const;  // "Bicycle", "Bag × 2"
-  std::string_view discount(discount_kind) const;
+  std::string discount(discount_kind) const;
   // The fare and the extras, as far as the ticket has any.
   std::vector<std::string> products(ticket_offer const&) const;
   // Labels and values: a pass's rides, and where it is valid.

@@ -9,8 +9,10 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/service_mode.h"
 #include "platform/base/order_reference.h"
-#include "platform/text/amount_text.h"
+#include "platform/i18n/local_format.h"
+#include "platform/i18n/translator.h"
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/card_pdf.h"
 #include "retail/documents/ticket_pdf.h"
@@ -32,32 +34,27 @@ namespace {
 constexpr auto kDate = std::size_t{10};
 constexpr auto kTime = std::size_t{5};
 
-std::string place_text(held_ticket const& t, paper_language language) {
-  auto const zh = language == paper_language::zh;
+std::string place_text(timetable const& schedule, held_ticket const& t, translator const& say) {
   switch (t.place) {
     case ticket_place::seat:
-      return zh ? fmt::format("{}车 {}号", t.coach, t.label)
-                : fmt::format("Coach {}, seat {}", t.coach, t.label);
+      return say(has_coach_number(schedule, t) ? "ticket.seat.with_coach" : "ticket.seat.number",
+                 {{"coach", t.coach}, {"seat", t.label}});
     case ticket_place::standing:
-      return zh ? "无座" : "Standing";
+      return say("ticket.seat.standing");
     case ticket_place::lap:
-      return zh ? "随成人，不占座" : "On an adult's lap";
+      return say("ticket.seat.lap");
     case ticket_place::none:
-      return zh ? "座位调整中" : "Seat to be assigned";
+      return say("ticket.seat.none");
   }
   std::unreachable();
 }
 
 std::string passenger_kind_text(held_ticket const& t, paper_language language) {
-  auto const zh = language == paper_language::zh;
+  auto const say = translator{language};
   if (t.place == ticket_place::lap) {
-    return zh ? "婴幼儿" : "Infant";
+    return say("names.infant");
   }
-  return offer_text{zh}.passenger(t.type, t.offer->passenger);
-}
-
-std::string price_on_paper(minor_units amount, currency money) {
-  return fmt::format("{} {}", money.text(), amount_text(amount, money));
+  return offer_text{language}.passenger(t.type, t.offer->passenger);
 }
 
 std::vector<std::string> offer_details(ticket_offer const& offer,
@@ -65,11 +62,12 @@ std::vector<std::string> offer_details(ticket_offer const& offer,
                                        offer_text words) {
   auto out = std::vector{words.fare(offer)};
   for (auto const& extra : counted_extras(offer)) {
-    out.push_back(fmt::format("{} ({})", words.extra(extra), price_on_paper(extra.price, money)));
+    out.push_back(
+        fmt::format("{} ({})", words.extra(extra), printed_money(extra.price, money, words.in)));
   }
   for (auto const& each : discounts_by_kind(offer)) {
-    out.push_back(
-        fmt::format("{} ({})", words.discount(each.kind), price_on_paper(each.amount, money)));
+    out.push_back(fmt::format("{} ({})", words.discount(each.kind),
+                              printed_money(each.amount, money, words.in)));
   }
   std::erase(out, "");
   return out;
@@ -94,10 +92,13 @@ std::int64_t calendar_sequence(std::span<order_view const> orders, instant now) 
   return out;
 }
 
+service_day printed_day(std::string const& rfc3339) {
+  return parse_service_day(rfc3339.substr(0, kDate)).value_or(service_day{});
+}
+
 // "11:29", and "+1" when that is the day after.
 std::string arrival_text(std::string const& left, std::string const& arrived) {
-  auto const nights = parse_service_day(arrived.substr(0, kDate)).value_or(service_day{}) -
-                      parse_service_day(left.substr(0, kDate)).value_or(service_day{});
+  auto const nights = printed_day(arrived) - printed_day(left);
   return arrived.substr(kDate + 1, kTime) + (nights > 0 ? fmt::format(" +{}", nights) : "");
 }
 
@@ -112,40 +113,39 @@ struct printed_station {
 };
 
 printed_station printed_names(station_facts const& at, paper_language language) {
-  if (at.name_en == at.name) {
-    return {.name = at.name, .other_name = {}};
-  }
-  return language == paper_language::en ? printed_station{at.name_en, at.name}
-                                        : printed_station{at.name, at.name_en};
+  auto const name = translator{language}.place(at.name, at.name_en);
+  auto const& other = language == paper_language::zh ? at.name_en : at.name;
+  return {.name = name, .other_name = other == name ? "" : other};
 }
 
 // "2026-11-23 07:00 – 11:29"
-std::string times_text(leg_facts const& leg, leg_status const& status = {}) {
+std::string times_text(leg_facts const& leg,
+                       paper_language language,
+                       leg_status const& status = {}) {
   auto const leaves = local(leg.from, status.departure_delay);
   auto arrival = leg.to;
   arrival.at = expected_arrival(leg, status);
-  return fmt::format("{} {} – {}", leaves.substr(0, kDate), leaves.substr(kDate + 1, kTime),
+  return fmt::format("{} {} – {}", numeric_date(printed_day(leaves), language),
+                     leaves.substr(kDate + 1, kTime),
                      arrival_text(leaves, local(arrival, seconds{})));
 }
 
 // What has changed since the sale, a sentence each.
-std::vector<std::string> change_notes(ticket_route const& route, paper_language language) {
-  auto const zh = language == paper_language::zh;
+std::vector<std::string> change_notes(ticket_route const& route, translator const& say) {
   auto const& status = route.status;
   auto out = std::vector<std::string>{};
   if (route.changed) {
-    out.push_back(fmt::format("{}{} {}",
-                              zh ? "时刻已调整。购票时为 " : "Schedule changed. Sold as ",
-                              route.sold.numbers.front(), times_text(route.sold)));
+    out.push_back(say("ticket.change.retimed", {{"service", route.sold.numbers.front()},
+                                                {"times", times_text(route.sold, say.in)}}));
   }
   if (status.cancelled) {
-    out.emplace_back(zh ? "本次列车已停运" : "This train is cancelled");
+    out.emplace_back(say("ticket.change.cancelled"));
   } else if (status.departure_delay > seconds{0} || status.arrival_delay > seconds{0}) {
-    out.push_back((zh ? "列车晚点。预计 " : "Delayed. Expected ") +
-                  times_text(route.current(), status));
+    out.push_back(
+        say("ticket.change.delayed", {{"times", times_text(route.current(), say.in, status)}}));
   }
   if (!status.cancelled && !status.departure_platform.empty()) {
-    out.push_back((zh ? "站台 " : "Platform ") + status.departure_platform);
+    out.push_back(say("ticket.change.platform", {{"platform", status.departure_platform}}));
   }
   return out;
 }
@@ -216,14 +216,14 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   auto const of =
       index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
   auto const who = readable(people, t.passenger, order.booking());
-  auto const words = offer_text{language == paper_language::zh};
+  auto const words = offer_text{language};
+  auto const say = translator{language, mode_of(schedule, t.departure.service)};
   auto const origin = printed_names(route.sold.from.station, language);
   auto const destination = printed_names(route.sold.to.station, language);
   auto details = offer_details(*t.offer, order.money, words);
   if (!route.fee_free) {
-    auto const forfeit = price_on_paper(t.offer->forfeit, order.money);
-    std::ranges::move(restriction_notes(rules, t, forfeit, words.is_chinese),
-                      std::back_inserter(details));
+    auto const forfeit = printed_money(t.offer->forfeit, order.money, language);
+    std::ranges::move(restriction_notes(rules, t, forfeit, language), std::back_inserter(details));
   }
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
           .service = leg.numbers.front(),
@@ -231,22 +231,22 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .to = destination.name,
           .from_other = origin.other_name,
           .to_other = destination.other_name,
-          .date = leaves.substr(0, kDate),
+          .date = numeric_date(printed_day(leaves), language),
           .departs = leaves.substr(kDate + 1, kTime),
           .arrives = arrival_text(leaves, local(leg.to)),
-          .place_class = language == paper_language::zh ? of.name_zh : of.name_en,
-          .place = place_text(t, language),
+          .place_class = say.name(of.name_zh, of.name_en),
+          .place = place_text(schedule, t, say),
           .passenger = who ? who->name : "",
           .passenger_kind = passenger_kind_text(t, language),
           .document = who ? who->masked_number : "",
-          .price = price_on_paper(t.price, order.money),
+          .price = printed_money(t.price, order.money, language),
           .barcode = {},
           .departs_at = leg.from.at + route.status.departure_delay,
           .arrives_at = expected_arrival(route),
-          .changes = change_notes(route, language),
+          .changes = change_notes(route, say),
           .is_test = order.is_test,
           .details = std::move(details),
-          .proof = proof_note(prices, t, words.is_chinese),
+          .proof = proof_note(prices, t, language),
           .summary = offer_summary(t, words)};
 }
 
@@ -261,26 +261,25 @@ std::optional<paper_card> ticket_papers::pass(order_view const& order,
   if (!order.card || code.empty()) {
     return std::nullopt;
   }
-  auto const zh = language == paper_language::zh;
-  auto const words = offer_text{zh};
+  auto const say = translator{language};
+  auto const words = offer_text{language};
   auto const& terms = order.card->terms;
   auto const holder = readable(people, terms.holder, order.booking());
-  auto out = paper_card{
-      .title = zh ? "通票" : "Pass",
-      .name = words.name(terms.name),
-      .rows = words.validity(terms, schedule),
-      .barcode = std::move(code),
-      .note = zh ? "限持票人本人使用。每次乘车前请凭通票预订座位，上车时出示此条码。"
-                 : "For its holder only. Reserve a seat with it before each ride, and show this "
-                   "barcode when you board.",
-      .is_test = order.is_test};
+  auto out = paper_card{.title = say("ticket.pass.title"),
+                        .name = words.name(terms.name),
+                        .rows = words.validity(terms, schedule),
+                        .barcode = std::move(code),
+                        .note = say("ticket.pass.note"),
+                        .is_test = order.is_test};
   out.rows.insert(
       out.rows.begin(),
-      {{zh ? "持票人" : "Holder", holder ? holder->name : ""},
-       {zh ? "证件号码" : "Document", holder ? holder->masked_number : ""},
-       {zh ? "票种" : "Passenger type", words.passenger(terms.holder_type, terms.holder_category)},
-       {zh ? "有效期" : "Valid", to_text(terms.first_day) + " – " + to_text(terms.last_day)}});
-  out.rows.emplace_back(zh ? "价格" : "Price", price_on_paper(terms.price, order.money));
+      {{say("ticket.pass.holder"), holder ? holder->name : ""},
+       {say("ticket.pass.document"), holder ? holder->masked_number : ""},
+       {say("ticket.pass.type"), words.passenger(terms.holder_type, terms.holder_category)},
+       {say("ticket.pass.valid"),
+        numeric_date(terms.first_day, language) + " – " + numeric_date(terms.last_day, language)}});
+  out.rows.emplace_back(say("ticket.pass.price"),
+                        printed_money(terms.price, order.money, language));
   std::erase_if(out.rows, [](auto const& row) { return row.second.empty(); });
   return out;
 }
@@ -292,20 +291,18 @@ std::optional<paper_card> ticket_papers::voucher(order_view const& order,
   if (id == voucher_id{} || (is_gift && order.status != order_status::ticketed)) {
     return std::nullopt;
   }
-  auto const zh = language == paper_language::zh;
+  auto const say = translator{language};
   auto const value = is_gift ? order.total : order.vouchers.credited;
   auto out = paper_card{
-      .title = zh ? "代金券" : "Voucher",
-      .name = zh ? "退款代金券" : "Refund credit",
-      .rows = {{zh ? "面值" : "Value when issued", price_on_paper(value, order.money)}},
+      .title = say("ticket.voucher.title"),
+      .name = say("ticket.voucher.credit"),
+      .rows = {{say("ticket.voucher.value"), printed_money(value, order.money, language)}},
       .code = voucher_code(people.signature(), id),
-      .note = zh ? "支付时输入兑换码，余额可下次使用。任何知道兑换码的人都能使用，请妥善保管。"
-                 : "Enter this code when you pay. What is left stays on it. Anyone who knows the "
-                   "code can spend it, so keep it safe.",
+      .note = say("ticket.voucher.note"),
       .is_test = is_test_voucher(id)};
   if (order.card && is_gift) {
-    out.title = zh ? "礼品卡" : "Gift card";
-    out.name = offer_text{zh}.name(order.card->terms.name);
+    out.title = say("ticket.voucher.gift");
+    out.name = offer_text{language}.name(order.card->terms.name);
   }
   return out;
 }

@@ -7,7 +7,10 @@
 
 #include "catalog/fare/products.h"
 #include "platform/base/order_reference.h"
+#include "platform/i18n/local_format.h"
+#include "platform/i18n/translator.h"
 #include "retail/documents/invoice_rules.h"
+#include "retail/order_notices/ticket_conditions.h"
 #include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/leg_facts_text.h"
@@ -20,49 +23,64 @@ bool is_set(std::uint64_t bits, std::size_t index) {
 }
 
 // "G1 北京南 - 上海虹桥, 2026-11-23, 05 12F"
-std::string invoice_line_text(held_ticket const& t, leg_facts const& sold) {
+std::string invoice_line_text(held_ticket const& t,
+                              leg_facts const& sold,
+                              timetable const& schedule,
+                              language in) {
   if (!is_known(sold)) {
-    return "车票 Ticket, " + to_text(t.departure.day + t.boards_after);
+    return invoice_text("invoice.ticket", in) + ", " +
+           numeric_date(t.departure.day + t.boards_after, in);
   }
   // The date at the boarding station, as on the ticket.
-  auto const day = to_rfc3339(sold.from.at, sold.from.utc_offset)
-                       .substr(0, std::string_view{"2026-11-23"}.size());
-  return fmt::format("{} {} - {}, {}{}{} {}", sold.numbers.front(), sold.from.station.name,
-                     sold.to.station.name, day, t.label.empty() ? "" : ", ", t.coach, t.label);
+  auto const leaves = numeric_time(sold.from.at, sold.from.utc_offset, in);
+  auto const station = [&](leg_end const& end) {
+    return translator{in}.place(end.station.name, end.station.name_en);
+  };
+  return fmt::format("{} {} - {}, {}{}{}{}", sold.numbers.front(), station(sold.from),
+                     station(sold.to), leaves.substr(0, leaves.find(' ')),
+                     t.label.empty() ? "" : ", ",
+                     has_coach_number(schedule, t) ? t.coach + " " : "", t.label);
 }
 
-std::string invoice_name(coded_name const& of) {
-  return of.name_zh == of.name_en ? of.name_zh : of.name_zh + " " + of.name_en;
+std::string invoice_name(coded_name const& of, language in) {
+  auto const name = offer_text{in}.name(of);
+  auto const english = offer_text{language::en}.name(of);
+  return in != language::zh || name == english ? name : name + " " + english;
 }
 
 // The fare, which is net of discounts, and a line for each extra.
-void add_ticket_lines(std::vector<invoice_line>& out, held_ticket const& t, leg_facts const& sold) {
+void add_ticket_lines(std::vector<invoice_line>& out,
+                      held_ticket const& t,
+                      leg_facts const& sold,
+                      timetable const& schedule,
+                      language in) {
   auto const& offer = *t.offer;
-  auto const ride = invoice_line_text(t, sold);
+  auto const ride = invoice_line_text(t, sold, schedule, in);
   auto const& fare = offer.pass ? offer.pass->name : offer.product;
   auto text = ride;
   for (auto const* const name : {&offer.passenger, &fare}) {
-    text += name->code.empty() ? "" : ", " + invoice_name(*name);
+    text += name->code.empty() ? "" : ", " + invoice_name(*name, in);
   }
   out.push_back({.text = std::move(text),
                  .gross = t.price - offer.extras_price(),
                  .product = fare.code.empty() ? std::string{kStandardFare} : fare.code});
   for (auto const& extra : counted_extras(offer)) {
-    out.push_back({.text = fmt::format("{} × {}, {}", invoice_name(extra.name), extra.units, ride),
-                   .gross = extra.price,
-                   .product = extra.name.code});
+    out.push_back(
+        {.text = fmt::format("{} × {}, {}", invoice_name(extra.name, in), extra.units, ride),
+         .gross = extra.price,
+         .product = extra.name.code});
   }
 }
 
-std::vector<invoice_line> card_lines(order_view const& o, card_terms const& card) {
+std::vector<invoice_line> card_lines(order_view const& o, card_terms const& card, language in) {
   auto const kept = o.total - o.returned;
   if (card.kind != product_kind::pass || kept == minor_units{}) {
     return {};
   }
   auto const is_refunded = o.status == order_status::refunded;
-  return {{.text = fmt::format("{}, {} - {}{}", invoice_name(card.name), to_text(card.first_day),
-                               to_text(card.last_day),
-                               is_refunded ? ", 已用部分及退票费 Used part and refund fee" : ""),
+  return {{.text = fmt::format("{}, {} - {}{}", invoice_name(card.name, in),
+                               numeric_date(card.first_day, in), numeric_date(card.last_day, in),
+                               is_refunded ? ", " + invoice_text("invoice.used_part", in) : ""),
            .gross = kept,
            .product = card.name.code}};
 }
@@ -112,42 +130,42 @@ bool is_seller_corrected(paper_invoice const& issued, invoice_party const& selle
 
 }  // namespace
 
-std::vector<invoice_line> lines_of(order_view const& o) {
+std::vector<invoice_line> lines_of(order_view const& o, timetable const& schedule, language in) {
   auto out = std::vector<invoice_line>{};
   if (!was_ticketed(o.status)) {
     return out;
   }
   if (o.card) {
-    return card_lines(o, o.card->terms);
+    return card_lines(o, o.card->terms, in);
   }
   auto given_back = minor_units{};  // what those tickets had cost
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
     if (!is_set(o.refunded, i)) {
-      add_ticket_lines(out, t, o.routes.at(i).sold);
+      add_ticket_lines(out, t, o.routes.at(i).sold, schedule, in);
     } else if (!is_set(o.changed, i)) {
       given_back += t.price;
     }
   }
   auto const kept = given_back - (o.returned - returned_at_first(o));
   if (count(kept) > 0) {
-    out.push_back({.text = "退票费 Refund fee", .gross = kept});
+    out.push_back({.text = invoice_text("ticket.fee.refund", in), .gross = kept});
   }
   // A discount that the change had reclaimed may have been returned since.
   auto const fee = o.replaces ? o.replaces->fee + std::min(kept, minor_units{}) : minor_units{};
   if (count(fee) > 0) {
-    auto const* const text = o.replaces->keeps_places
-                                 ? "取消附加服务的手续费 Fee for removed extras"
-                                 : "改签费 Change fee";
+    auto const text = o.replaces->keeps_places ? invoice_text("ticket.fee.extras", in)
+                                               : invoice_text("ticket.fee.change", in);
     out.push_back({.text = text, .gross = fee});
   }
   return out;
 }
 
 invoice_maker::invoice_maker(invoice_terms const& terms,
+                             timetable const& schedule,
                              std::vector<paper_invoice> const& kept,
                              std::string date)
-    : terms_{terms}, date_{std::move(date)} {
+    : terms_{terms}, schedule_{schedule}, date_{std::move(date)} {
   for (auto const& each : kept) {
     auto const is_invoice = each.what == paper_invoice::kind::invoice;
     if (is_invoice) {
@@ -160,13 +178,14 @@ invoice_maker::invoice_maker(invoice_terms const& terms,
   }
 }
 
-std::vector<paper_invoice> invoice_maker::next(order_view const& order,
-                                               std::optional<invoice_party> const& buyer) const {
-  auto const now = lines_of(order);
-  auto new_buyer = buyer;
+std::vector<paper_invoice> invoice_maker::next(
+    order_view const& order, std::optional<invoice_request> const& request) const {
+  auto const in = request ? request->in : open_ ? open_->in : language::zh;
+  auto const now = lines_of(order, schedule_, in);
+  auto new_buyer = request ? std::optional{request->buyer} : std::nullopt;
   auto out = std::vector<paper_invoice>{};
   if (open_) {
-    if (buyer == open_->buyer && !is_seller_corrected(*open_, terms_.seller)) {
+    if (new_buyer == open_->buyer && !is_seller_corrected(*open_, terms_.seller)) {
       new_buyer.reset();
     }
     auto const excess = excess_over(left_, *open_, now);
@@ -176,12 +195,14 @@ std::vector<paper_invoice> invoice_maker::next(order_view const& order,
     }
     auto const& credit = new_buyer ? left_ : excess;
     if (sum_of_rates(credit) > minor_units{}) {
-      out.push_back(note_on(*open_, credit,
-                            order.changed != 0 ? "改签或退票 Change or refund" : "退款 Refund"));
+      out.push_back(
+          note_on(*open_, credit,
+                  invoice_text(order.changed != 0 ? "invoice.change_or_refund" : "invoice.refund",
+                               open_->in)));
     }
   }
   if (new_buyer && !now.empty()) {
-    out.push_back(invoice_for(*new_buyer, now));
+    out.push_back(invoice_for({*new_buyer, in}, now));
   }
   for (auto& each : out) {
     each.order = to_text(order.order);
@@ -192,7 +213,7 @@ std::vector<paper_invoice> invoice_maker::next(order_view const& order,
   return out;
 }
 
-paper_invoice invoice_maker::invoice_for(invoice_party const& buyer,
+paper_invoice invoice_maker::invoice_for(invoice_request const& request,
                                          std::vector<invoice_line> lines) const {
   auto const general = terms_.permille_on(date_);
   for (auto& l : lines) {
@@ -204,23 +225,25 @@ paper_invoice invoice_maker::invoice_for(invoice_party const& buyer,
           .date = date_,
           .order = {},
           .seller = terms_.seller,
-          .buyer = buyer,
+          .buyer = request.buyer,
           .money = {},
           .tax_permille = general,
-          .lines = std::move(lines)};
+          .lines = std::move(lines),
+          .in = request.in};
 }
 
 // At the rates of its invoice.
 paper_invoice invoice_maker::note_on(paper_invoice const& open,
                                      amounts_by_rate const& amounts,
-                                     char const* text) const {
+                                     std::string const& text) const {
   auto out = paper_invoice{
       .what = paper_invoice::kind::credit_note,
       .corrects = open.number,
       .date = date_,
       .seller = is_seller_corrected(open, terms_.seller) ? terms_.seller : open.seller,
       .buyer = open.buyer,
-      .tax_permille = open.tax_permille};
+      .tax_permille = open.tax_permille,
+      .in = open.in};
   for (auto const& [permille, amount] : amounts) {
     if (amount > minor_units{}) {
       auto const own = permille == open.tax_permille ? std::nullopt : std::optional{permille};

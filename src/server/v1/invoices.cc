@@ -19,6 +19,7 @@
 #include "retail/documents/invoice_ubl.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
@@ -41,7 +42,7 @@ bool is_tax_number(std::string_view code) {
          std::ranges::all_of(code, [](char c) { return is_alnum(c) || c == '-' || c == '.'; });
 }
 
-result<invoice_party> invoice_buyer_of(contract::InvoiceBuyer const& body) {
+result<invoice_request> invoice_buyer_of(contract::InvoiceBuyer const& body) {
   auto out = invoice_party{};
   auto const name = TRY(personal_text(body.name, "name"));
   out.name = TRY(normal_line(name, "name"));
@@ -62,7 +63,7 @@ result<invoice_party> invoice_buyer_of(contract::InvoiceBuyer const& body) {
       return refuse_field(field_reason::country_unknown, "country");
     }
   }
-  return out;
+  return invoice_request{std::move(out), passenger_language(body.language)};
 }
 
 using invoices = std::vector<paper_invoice>;
@@ -88,10 +89,11 @@ std::string content_of(paper_invoice const& i) {
 // is put right. Refusals: those of identity's writes.
 result<invoices> settled_invoices(request_context const& c,
                                   order_view const& order,
-                                  std::optional<invoice_party> const& buyer) {
+                                  std::optional<invoice_request> const& buyer) {
   auto const date = to_text(c.schedule.today(c.time.now()));
   auto kept = c.accounts.invoices().of(order.order);
-  auto const missing = invoice_maker{c.version.invoicing, read_kept(kept), date}.next(order, buyer);
+  auto const missing =
+      invoice_maker{c.version.invoicing, c.schedule, read_kept(kept), date}.next(order, buyer);
   if (!missing.empty()) {
     auto entry = invoice_book::entry{.order = order.order,
                                      .account = order.account,
@@ -110,7 +112,7 @@ result<invoices> settled_invoices(request_context const& c,
 template <typename Body>
 async_result<Body> with_invoices(request_context const& c,
                                  std::function<result<Body>(invoices const&)> const& show,
-                                 std::optional<invoice_party> const& buyer = {}) {
+                                 std::optional<invoice_request> const& buyer = {}) {
   auto const id = TRY(order_id_in_path(c));
   return with_own_order(c, id, pool_name::printers,
                         [&c, show, buyer](order_view const& order) -> result<Body> {
@@ -170,12 +172,12 @@ async_result<http::response> get_invoice_xml(request_context const& c,
 // is invoiced to the same buyer without a request.
 result<invoices> settled_invoices(request_context const& c,
                                   found_booking const& booking,
-                                  std::optional<invoice_party> const& buyer) {
+                                  std::optional<invoice_request> const& buyer) {
   auto out = invoices{};
   for (auto const& order : booking.orders) {
     auto own = TRY(settled_invoices(c, order, buyer));
     if (own.empty() && !buyer && !out.empty()) {
-      own = TRY(settled_invoices(c, order, out.back().buyer));
+      own = TRY(settled_invoices(c, order, invoice_request{out.back().buyer, out.back().in}));
     }
     std::ranges::move(own, std::back_inserter(out));
   }
@@ -184,11 +186,13 @@ result<invoices> settled_invoices(request_context const& c,
 }
 
 async_result<contract::BookingInvoices> booking_invoices(
-    request_context const& c, std::optional<invoice_party> const& buyer) {
+    request_context const& c, std::optional<invoice_request> const& buyer) {
   auto const list = [&c, buyer](found_booking const& booking) -> result<contract::BookingInvoices> {
     auto const all = TRY(settled_invoices(c, booking, buyer));
     if (buyer && all.empty()) return refuse(refusal_code::unknown_ticket);
-    auto const has_lines = [](order_view const& each) { return !lines_of(each).empty(); };
+    auto const has_lines = [&c](order_view const& each) {
+      return !lines_of(each, c.schedule, language::en).empty();
+    };
     return contract::BookingInvoices{.invoices = invoices_json(all).invoices,
                                      .can_request = std::ranges::any_of(booking.orders, has_lines)};
   };

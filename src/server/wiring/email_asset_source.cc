@@ -55,7 +55,7 @@ std::vector<outbound::mail_attachment> email_asset_source::files(
   auto const papers =
       api::ticket_papers{catalog->schedule(), catalog->prices(), *catalog->content.rules, accounts_,
                          ticket_signer_,      rail_signer_,      catalog->schedule().name};
-  auto const in = email.in == outbound::language::zh ? paper_language::zh : paper_language::en;
+  auto const in = email.in;
   auto const name = to_text(reference_of(orders.front().order));
   auto out = std::vector<outbound::mail_attachment>{};
   auto const render_pdf = [&, &order = orders.front()] {

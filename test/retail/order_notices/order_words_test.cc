@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/i18n/local_format.h"
 #include "test/retail/order_notices/a_journey.h"
 
 namespace chepiao {
@@ -16,9 +17,9 @@ ticket_route route_on(test::small_world const& world, std::size_t service) {
 }
 
 TEST(words, of_money_have_its_smaller_unit) {
-  EXPECT_EQ(words_of(minor_units{55'300}, currency{}), "CNY 553.00");
-  EXPECT_EQ(words_of(minor_units{5}, currency{{'E', 'U', 'R'}}), "EUR 0.05");
-  EXPECT_EQ(words_of(minor_units{1'200}, currency{{'J', 'P', 'Y'}}), "JPY 1200");
+  EXPECT_EQ(printed_money(minor_units{55'300}, currency{}, language::en), "CNY 553.00");
+  EXPECT_EQ(printed_money(minor_units{5}, currency{{'E', 'U', 'R'}}, language::en), "EUR 0.05");
+  EXPECT_EQ(printed_money(minor_units{1'200}, currency{{'J', 'P', 'Y'}}, language::en), "JPY 1200");
 }
 
 TEST(words, of_a_journey_name_each_train_once) {

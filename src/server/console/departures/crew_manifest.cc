@@ -59,7 +59,7 @@ crew_manifest::line manifest_line(crew_manifest const& m,
     out.place_class = m.language == sheets::language::zh ? shown.name_zh : shown.name_en;
   }
   out.reference = to_text(reference_of(each.booking));
-  auto const words = offer_text{m.language == sheets::language::zh};
+  auto const words = offer_text{m.language};
   out.passenger_type = words.passenger(t.type, t.offer->passenger);
   out.products = fmt::format("{}", fmt::join(words.products(*t.offer), m.word("，", ", ")));
   if (each.state == chart_ticket_state::checked_in) {
