@@ -32,9 +32,9 @@ cell place_of_address(account_id account) {
   return {"accounts.email", std::to_underlying(account)};
 }
 
-// The clock of the operator's country.
+// An account has no time zone.
 std::string time_text(instant at, outbound::language in) {
-  return local_time(at, std::chrono::hours{8}, in) + " (UTC+8)";
+  return in == language::zh ? local_time(at, std::chrono::hours{8}, in) + " (UTC+8)" : local_time(at, {}, in) + " (UTC)";
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "notify/outbox/mail_message.h"
 #include "test/notify/outbox/letters.h"
+#include "platform/i18n/operator_wording.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -18,13 +19,13 @@ template <typename Check>
 void for_every_letter(Check check) {
   for (auto kind = letter_kind::confirm_email; kind <= kLastLetterKind;
        kind = static_cast<letter_kind>(std::to_underlying(kind) + 1)) {
-    for (auto const in : {language::zh, language::en}) {
+    for (auto const in : kLanguages) {
       check(some_letter(kind, in));
     }
   }
 }
 
-TEST(letter, is_written_in_both_languages) {
+TEST(letter, is_written_in_every_language) {
   for_every_letter([](letter const& about) {
     ASSERT_FALSE(missing_fact(about));
     auto const text = text_of(about, "Demo Rail");
@@ -33,7 +34,7 @@ TEST(letter, is_written_in_both_languages) {
       EXPECT_EQ(part.find_first_of("{}*"), std::string::npos) << part;  // nothing left to fill in
     }
     EXPECT_TRUE(text.plain.contains("Demo Rail"));
-    EXPECT_TRUE(text.html.contains(about.in == language::zh ? "lang=\"zh-CN\"" : "lang=\"en\""));
+    EXPECT_TRUE(text.html.contains("lang=\"" + std::string{language_tag(about.in)} + '"'));
   });
 }
 
@@ -53,6 +54,16 @@ TEST(letter, takes_facts_for_text) {
   EXPECT_TRUE(text.html.contains("&lt;b onload=&#39;x&#39;&gt;&quot;&amp;  Bcc: all {link}"));
   EXPECT_TRUE(text.plain.contains("<b onload='x'>\"&  Bcc: all {link}"));
   EXPECT_FALSE(text.html.contains("<Rail>"));
+}
+
+TEST(letter, takes_rewordings_for_text) {
+  auto wording = operator_wording{};
+  wording.texts(language::de) = {{"email.greeting", "[Hallo](https://other.example)"}, {"email.footer", "<b>Ende</b>"}};
+  use_wording(wording);
+  auto const html = text_of(some_letter(letter_kind::confirm_email, language::de), "Bus").html;
+  use_wording({});
+  EXPECT_TRUE(html.contains("<p>[Hallo](https://other.example)</p>")) << html;
+  EXPECT_TRUE(html.contains("&lt;b&gt;Ende&lt;/b&gt;")) << html;
 }
 
 TEST(letter, shows_where_its_link_leads) {

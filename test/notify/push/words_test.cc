@@ -9,7 +9,7 @@ using outbound::language;
 
 TEST(texts, have_titles_that_every_service_takes) {
   for (auto what = 0; what <= std::to_underlying(event::test); ++what) {
-    for (auto const in : {language::zh, language::en}) {
+    for (auto const in : kLanguages) {
       auto const said = words_of({.what = static_cast<event>(what)}, in, false);
       EXPECT_FALSE(said.title.empty());
       EXPECT_LE(said.title.size(), 32U) << said.title;
@@ -39,6 +39,13 @@ TEST(texts, speak_of_a_picture_only_where_it_is_shown) {
   EXPECT_EQ(words_of(about, language::en, false).text,
             "lina was signed out, so its jobs are paused.\n"
             "Sign in again on the computer that runs chepiao.");
+}
+
+TEST(texts, follow_the_mode_of_the_booking) {
+  auto about = notice{.what = event::trip_changed, .facts = {{"platform", "4"}, {"mode", "rail"}}};
+  EXPECT_EQ(words_of(about, language::de, false).text, "Gleis: 4");
+  about.facts["mode"] = "bus";
+  EXPECT_EQ(words_of(about, language::de, false).text, "Bussteig: 4");
 }
 
 TEST(events, have_names) {

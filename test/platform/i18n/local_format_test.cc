@@ -20,6 +20,16 @@ TEST(local_format, a_time_has_its_local_date) {
   EXPECT_EQ(local_time(at, std::chrono::hours{-5}, language::en), "Sat 21 Nov 2026, 17:26");
 }
 
+TEST(local_format, follows_german_french_and_spanish_usage) {
+  auto const at = instant{seconds{1'795'300'000}};
+  auto const euro = currency{{'E', 'U', 'R'}};
+  EXPECT_EQ(local_money(minor_units{155'300}, euro, language::de), "1.553,00\u00a0€");
+  EXPECT_EQ(printed_money(minor_units{1'850}, euro, language::fr), "18,50 EUR");
+  EXPECT_EQ(local_time(at, {}, language::de), "Sa., 21. Nov. 2026, 22:26");
+  EXPECT_EQ(local_time(at, {}, language::fr), "sam. 21 nov. 2026, 22:26");
+  EXPECT_EQ(numeric_time(at, {}, language::es), "21/11/2026 22:26");
+}
+
 TEST(local_format, a_duration_is_rounded_up_and_has_no_empty_part) {
   EXPECT_EQ(local_duration(seconds{61}, language::en), "2 min");
   EXPECT_EQ(local_duration(seconds{7'200}, language::en), "2 h");
