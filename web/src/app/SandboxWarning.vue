@@ -6,8 +6,10 @@ import { useSettingsStore } from '@/stores/settings'
 const store = useSettingsStore()
 const message = computed(() => {
   const hasSandbox = store.settings?.payment_methods.includes('sandbox')
-  if (store.settings?.sample_data) return hasSandbox ? 'app.sampleAndSandbox' : 'app.sample'
-  return hasSandbox ? 'app.sandbox' : undefined
+  const isTest = hasSandbox || store.settings?.test_mode
+  if (store.settings?.sample_data) return isTest ? 'app.sampleAndSandbox' : 'app.sample'
+  if (hasSandbox) return 'app.sandbox'
+  return isTest ? 'app.testMode' : undefined
 })
 </script>
 

@@ -1,9 +1,10 @@
 import { useI18n } from 'vue-i18n'
 import { isTakeoverProblem, type Problem } from '@/api/problem'
+import { reasonText } from '@/i18n/serverTexts'
 
 // What a problem says in the chosen language: the API's own text, or ours where it had none.
 export function useProblemText() {
-  const { t, te, locale } = useI18n()
+  const { t, te } = useI18n()
   return (problem: Problem) => {
     const { code, text, field } = problem
     // The API states the rule; for a refund or a change the page also says what to do.
@@ -11,7 +12,7 @@ export function useProblemText() {
     // A watch job that matches no train: the field says which criterion is in the way.
     if (code === 'not_served' && field && te(`watch.noMatch.${field}`)) return t(`watch.noMatch.${field}`)
     // The API's texts about a takeover are for programmers.
-    if (text && !isTakeoverProblem(problem)) return text[locale.value as 'zh' | 'en']
+    if (text && !isTakeoverProblem(problem)) return reasonText(text, code)
     const key = `problem.${code}`
     return te(key) ? t(key) : t('problem.unexpected_answer')
   }

@@ -1,4 +1,4 @@
-import { locale } from '.'
+import { formatTag, i18n } from '.'
 
 export interface Amount {
   amount: number
@@ -7,7 +7,7 @@ export interface Amount {
   exponent?: number
 }
 
-const tag = () => (locale.value === 'zh' ? 'zh-CN' : 'en-GB')
+const tag = () => formatTag.value
 
 // Making a formatter costs far more than using it, and a list formats hundreds of values.
 function cached<Options, Formatter>(make: (tag: string, options: Options) => Formatter): (options: Options) => Formatter {
@@ -22,6 +22,11 @@ function cached<Options, Formatter>(make: (tag: string, options: Options) => For
 
 const numberFormat = cached((language, options: Intl.NumberFormatOptions) => new Intl.NumberFormat(language, options))
 const dateFormat = cached((language, options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(language, options))
+const listFormat = cached((language, options: Intl.ListFormatOptions) => new Intl.ListFormat(language, options))
+
+export const numberText = (value: number): string => numberFormat({}).format(value)
+
+export const listText = (items: readonly string[]): string => (items.length > 1 ? listFormat({ style: 'narrow' }).format(items) : (items[0] ?? ''))
 
 // Integer minor units, shown without the fraction when there is none: ¥553, ¥24.5 is ¥24.50.
 // The browser's number of decimals must not be used: it differs from ISO 4217 for HUF and others.
@@ -48,28 +53,34 @@ export const minutesBetween = (from: string, to: string) => Math.round((Date.par
 export function duration(minutes: number): string {
   const hours = Math.floor(minutes / 60)
   const rest = minutes % 60
-  if (locale.value === 'zh') return hours ? `${hours}小时${String(rest).padStart(2, '0')}分` : `${rest}分`
-  return hours ? `${hours}h ${String(rest).padStart(2, '0')}m` : `${rest} min`
+  return hours ? i18n.global.t('unit.hoursAndMinutes', { hours, minutes: String(rest).padStart(2, '0') }) : i18n.global.t('unit.minutesShort', { minutes: rest })
 }
 
-// Short dates do without Intl: its first date format loads locale data, which would block the search page on a phone.
-const englishMonths = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sept', 'Oct', 'Nov', 'Dec']
-const weekdays = {
-  zh: ['周一', '周二', '周三', '周四', '周五', '周六', '周日'],
-  en: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
+// What Intl gives for the two most used tags. Its first date format loads locale data, which delays the search page on a phone.
+const shortDates: Record<string, { weekdays: string[]; months: string[]; day: (date: number, month: string) => string }> = {
+  'zh-CN': {
+    weekdays: ['周一', '周二', '周三', '周四', '周五', '周六', '周日'],
+    months: Array.from({ length: 12 }, (_, index) => `${index + 1}月`),
+    day: (date, month) => `${month}${date}日`,
+  },
+  'en-GB': {
+    weekdays: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
+    months: ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sept', 'Oct', 'Nov', 'Dec'],
+    day: (date, month) => `${date} ${month}`,
+  },
 }
 
-export const weekdayText = (day: string): string => weekdays[locale.value][weekdayIndex(day)] ?? ''
+// A day is empty until the settings have loaded, and Intl throws on that.
+const formatDay = (day: string, options: Intl.DateTimeFormatOptions): string =>
+  Number.isNaN(utc(day).getTime()) ? '' : dateFormat({ ...options, timeZone: 'UTC' }).format(utc(day))
 
-export function monthText(day: string): string {
-  const month = utc(day).getUTCMonth()
-  return locale.value === 'zh' ? `${month + 1}月` : (englishMonths[month] ?? '')
-}
+export const weekdayText = (day: string): string => shortDates[tag()]?.weekdays[weekdayIndex(day)] ?? formatDay(day, { weekday: 'short' })
+
+export const monthText = (day: string): string => shortDates[tag()]?.months[utc(day).getUTCMonth()] ?? formatDay(day, { month: 'short' })
 
 export function dayText(day: string, width: 'short' | 'long' = 'short'): string {
-  if (width === 'long') return dateFormat({ year: 'numeric', month: 'long', day: 'numeric', weekday: 'short', timeZone: 'UTC' }).format(utc(day))
-  const date = utc(day).getUTCDate()
-  return locale.value === 'zh' ? `${monthText(day)}${date}日` : `${date} ${monthText(day)}`
+  if (width === 'long') return formatDay(day, { year: 'numeric', month: 'long', day: 'numeric', weekday: 'short' })
+  return shortDates[tag()]?.day(utc(day).getUTCDate(), monthText(day)) ?? formatDay(day, { month: 'short', day: 'numeric' })
 }
 
 // Instants that no station gives an offset to are shown by the clock of a time zone.
@@ -88,5 +99,12 @@ export const daysBetween = (from: string, to: string) => Math.round((utc(to).get
 
 // 0 is Monday.
 export const weekdayIndex = (day: string) => (utc(day).getUTCDay() + 6) % 7
+
+// The day's column in the reader's calendar. Weeks start on Monday in a browser that does not know.
+export function weekColumn(day: string): number {
+  const region = new Intl.Locale(tag()) as { getWeekInfo?: () => { firstDay: number }; weekInfo?: { firstDay: number } }
+  const firstDay = (region.getWeekInfo?.() ?? region.weekInfo)?.firstDay ?? 1
+  return (utc(day).getUTCDay() - firstDay + 7) % 7
+}
 
 const utc = (day: string) => new Date(`${day}T00:00:00Z`)

@@ -11,7 +11,7 @@ export const useSettingsStore = defineStore('settings', () => {
   const { run: load, problem } = useAsyncAction(async () => {
     const loaded = await api.settings()
     // During an upgrade, a node of the previous release names no modes.
-    operatorMode.value = commonMode((loaded as { modes?: string[] }).modes ?? ['rail'])
+    operatorMode.value = commonMode(loaded.modes ?? ['rail'])
     settings.value = loaded
   })
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
-import GreenTrain from '@/features/search/GreenTrain.vue'
+import ModePicture from '@/features/search/ModePicture.vue'
 import SearchForm from '@/features/search/SearchForm.vue'
 import { oneAdult } from '@/features/search/party'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
@@ -48,6 +48,6 @@ function again({ from, to }: RecentSearch): void {
         </li>
       </ul>
     </section>
-    <div class="mt-12 overflow-hidden sm:mt-20"><GreenTrain /></div>
+    <div class="mt-12 overflow-hidden sm:mt-20"><ModePicture /></div>
   </div>
 </template>

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -46,7 +46,7 @@ const { run: submit, pending, problem } = useAsyncAction(async () => {
   tried.value = true
   if (Object.values(errors.value).some(Boolean)) return
   const { username, password } = form
-  if (isNew.value) await session.register({ ...form, language: locale.value }, key.keyFor(form))
+  if (isNew.value) await session.register({ ...form, language: language.value }, key.keyFor(form))
   else await session.signIn({ username, password, ...(code.value && { code: oneTimeCode(code.value) }) })
   key.done()
   emit('done')

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
+import { language } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -13,7 +14,7 @@ import { canPush, subscribedBrowser } from './browserPush'
 
 // Watch jobs hold seats for minutes only: their owners are to hear of it at once.
 
-const { t, te, locale } = useI18n()
+const { t, te } = useI18n()
 const { data: ways, problem, load } = useLoad(() => api.notificationChannels())
 void load()
 
@@ -31,7 +32,7 @@ const nameOf = (kind: string) => (te(`notification.kind.${kind}`) ? t(`notificat
 const labelOf = (setting: string): string => (te(`notification.setting.${setting}`) ? t(`notification.setting.${setting}`) : setting)
 
 const save = async (kind: string, settings: Record<string, string>) => {
-  await api.addNotificationChannel({ name: nameOf(kind), kind, language: locale.value === 'en' ? 'en' : 'zh', settings })
+  await api.addNotificationChannel({ name: nameOf(kind), kind, language: language.value, settings })
   open.value = false
   form.settings = {}
   await load()

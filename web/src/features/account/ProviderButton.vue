@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { useI18n } from 'vue-i18n'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { nameOf } from '@/i18n/serverTexts'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -10,7 +10,6 @@ import { leave } from './providerSignIn'
 // Signing in with the operator's identity provider, where there is one.
 const { next } = defineProps<{ next: string }>()
 
-const { locale } = useI18n()
 const store = useSettingsStore()
 const { run: go, pending, problem } = useAsyncAction(async () => {
   const { url, secret } = await api.beginProviderSignIn()
@@ -23,7 +22,7 @@ const { run: go, pending, problem } = useAsyncAction(async () => {
   <div v-if="store.settings?.sign_in_provider" class="space-y-3 border-t border-line pt-5">
     <UiProblem :problem="problem" />
     <UiButton class="w-full" :pending="pending" @click="go()">
-      {{ locale === 'en' ? store.settings.sign_in_provider.title_en : store.settings.sign_in_provider.title_zh }}
+      {{ nameOf({ name: store.settings.sign_in_provider.title_zh, name_en: store.settings.sign_in_provider.title_en }) }}
     </UiButton>
   </div>
 </template>

@@ -37,7 +37,7 @@ function estimate(offer: PricedLeg['offer'], who: NewPassenger): Money | undefin
 }
 
 // Seats go to the passengers in order, passing over lap infants.
-function linesOf({ offer, fallback, seats }: PricedLeg, legIndex: number): PriceLine[] {
+function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex: number): PriceLine[] {
   const seated = passengers.filter(({ on_lap }) => !on_lap)
   const isItemised = passengers.length <= itemisedMax
   const tickets = passengers.map((who, index) => {
@@ -46,7 +46,7 @@ function linesOf({ offer, fallback, seats }: PricedLeg, legIndex: number): Price
     const position = seated.indexOf(who)
     const stands = quoted ? quoted.place === 'standing' : fallback === 'standing' && position >= (offer?.available ?? 0)
     const seat = isItemised ? seats?.[position] : undefined
-    const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class)
+    const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class, mode)
     const fare = pass ?? product
     const price = quoted ? fareIn(quoted) : estimate(offer, who)
     return { name: [typeName(kindOf(who)), fare && nameOf(fare), place].filter(Boolean).join(' · '), price: price && pass ? { ...price, amount: 0 } : price, extras }

@@ -14,8 +14,8 @@ const hintKey = (fallback: Fallback): string => (fallback === 'standing' && coun
 
 <template>
   <div class="rounded-[10px] border border-stripe bg-warn-soft px-4 py-3" tabindex="-1" :data-form-error="missing || undefined">
-    <p :id="id" role="status" class="font-semibold">{{ count ? $t('booking.tooFewSeats', { count }, count) : $t('booking.noSeats') }}</p>
-    <p v-if="!leg.fallbacks.length">{{ $t('booking.otherClass') }}</p>
+    <p :id="id" role="status" class="font-semibold">{{ count ? $t('booking.tooFewSeats', { mode: leg.leg.mode, count }, count) : $t('booking.noSeats', { mode: leg.leg.mode }) }}</p>
+    <p v-if="!leg.fallbacks.length">{{ $t('booking.otherClass', { mode: leg.leg.mode }) }}</p>
     <div v-else role="radiogroup" :aria-labelledby="id" class="grid gap-x-4 sm:grid-cols-2">
       <label v-for="fallback in leg.fallbacks" :key="fallback" class="flex cursor-pointer items-start gap-3 py-2">
         <input type="radio" :name="id" class="mt-0.5 size-5 shrink-0 accent-rail" :checked="leg.fallback === fallback" @change="$emit('select', fallback)" />
@@ -25,6 +25,6 @@ const hintKey = (fallback: Fallback): string => (fallback === 'standing' && coun
         </span>
       </label>
     </div>
-    <p v-if="missing && leg.fallbacks.length" role="alert" class="text-danger">{{ $t('booking.standingMissing') }}</p>
+    <p v-if="missing && leg.fallbacks.length" role="alert" class="text-danger">{{ $t('booking.standingMissing', { mode: leg.leg.mode }) }}</p>
   </div>
 </template>

@@ -38,7 +38,7 @@ const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex ==
       <ClassPicker
         v-if="isSold(each.leg)"
         :model-value="each.classCode"
-        :aria-label="legs.length > 1 ? $t('booking.classOf', { service: each.leg.service }) : $t('booking.class')"
+        :aria-label="legs.length > 1 ? $t('booking.classOf', { mode: each.leg.mode, service: each.leg.service }) : $t('booking.class', { mode: each.leg.mode })"
         :offers="each.offers"
         :passengers="draft.seatsNeeded"
         :kinds="draft.passengers.map(kindOf)"

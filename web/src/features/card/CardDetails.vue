@@ -10,7 +10,7 @@ import InvoiceDialog from '@/features/order/InvoiceDialog.vue'
 import { saveFile } from '@/features/order/saveFile'
 import { productText as pt } from '@/features/product/productText'
 import OrderVoucher from '@/features/voucher/OrderVoucher.vue'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -30,7 +30,7 @@ const canReserve = computed(() => isPass.value && isPaid.value && !spentText(car
 const isGuest = computed(() => guest.canOpen(order.order_id))
 const canRefund = computed(() => isPaid.value && card.refund_fee_percent !== 100 && ridesLeft(card) > 0 && Date.parse(card.refundable_until) > serverNow())
 const pdf = useAsyncAction(async () =>
-  saveFile(await getBlob('/orders/{id}/pass.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),
+  saveFile(await getBlob('/orders/{id}/pass.pdf', { path: { id: order.order_id }, query: { lang: language.value } }), `${order.reference}.pdf`),
 )
 </script>
 

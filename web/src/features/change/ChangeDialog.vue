@@ -89,7 +89,7 @@ watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
         <UiSelect
           v-if="leg.classes.length > 1"
           v-model="leg.class"
-          :label="$t('change.classOn', { train: leg.service })"
+          :label="$t('change.classOn', { service: leg.service })"
           :options="leg.classes.map((offer) => ({ value: offer.class, text: className(offer) }))"
           @update:model-value="Object.assign(leg, { seats: [], product: '' })"
         />

@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { serverNow } from '@/api/clock'
 import { ApiError } from '@/api/problem'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import { emailError } from './emailError'
@@ -45,7 +45,7 @@ export function useBuyer(): Buyer {
     if (hasCheckout()) return 'ready'
     const email = guest.email.trim()
     try {
-      const { token, expires_at, ordering_ends_at } = await guestApi.begin({ email, language: locale.value })
+      const { token, expires_at, ordering_ends_at } = await guestApi.begin({ email, language: language.value })
       guest.setCheckout({ email, token, expiresAt: expires_at, orderingEndsAt: ordering_ends_at })
       return 'ready'
     } catch (error) {

@@ -22,7 +22,7 @@ function badgesOf(leg: JourneyLeg): { text: string; look: string }[] {
     leg.status === 'delayed' && { text: t('trip.late', { delay: duration(delayMinutes(leg)) }), look: looks.warn },
     leg.state !== 'valid' && { text: t(`leg.badges.${leg.state}`), look: looks.danger },
     leg.schedule_change && { text: t('leg.badges.changed'), look: looks.warn },
-    leg.departure_platform && { text: t('trip.platform', { platform: leg.departure_platform }), look: looks.good },
+    leg.departure_platform && { text: t('trip.platform', { mode: leg.mode, platform: leg.departure_platform }), look: looks.good },
   ].flatMap((badge) => badge || [])
 }
 </script>

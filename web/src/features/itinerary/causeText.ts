@@ -8,7 +8,8 @@ import { placeName } from '@/i18n/placeName'
 
 const sentence = (cause: string, leg: OrderLeg, before?: OrderLeg): string =>
   i18n.global.t(`remedy.causes.${cause}`, {
-    train: asItRuns(leg).service,
+    mode: leg.mode,
+    service: asItRuns(leg).service,
     from: placeName(leg.from),
     to: placeName(leg.to),
     delay: duration(delayMinutes(leg)),

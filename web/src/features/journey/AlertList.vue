@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Alert } from '@/api/types'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import UiNotice from '@/ui/UiNotice.vue'
 
 // The operator's messages about disruptions. The first few are listed; the rest open on request.
@@ -13,8 +13,8 @@ const tones = { severe: 'danger', warning: 'warn', info: 'info' } as const
 
 // The page's language, else English, else the text without a language, else any.
 function translated(texts: Alert['header']) {
-  const inLanguage = (code: string) => texts.find(({ language }) => language.toLowerCase().split('-')[0] === code)
-  return inLanguage(locale.value) ?? inLanguage('en') ?? inLanguage('') ?? texts[0]
+  const inLanguage = (code: string) => texts.find((text) => text.language.toLowerCase().split('-')[0] === code)
+  return inLanguage(language.value) ?? inLanguage('en') ?? inLanguage('') ?? texts[0]
 }
 
 const shown = computed(() =>

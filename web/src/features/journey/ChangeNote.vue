@@ -11,7 +11,7 @@ const minutes = computed(() => minutesBetween(before.expected_arrives_at, after.
 </script>
 
 <template>
-  <span v-if="stayOnBoard">{{ $t('journey.stayOnBoard', { station: placeName(before.to), service: after.service }) }}</span>
+  <span v-if="stayOnBoard">{{ $t('journey.stayOnBoard', { mode: before.mode, station: placeName(before.to), service: after.service }) }}</span>
   <span v-else-if="minutes < 0" class="font-semibold text-danger">{{ $t('journey.connectionLost', { first: before.service, next: after.service }) }}</span>
   <span v-else>{{
     before.to.code === after.from.code

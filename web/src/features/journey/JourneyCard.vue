@@ -4,6 +4,7 @@ import type { Journey } from '@/api/types'
 import { useLiveAvailability } from '@/composables/useLiveAvailability'
 import { useSaleStart } from '@/composables/useSaleStart'
 import WatchOffer from '@/features/watch/WatchOffer.vue'
+import { commonMode } from '@/i18n/catalog'
 import UiChevron from '@/ui/UiChevron.vue'
 import CheapestTile from './CheapestTile.vue'
 import ClassTile from './ClassTile.vue'
@@ -21,6 +22,7 @@ const opensAt = useSaleStart(() => journey.legs)
 const { live, classesOf, legsOf } = useLiveAvailability(() => (open ? journey : undefined))
 const legs = computed(() => legsOf(journey))
 const trains = computed(() => journey.legs.map((leg) => leg.service).join(' · '))
+const mode = computed(() => commonMode(journey.legs.map((leg) => leg.mode)))
 const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
 const total = computed(() => (journey.cheapest ? partyTotal(journey.cheapest, party) : undefined))
 // The classes of a direct train on which none has seats for the party.
@@ -40,7 +42,7 @@ const soldOutClasses = computed(() => {
             type="button"
             :aria-expanded="open"
             :aria-controls="stopsId"
-            :aria-label="$t('journey.stops', { train: trains })"
+            :aria-label="$t('journey.stops', { service: trains })"
             class="relative inline-flex min-h-6 items-center font-semibold text-rail underline-offset-4 after:absolute after:-inset-x-2 after:-inset-y-2.5 hover:underline"
             @click="$emit('toggle')"
           >
@@ -51,7 +53,7 @@ const soldOutClasses = computed(() => {
         <LegState v-for="leg in legs" :key="leg.departure_id" :leg="leg" :named="legs.length > 1" class="mt-1" />
       </div>
       <p v-if="!legs.every(isSold)" class="rounded-lg bg-paper px-3 py-2 text-sm text-muted">
-        {{ $t(cancelled ? 'leg.cancelled' : 'journey.salesClosedText') }}
+        {{ $t(cancelled ? 'leg.cancelled' : 'journey.salesClosedText', { mode }) }}
       </p>
       <div v-else-if="journey.legs.length > 1" class="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-3">
         <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" />

@@ -28,7 +28,7 @@ const before = (index: number) => journey.legs[index - 1] as Leg
         <p>
           <span class="me-2 font-semibold">{{ leg.service }}</span>
           {{ placeName(leg.from) }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at)
-          }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 whitespace-nowrap text-warn">{{ $t('journey.nextDay', { days: shift(leg.arrives_at) }, shift(leg.arrives_at)) }}</sup>
+          }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 whitespace-nowrap text-warn">{{ $t('journey.nextDay', { count: shift(leg.arrives_at) }) }}</sup>
           {{ placeName(leg.to) }}
         </p>
         <p v-for="offer in [cheapest(index)].filter((known) => known !== undefined)" :key="offer.class" class="text-sm text-muted">

@@ -26,7 +26,7 @@ const count = computed(() => trainChanges(journey))
             <span class="font-semibold text-ink">{{ journey.legs.map((leg) => leg.service).join(' · ') }}</span>
           </slot>
           <span class="whitespace-nowrap">{{ duration(journey.duration_minutes) }}</span>
-          <span v-if="changes.length" class="whitespace-nowrap">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService') }}</span>
+          <span v-if="changes.length" class="whitespace-nowrap">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService', { mode: journey.legs[0]?.mode }) }}</span>
         </p>
         <div class="mt-0.5 flex items-center text-rail" aria-hidden="true">
           <span class="size-1.5 shrink-0 rounded-full border border-current" />
@@ -40,9 +40,9 @@ const count = computed(() => trainChanges(journey))
       </div>
       <p class="board-time whitespace-nowrap max-sm:text-[1.375rem]!">
         {{ clockTime(arrivesAt(journey))
-        }}<sup v-if="days" class="ms-0.5 text-xs font-medium tracking-normal text-warn" :title="$t('journey.nextDay', { days }, days)">
+        }}<sup v-if="days" class="ms-0.5 text-xs font-medium tracking-normal text-warn" :title="$t('journey.nextDay', { count: days })">
           <span aria-hidden="true">+{{ days }}</span>
-          <span class="sr-only">{{ $t('journey.nextDay', { days }, days) }}</span>
+          <span class="sr-only">{{ $t('journey.nextDay', { count: days }) }}</span>
         </sup>
       </p>
     </div>

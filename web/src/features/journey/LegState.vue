@@ -28,7 +28,7 @@ const isRetimed = computed(() => leg.status === 'scheduled' && (leg.expected_dep
     </template>
     <span v-if="leg.sales_closed" class="rounded-full bg-paper px-2.5 py-0.5 font-semibold">{{ $t('journey.salesClosed') }}</span>
     <span v-if="leg.departure_platform" class="rounded-full bg-rail-soft px-2.5 py-0.5 wrap-break-word text-rail-deep">
-      {{ $t('journey.platform', { platform: leg.departure_platform }) }}
+      {{ $t('journey.platform', { mode: leg.mode, platform: leg.departure_platform }) }}
     </span>
   </p>
 </template>

@@ -52,7 +52,7 @@ const stops = computed(() => {
           <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
           <span v-if="stop.status === 'cancelled'" class="text-sm text-danger">{{ $t('leg.badges.cancelled') }}</span>
           <span v-else-if="stop.status === 'delayed'" class="text-sm text-warn">{{ $t('journey.late', { delay: duration(stop.delay) }) }}</span>
-          <span v-if="stop.platform" class="text-sm text-muted">{{ $t('journey.platform', { platform: stop.platform }) }}</span>
+          <span v-if="stop.platform" class="text-sm text-muted">{{ $t('journey.platform', { mode: leg.mode, platform: stop.platform }) }}</span>
         </span>
       </li>
     </ol>

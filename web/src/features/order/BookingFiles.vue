@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { api, type BookingFile } from '@/api/endpoints'
 import type { Booking } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { language } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import InvoiceDialog from './InvoiceDialog.vue'
@@ -11,11 +11,10 @@ import { saveFile } from './saveFile'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
-const { locale } = useI18n()
 const hasTickets = computed(() => booking.orders.some(({ status }) => status === 'TICKETED'))
 const invoicing = ref(false)
 const { run: save, pending, problem } = useAsyncAction(async (file: BookingFile) =>
-  saveFile(await api.bookingFile(booking.booking_id, file, locale.value), `${booking.reference}.${file.split('.')[1]}`),
+  saveFile(await api.bookingFile(booking.booking_id, file, language.value), `${booking.reference}.${file.split('.')[1]}`),
 )
 </script>
 

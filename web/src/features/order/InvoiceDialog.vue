@@ -4,6 +4,7 @@ import { reactive } from 'vue'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
+import { language } from '@/i18n'
 import { dayText, money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
@@ -32,7 +33,7 @@ const download = useAsyncAction(async (orderId: string, number: string, format: 
 
 const request = useAsyncAction(async () => {
   const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
-  issued.value = await api.makeOutInvoice(bookingId, { name: form.name.trim(), ...(taxNumber && { tax_number: taxNumber }) })
+  issued.value = await api.makeOutInvoice(bookingId, { name: form.name.trim(), language: language.value, ...(taxNumber && { tax_number: taxNumber }) })
   const [first, second] = issued.value.invoices
   saveFile(await api.invoicesPdf(bookingId), second ? `${reference}-invoices.pdf` : `${first?.number}.pdf`)
   emit('close')

@@ -26,15 +26,15 @@ const times = ({ departs_at, arrives_at }: Times) =>
   <UiNotice v-if="upset || leg.departure_platform || leg.arrival_platform" :tone="cancelled ? 'danger' : upset ? 'warn' : 'info'" class="space-y-1">
     <p class="font-semibold">{{ now.service }} {{ placeName(now.from) }} → {{ placeName(now.to) }}</p>
     <p v-if="leg.schedule_change">
-      {{ $t('leg.changed', { now: `${now.service} ${times(leg.schedule_change)}`, sold: `${leg.service} ${times(leg)}` }) }}
+      {{ $t('leg.changed', { mode: leg.mode, now: `${now.service} ${times(leg.schedule_change)}`, sold: `${leg.service} ${times(leg)}` }) }}
     </p>
-    <p v-if="cancelled">{{ $t('leg.cancelled') }}</p>
+    <p v-if="cancelled">{{ $t('leg.cancelled', { mode: leg.mode }) }}</p>
     <template v-else>
       <p v-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delayMinutes(leg)), times: times(now) }) }}</p>
-      <p v-if="leg.departure_platform">{{ $t('leg.platform', { platform: leg.departure_platform }) }}</p>
-      <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { platform: leg.arrival_platform }) }}</p>
+      <p v-if="leg.departure_platform">{{ $t('leg.platform', { mode: leg.mode, platform: leg.departure_platform }) }}</p>
+      <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { mode: leg.mode, platform: leg.arrival_platform }) }}</p>
     </template>
-    <p v-if="missed">{{ $t('leg.missed') }}</p>
+    <p v-if="missed">{{ $t('leg.missed', { mode: leg.mode }) }}</p>
     <p v-if="isFree">{{ $t('leg.feeFree') }}</p>
   </UiNotice>
 </template>

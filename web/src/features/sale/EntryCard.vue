@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Sale, SaleEntry } from '@/api/types'
-import { instantText } from '@/i18n/format'
+import { instantText, numberText } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
 import HoldCountdown from '@/features/order/HoldCountdown.vue'
 
@@ -34,7 +34,7 @@ const done = computed(() => (entry.place ? Math.round(((entry.place - entry.ahea
     <dl class="mt-4 grid grid-cols-2 gap-4" role="status">
       <div>
         <dt class="text-sm text-muted">{{ $t('sale.ahead') }}</dt>
-        <dd class="text-4xl font-semibold tracking-tight">{{ entry.ahead.toLocaleString() }}</dd>
+        <dd class="text-4xl font-semibold tracking-tight">{{ numberText(entry.ahead) }}</dd>
       </div>
       <div>
         <dt class="text-sm text-muted">{{ $t('sale.wait') }}</dt>
@@ -42,7 +42,7 @@ const done = computed(() => (entry.place ? Math.round(((entry.place - entry.ahea
       </div>
     </dl>
     <progress class="mt-4 h-2 w-full accent-rail" max="100" :value="done" :aria-label="$t('sale.place')" />
-    <p class="mt-1 text-sm text-muted">{{ $t('sale.place') }}: {{ entry.place.toLocaleString() }}</p>
+    <p class="mt-1 text-sm text-muted">{{ $t('sale.place') }}: {{ numberText(entry.place) }}</p>
     <p class="mt-4 text-muted">{{ $t('sale.waitingText') }}</p>
   </div>
   <div v-else-if="entry.status === 'admitted'" role="alert">

@@ -31,7 +31,7 @@ const price = computed(() => {
       <span class="font-semibold">
         {{ $t('journey.directions.outward') }} {{ dayText(dayOf(departsAt(journey))) }}
         {{ clockTime(departsAt(journey)) }}–{{ clockTime(arrivesAt(journey)) }}
-        <span v-if="days" class="font-normal whitespace-nowrap">{{ $t('journey.nextDay', { days }, days) }}</span>
+        <span v-if="days" class="font-normal whitespace-nowrap">{{ $t('journey.nextDay', { count: days }) }}</span>
       </span>
       <span>{{ journey.legs.map((leg) => leg.service).join(' · ') }} · {{ classNames }} · {{ price }}</span>
     </p>

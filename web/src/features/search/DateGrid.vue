@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A calendar of up to five weeks at a time. It is one tab stop: arrow keys, Home, End, Page Up and Page Down move within it.
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
-import { addDays, dayText, daysBetween, monthText, weekdayIndex, weekdayText } from '@/i18n/format'
+import { addDays, dayText, daysBetween, monthText, weekColumn, weekdayText } from '@/i18n/format'
 import UiChevron from '@/ui/UiChevron.vue'
 import DayFare from './DayFare.vue'
 import { cheapestDays, type DayRange, type Fares } from './fares'
@@ -15,8 +15,8 @@ const root = useTemplateRef<HTMLElement>('root')
 const clamp = (day: string): string => (day < first ? first : day > last ? last : day)
 const cursor = ref(clamp(date))
 
-const monday = computed(() => addDays(first, -weekdayIndex(first)))
-const start = computed(() => addDays(monday.value, Math.floor(daysBetween(monday.value, cursor.value) / pageDays) * pageDays))
+const weekStart = computed(() => addDays(first, -weekColumn(first)))
+const start = computed(() => addDays(weekStart.value, Math.floor(daysBetween(weekStart.value, cursor.value) / pageDays) * pageDays))
 const range = computed<DayRange>(() => ({ first: clamp(start.value), last: clamp(addDays(start.value, pageDays - 1)) }))
 const days = computed(() => {
   const weeks = Math.ceil((daysBetween(start.value, range.value.last) + 1) / 7)
@@ -35,7 +35,7 @@ async function focusDay(day: string): Promise<void> {
 }
 
 function move(event: KeyboardEvent, day: string): void {
-  const weekday = weekdayIndex(day)
+  const weekday = weekColumn(day)
   const steps: Record<string, number> = {
     ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7, Home: -weekday, End: 6 - weekday, PageUp: -pageDays, PageDown: pageDays,
   }
@@ -68,7 +68,7 @@ onMounted(() => focusDay(cursor.value))
       </template>
     </div>
     <div class="grid grid-cols-7 text-center text-xs text-muted" aria-hidden="true">
-      <span v-for="index in 7" :key="index">{{ weekdayText(addDays(monday, index - 1)) }}</span>
+      <span v-for="index in 7" :key="index">{{ weekdayText(addDays(weekStart, index - 1)) }}</span>
     </div>
     <div class="mt-1 grid grid-cols-7">
       <button

@@ -16,7 +16,7 @@ const longTitle = 32
 const { trip, returning } = defineProps<{ trip: Trip; returning: boolean }>()
 const emit = defineEmits<{ search: [Trip] }>()
 
-const { t, locale } = useI18n()
+const { t } = useI18n()
 const stations = useStationStore()
 const partyText = usePartyText()
 const heading = useTemplateRef<HTMLElement>('heading')
@@ -36,7 +36,7 @@ const title = computed(() => {
 const details = computed(() => {
   const { date, mode, time } = (returning && trip.inbound) || trip.outward
   return [
-    locale.value === 'zh' ? `${dayText(date)} ${weekdayText(date)}` : `${weekdayText(date)} ${dayText(date)}`,
+    t('trip.date', { day: dayText(date), weekday: weekdayText(date) }),
     time && t(`search.times.${mode}`, { time }),
     !returning && trip.inbound && t('search.returnOn', { date: dayText(trip.inbound.date) }),
     partyText(trip.party),

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-import { useId } from 'vue'
+import { inject, useId } from 'vue'
 import type { SeatMapCoach } from '@/api/types'
+import { seatMapMode } from './seatText'
 
 defineProps<{ coaches: readonly SeatMapCoach[]; pickedIn: ReadonlySet<string> }>()
 const current = defineModel<string>({ required: true })
 
+const mode = inject(seatMapMode, () => undefined)
 const group = useId()
 const free = ({ seats }: SeatMapCoach): number => seats.filter((seat) => seat.status === 'free').length
 
@@ -19,7 +21,7 @@ function jump({ currentTarget }: KeyboardEvent, index: number): void {
 <template>
   <div
     role="radiogroup"
-    :aria-label="$t('seat.coach')"
+    :aria-label="$t('seat.coach', { mode: mode() })"
     class="flex gap-0.5 overflow-x-auto p-1.5"
     @keydown.home.prevent="jump($event, 0)"
     @keydown.end.prevent="jump($event, -1)"
@@ -42,7 +44,7 @@ function jump({ currentTarget }: KeyboardEvent, index: number): void {
         type="radio"
         :name="group"
         :value="coach.number"
-        :aria-label="$t('seat.coachFree', { number: coach.number, count: free(coach) })"
+        :aria-label="$t('seat.coachFree', { mode: mode(), number: coach.number, count: free(coach) })"
         class="absolute inset-0 size-full cursor-pointer opacity-0"
       />
       <span class="font-semibold">{{ coach.number }}</span>

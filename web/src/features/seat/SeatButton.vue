@@ -1,17 +1,20 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, inject } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Seat } from '@/api/types'
 import { isBerth } from './coachPlan'
+import { seatKey, seatMapMode } from './seatText'
 
 const { seat, coach, picked, text } = defineProps<{ seat: Seat; coach: string; picked: boolean; text: string; tabStop: boolean }>()
 defineEmits<{ toggle: [] }>()
 
 const { t } = useI18n()
+const mode = inject(seatMapMode, () => undefined)
 // A taken seat stays focusable, so that the arrow keys move one seat at a time.
 const taken = computed(() => seat.status === 'taken')
 const name = computed(() =>
-  t(isBerth(seat) ? 'seat.berthName' : 'seat.name', {
+  t(seatKey(isBerth(seat) ? 'berthName' : 'name', coach, mode()), {
+    mode: mode(),
     coach,
     // The name must contain the visible text, for voice control.
     seat: isBerth(seat) ? text : seat.label,

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 // The ARIA grid around a coach's seats: one tab stop, moved by the arrow keys, Home and End.
-import { computed, ref, useTemplateRef } from 'vue'
+import { computed, inject, ref, useTemplateRef } from 'vue'
 import type { SeatMapCoach } from '@/api/types'
 import { nextCell } from './gridKeys'
+import { seatKey, seatMapMode } from './seatText'
 
 const { coach, picked } = defineProps<{ coach: SeatMapCoach; picked: ReadonlySet<string> }>()
 
+const mode = inject(seatMapMode, () => undefined)
 const grid = useTemplateRef<HTMLElement>('grid')
 const focused = ref<{ coach: string; seat?: string }>()
 
@@ -33,7 +35,7 @@ function navigate(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="grid" role="grid" :aria-label="$t('seat.map', { coach: coach.number })" @keydown="navigate" @focusin="remember">
+  <div ref="grid" role="grid" :aria-label="$t(seatKey('map', coach.number, mode()), { mode: mode(), coach: coach.number })" @keydown="navigate" @focusin="remember">
     <slot :tab-stop="tabStop" />
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The seat map of one train. A selected seat that someone else buys stays in the model until the passenger
 // replaces it, so that an order cannot go out for a seat they have not seen.
-import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, provide, ref, useId, useTemplateRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Leg, Seat, SeatChoice } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
@@ -14,13 +14,16 @@ import { isFree, replacementSeats, sameSeat } from './replacementSeats'
 import SeatGrid from './SeatGrid.vue'
 import SeatLegend from './SeatLegend.vue'
 import SeatTakenAlert from './SeatTakenAlert.vue'
+import { seatMapMode, showsCoach } from './seatText'
 
 // `version` changes whenever a seat may have been sold or released. `rejected`: the order was refused for a taken seat.
 // `own` are held by the buyer's unpaid order, and so can be selected again.
 const { leg, classCode, wanted, version, rejected, own = [] } = defineProps<{
-  leg: Pick<Leg, 'departure_id' | 'service' | 'from' | 'to'>; classCode: string; wanted: number; version: string; rejected?: boolean; own?: SeatChoice[]
+  leg: Pick<Leg, 'departure_id' | 'service' | 'from' | 'to' | 'mode'>; classCode: string; wanted: number; version: string; rejected?: boolean; own?: SeatChoice[]
 }>()
 const picks = defineModel<SeatChoice[]>({ required: true })
+
+provide(seatMapMode, () => leg.mode)
 
 const root = useTemplateRef<HTMLElement>('root')
 const hintId = useId()
@@ -79,7 +82,7 @@ function decline(): void {
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-else-if="pending && !map" :label="$t('common.loading')" :rows="1" />
     <template v-if="map">
-      <CoachStrip v-model="coachNumber" :coaches="coaches" :picked-in="new Set(remaining.map((pick) => pick.coach))" />
+      <CoachStrip v-if="coaches.some(({ number }) => showsCoach(number, leg.mode))" v-model="coachNumber" :coaches="coaches" :picked-in="new Set(remaining.map((pick) => pick.coach))" />
       <div class="flex flex-wrap items-center justify-between gap-2">
         <SeatLegend />
         <p class="font-medium" role="status">{{ $t('seat.picked', { picked: remaining.length, total: wanted }) }}</p>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // The list of help pages, followed by the terms and the privacy notice.
+import { languageTag } from '@/i18n/languages'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { languageOf, languageTag, pathOf } from './pages'
+import { languageOf, pathOf } from './pages'
 import { useShopStore } from './store'
 
 const store = useShopStore()

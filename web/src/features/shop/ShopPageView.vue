@@ -2,7 +2,8 @@
 // The terms, the privacy notice or a help page.
 import { computed, onUnmounted, watch, watchEffect } from 'vue'
 import { useLoad } from '@/composables/useLoad'
-import { locale } from '@/i18n'
+import { formatTag, locale } from '@/i18n'
+import { languageTag } from '@/i18n/languages'
 import { useSettingsStore } from '@/stores/settings'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -10,7 +11,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 import NotFoundView from '@/views/NotFoundView.vue'
 import { shopApi } from './api'
 import MarkdownText from './MarkdownText.vue'
-import { isLegal, languageOf, languageTag } from './pages'
+import { isLegal, languageOf } from './pages'
 import { useShopStore } from './store'
 
 const props = defineProps<{ slug: string }>()
@@ -22,7 +23,7 @@ const page = computed(() => (data.value?.slug === props.slug ? data.value : unde
 const language = computed(() => (page.value ? languageOf(page.value.text) : locale.value))
 
 const dateText = (instant: string): string =>
-  new Date(instant).toLocaleDateString(locale.value === 'zh' ? 'zh-CN' : 'en-GB', { dateStyle: 'long', timeZone: settings.settings?.zone })
+  new Date(instant).toLocaleDateString(formatTag.value, { dateStyle: 'long', timeZone: settings.settings?.zone })
 
 watch(() => props.slug, load, { immediate: true })
 watchEffect(() => (store.pageTitle = page.value?.title[language.value]))

@@ -14,5 +14,3 @@ export function languageOf(text: ShopText): Locale {
   const other = locale.value === 'zh' ? 'en' : 'zh'
   return text[locale.value] ? locale.value : other
 }
-
-export const languageTag = (language: Locale): string => (language === 'zh' ? 'zh-CN' : 'en')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import type { Station } from '@/api/types'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import { placeName } from '@/i18n/placeName'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -28,7 +28,7 @@ const unconfirmed = computed(() => typed.value && !open.value && doubt.value !==
 
 const otherName = (place: Station) => (placeName(place) !== place.name ? place.name : place.name_en !== place.name && place.name_en)
 
-watch([station, locale], ([next]) => {
+watch([station, language], ([next]) => {
   if (!next && typed.value) return
   text.value = placeName(next)
   typed.value = false

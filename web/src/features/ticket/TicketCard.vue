@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Ticket } from '@/api/types'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
-import { productText as pt } from '@/features/product/productText'
+import { nameOf, productText as pt } from '@/features/product/productText'
 import TicketProducts from '@/features/product/TicketProducts.vue'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -14,7 +13,6 @@ import TicketCode from './TicketCode.vue'
 const { ticket } = defineProps<{ ticket: Ticket; canChange?: boolean; canRefund?: boolean; canChangeExtras?: boolean }>()
 defineEmits<{ change: []; refund: []; extras: [] }>()
 
-const { locale } = useI18n()
 const placeText = usePlaceText()
 
 const now = computed(() => asItRuns(ticket))
@@ -23,7 +21,7 @@ const soldTime = (end: 'departs_at' | 'arrives_at') => (ticket[end] && ticket[en
 const valid = computed(() => ticket.status === 'TICKETED')
 const checkedIn = computed(() => valid.value && ticket.checked_in)
 const over = computed(() => ['CANCELLED', 'CHANGED', 'EXPIRED', 'REFUNDED'].includes(ticket.status))
-const className = computed(() => (locale.value === 'en' ? ticket.class_name_en : ticket.class_name))
+const className = computed(() => nameOf({ name: ticket.class_name, name_en: ticket.class_name_en }))
 const days = computed(() =>
   now.value.departs_at && now.value.arrives_at ? dayShift(now.value.departs_at, now.value.arrives_at) : 0,
 )
@@ -59,7 +57,7 @@ const days = computed(() =>
         <div class="min-w-0 text-end">
           <p class="text-xl font-semibold sm:text-2xl">{{ placeName(now.to) }}</p>
           <p v-if="now.arrives_at" class="text-lg">
-            {{ clockTime(now.arrives_at) }}<sup v-if="days" class="ms-1 text-xs">{{ $t('journey.nextDay', { days }, days) }}</sup>
+            {{ clockTime(now.arrives_at) }}<sup v-if="days" class="ms-1 text-xs">{{ $t('journey.nextDay', { count: days }) }}</sup>
           </p>
           <p v-if="soldTime('arrives_at')" class="text-sm text-muted">{{ $t('leg.sold') }} <s>{{ soldTime('arrives_at') }}</s></p>
         </div>

@@ -18,7 +18,7 @@ const now = computed(() => asItRuns(ticket))
 
 <template>
   <UiDialog
-    :heading="$t('ticket.atGate')"
+    :heading="$t('ticket.atGate', { mode: ticket.mode })"
     class="max-sm:m-0 max-sm:h-dvh max-sm:max-h-none max-sm:w-full max-sm:max-w-none max-sm:rounded-none max-sm:bg-white"
     @close="$emit('close')"
   >

@@ -7,7 +7,7 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import { saveFile } from '@/features/order/saveFile'
 import { productText as pt } from '@/features/product/productText'
-import { locale } from '@/i18n'
+import { language } from '@/i18n'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiLoading from '@/ui/UiLoading.vue'
@@ -20,7 +20,7 @@ const { data: voucher, problem, load } = useLoad((signal) => get('/orders/{id}/v
 void load()
 
 const pdf = useAsyncAction(async () =>
-  saveFile(await getBlob('/orders/{id}/voucher.pdf', { path: { id: order.order_id }, query: { lang: locale.value } }), `${order.reference}.pdf`),
+  saveFile(await getBlob('/orders/{id}/voucher.pdf', { path: { id: order.order_id }, query: { lang: language.value } }), `${order.reference}.pdf`),
 )
 </script>
 

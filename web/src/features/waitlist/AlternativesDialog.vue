@@ -89,7 +89,7 @@ function book(journey: Journey, offer: ClassOffer): void {
     </div>
     <div class="sticky bottom-0 -mx-6 -mb-6 flex items-center justify-between gap-4 border-t border-line bg-card px-6 py-3">
       <p role="status" class="text-sm text-muted">
-        {{ $t('waitlist.limits', { count: request.options.length, options: limits?.wishes_max, trains: limits?.services_max, dates: limits?.dates_max }) }}
+        {{ $t('waitlist.limits', { count: request.options.length, options: limits?.wishes_max, services: limits?.services_max, dates: limits?.dates_max }) }}
       </p>
       <UiButton variant="primary" @click="$emit('close')">{{ $t('waitlist.done') }}</UiButton>
     </div>

@@ -7,8 +7,9 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useProductStore } from '@/features/product/productStore'
 import { countedName, nameOf } from '@/features/product/productText'
-import { dayText, instantText } from '@/i18n/format'
+import { dayText, instantText, listText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
+import { reasonText } from '@/i18n/serverTexts'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -21,7 +22,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const store = useSettingsStore()
 const className = useClassName()
-const { locale, t } = useI18n()
+const { t } = useI18n()
 const classText = (code: string) => {
   const known = store.settings?.place_classes.find((each) => each.class === code)
   return known ? className(known) : code
@@ -84,7 +85,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
       <span role="status" class="shrink-0 rounded-full px-3 py-1 text-sm font-medium" :class="looks[state.tone]">{{ $t(`watch.status.${state.name}`) }}</span>
     </div>
     <UiNotice v-if="job.unmatched_services.length" tone="warn" class="mt-3">
-      {{ $t('watch.unmatched', { trains: job.unmatched_services.join(', ') }) }}
+      {{ $t('watch.unmatched', { services: listText(job.unmatched_services) }) }}
     </UiNotice>
     <ul class="mt-3 space-y-1 text-sm">
       <li v-for="{ last: each, times } in news" :key="each.at + each.what" class="flex gap-3">
@@ -92,7 +93,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
         <span>
           {{ $t(`watch.news.${each.what}`) }}
           <template v-if="each.service"> {{ each.service }} {{ dayText(each.date) }} {{ classText(each.class) }}</template>
-          <template v-if="each.why"> ({{ locale === 'zh' ? each.why.zh : each.why.en }})</template>
+          <template v-if="each.why"> ({{ reasonText(each.why) }})</template>
           <template v-if="times > 1"> × {{ times }}</template>
         </span>
       </li>

@@ -21,7 +21,7 @@ function open(): void {
 
 <template>
   <p class="flex flex-wrap items-center gap-x-3 text-sm">
-    <button type="button" class="min-h-11 font-medium text-rail underline underline-offset-4" @click="open">{{ $t('watch.offer') }}</button>
+    <button type="button" class="min-h-11 font-medium text-rail underline underline-offset-4" @click="open">{{ $t('watch.offer', { mode: leg.mode }) }}</button>
     <span class="text-muted">{{ $t('watch.offerHint') }}</span>
   </p>
 </template>

@@ -3,8 +3,8 @@
 import FormField from '@/console/ui/FormField.vue'
 import PageSection from '@/console/ui/PageSection.vue'
 import MarkdownText from '@/features/shop/MarkdownText.vue'
-import { languageTag } from '@/features/shop/pages'
 import type { Locale } from '@/i18n'
+import { languageTag } from '@/i18n/languages'
 
 defineProps<{ language: Locale; titleError?: string; textError?: string }>()
 const title = defineModel<string>('title', { required: true })
