@@ -97,7 +97,7 @@ export default async function ({ open, step, t, server }) {
 
   await step('misses the connection, and takes the new route for nothing', async () => {
     await dispatch('101', 'delay', { minutes: 60 })
-    await see('remedy.causes.missed', { arrives: '10:40', train: '201', from: 'Moorside', departs: '10:20' })
+    await see('remedy.causes.missed', { arrives: '10:40', service: '201', from: 'Moorside', departs: '10:20' })
     await visible(button(t('remedy.refundWithReturn')))
     await inspect('missed')
     await takeRoute('101 · 203')
@@ -130,7 +130,7 @@ export default async function ({ open, step, t, server }) {
 
   await step('that train is cancelled and refunded, and they pay for the earlier one', async () => {
     await dispatch('204', 'cancel', {})
-    await see('remedy.causes.lost', { train: '204', from: 'Cliff End', to: 'Moorside' })
+    await see('remedy.causes.lost', { service: '204', from: 'Cliff End', to: 'Moorside' })
     await takeRoute('202 · 102')
     await button(t('change.confirmPay')).click()
     await see('change.unpaid')

@@ -16,15 +16,21 @@ export default async function ({ open, step, t, language, device, server }) {
 
   await step('the search page stays within its script budget', async () => {
     const scripts = []
-    const collect = (response) => response.request().resourceType() === 'script' && scripts.push(response.body())
+    const catalogs = []
+    function collect(response) {
+      if (response.request().resourceType() === 'script') scripts.push(response.body())
+      else if (/\/assets\/.*\.json$/.test(response.url())) catalogs.push(response.body())
+    }
+    const compressed = async (bodies) => (await Promise.all(bodies)).reduce((sum, body) => sum + gzipSync(body, { level: 9 }).length, 0)
     page.on('response', collect)
     // The program's own build, also when the other steps use a development server.
     await page.goto(`http://127.0.0.1:${server.program.port}/`, { waitUntil: 'networkidle' })
     await visible(page.getByRole('combobox'))
     page.off('response', collect)
-    const bytes = (await Promise.all(scripts)).reduce((sum, body) => sum + gzipSync(body, { level: 9 }).length, 0)
-    console.log(`      ${scripts.length} scripts, ${bytes} bytes compressed`)
+    const bytes = await compressed(scripts)
+    console.log(`      ${scripts.length} scripts, ${bytes} bytes compressed; texts, ${await compressed(catalogs)} bytes`)
     assert(bytes > 0 && bytes <= scriptBudgetBytes)
+    assert.equal(catalogs.length, 1, 'only the language in use is loaded')
   })
 
   await step('the focus moves to the heading of the next page', async () => {

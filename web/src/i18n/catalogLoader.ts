@@ -58,10 +58,11 @@ export const loadLanguage = once(async (language: Language): Promise<void> => {
     addServerTexts(language, part, originals, reword(texts, part, rewordings))
   }
 
+  // Without the names or refusals, the server's own texts show.
   async function apply(): Promise<void> {
-    const [shop] = await Promise.all([fetchCatalog(`${language}/shop`), applyServerPart('names')])
+    const [shop] = await Promise.all([fetchCatalog(`${language}/shop`), applyServerPart('names').catch(() => undefined)])
     addTexts(language, reword(shop, 'shop', rewordings))
-    // The first page does not wait for refusals. Without them, the server's own text shows.
+    // The first page does not wait for refusals.
     applyServerPart('errors').catch(() => undefined)
   }
 

@@ -29,8 +29,12 @@ async function showWantedLanguage(): Promise<void> {
 
 // If the catalog cannot be downloaded, it throws and the page keeps its language.
 export async function chooseLanguage(language: Language): Promise<void> {
+  const before = choice
   choice = language
-  await showWantedLanguage()
+  await showWantedLanguage().catch((error: unknown) => {
+    if (choice === language) choice = before
+    throw error
+  })
   writeStored(choiceKey, choice)
 }
 

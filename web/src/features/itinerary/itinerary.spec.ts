@@ -30,5 +30,5 @@ it.each([
 it('calls a negative fee a refunded discount', () => {
   const line = { order_id: 'abc', method: null, at: at('09:00') }
   const history: Booking['money']['history'] = [{ ...line, what: 'returned', total: yuan(20) }, { ...line, what: 'fee', total: yuan(-5) }]
-  expect(mount(MoneyHistory, { props: { money: { ...sampleBooking().money, history } } }).text()).toMatch(/Withheld discount refunded.*09:00¥5/)
+  expect(mount(MoneyHistory, { props: { money: { ...sampleBooking().money, history } } }).text()).toMatch(/Fee or discount refunded.*09:00¥5/)
 })
