@@ -30,7 +30,7 @@ it('makes the invoice out to whoever was typed and saves it', async () => {
   await taxNumber?.setValue('91 x')
   await view.find('form').trigger('submit')
   await flushPromises()
-  expect(made).toHaveBeenCalledWith('abc', { name: 'A Ltd', tax_number: '91X' })
+  expect(made).toHaveBeenCalledWith('abc', { name: 'A Ltd', language: 'en', tax_number: '91X' })
   expect(saveFile).toHaveBeenCalledWith(content, '2026-000012.pdf')
   expect(view.emitted('close')).toHaveLength(1)
 })
