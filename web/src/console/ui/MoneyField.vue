@@ -5,23 +5,29 @@ import { useSettingsStore } from '@/stores/settings'
 import { amountText, parseAmount } from './amountText'
 import FormField from './FormField.vue'
 
-const props = defineProps<{ label: string; error?: string; hint?: string; exponent?: number }>()
+const props = defineProps<{ label: string; error?: string; hint?: string; exponent?: number; signed?: boolean }>()
 const amount = defineModel<number | undefined>({ required: true })
 
 const store = useSettingsStore()
 const decimals = computed(() => props.exponent ?? store.settings?.currency_exponent ?? 2)
 const text = ref('')
-const isUnreadable = computed(() => text.value.trim() !== '' && parseAmount(text.value, decimals.value) === undefined)
+const isUnreadable = computed(() => text.value.trim() !== '' && parse(text.value) === undefined)
+
+function parse(typed: string): number | undefined {
+  const unsigned = props.signed ? typed.replace(/^\s*[-−－]/, '') : typed
+  const size = parseAmount(unsigned, decimals.value)
+  return size && unsigned !== typed ? -size : size
+}
 
 function type(typed: string) {
   text.value = typed
-  amount.value = parseAmount(typed, decimals.value)
+  amount.value = parse(typed)
 }
 
 watch(
   [amount, decimals],
   ([now]) => {
-    if (now !== parseAmount(text.value, decimals.value)) text.value = now === undefined ? '' : amountText(now, decimals.value)
+    if (now !== parse(text.value)) text.value = now === undefined ? '' : amountText(now, decimals.value)
   },
   { immediate: true },
 )
@@ -33,7 +39,7 @@ watch(
     :label="label"
     :hint="hint"
     :error="isUnreadable ? $t('c.ui.invalidAmount', { example: amountText(25 * 10 ** decimals, decimals) }) : error"
-    inputmode="decimal"
+    :inputmode="signed ? 'text' : 'decimal'"
     autocomplete="off"
     @update:model-value="type"
   />

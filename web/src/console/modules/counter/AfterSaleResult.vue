@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// The end of a refund or change: the cash to hand over, the printout, and the way out of the dialog.
-import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
+// The end of a refund or change: the money to hand back, the printout, and the way out of the dialog.
+import { computed, onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Money } from '@/api/types'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
@@ -8,13 +8,16 @@ import UiNotice from '@/ui/UiNotice.vue'
 import type { CounterResult } from './api'
 import KeyHint from './KeyHint.vue'
 import PrintButtons from './PrintButtons.vue'
+import { amountsText, tenderName } from './tenders'
 import { ignoreHeldEnter } from './useShortcuts'
 
 // `change` is that of the cash tendered for a dearer ticket.
-defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: Money }>()
+const { result } = defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: string }>()
 defineEmits<{ done: [] }>()
 const done = useTemplateRef<ComponentPublicInstance>('done')
 const printer = useTemplateRef('printer')
+const hasPaidOut = computed(() => result.cash_paid_out.amount > 0 || result.tenders_paid_out.length > 0)
+const due = computed(() => amountsText(result.cash_due, result.tenders_due))
 
 onMounted(() => done.value?.$el.focus())
 </script>
@@ -27,11 +30,15 @@ onMounted(() => done.value?.$el.focus())
       <span class="font-medium">{{ $t(change ? 'c.counter.changeDue' : 'c.counter.handOver') }}</span>
       <span class="text-3xl font-semibold text-rail-deep" data-amount="hand-over">{{ money(change ?? result.cash_paid_out) }}</span>
     </p>
-    <p v-if="alreadyDue && !change && result.cash_paid_out.amount >= alreadyDue.amount" class="text-muted">{{ $t('c.counter.includesDue', { amount: money(alreadyDue) }) }}</p>
-    <UiNotice v-if="isResumed && result.cash_paid_out.amount" tone="warn">{{ $t('c.counter.resumed') }}</UiNotice>
-    <UiNotice v-if="result.cash_due.amount" tone="warn">{{ $t('c.counter.stillDue', { amount: money(result.cash_due) }) }}</UiNotice>
+    <p v-for="{ tender, amount } in result.tenders_paid_out" :key="tender.code" class="flex items-baseline justify-between gap-4">
+      <span class="font-medium">{{ tender.code === 'card' ? $t('c.counter.tender.backToCard') : $t('c.counter.tender.backAs', { tender: tenderName(tender) }) }}</span>
+      <span class="text-3xl font-semibold text-rail-deep" :data-amount="`back-${tender.code}`">{{ money(amount) }}</span>
+    </p>
+    <p v-if="alreadyDue && hasPaidOut" class="text-muted">{{ $t('c.counter.includesDue', { amount: alreadyDue }) }}</p>
+    <UiNotice v-if="isResumed && hasPaidOut" tone="warn">{{ $t('c.counter.resumed') }}</UiNotice>
+    <UiNotice v-if="due" tone="warn">{{ $t('c.counter.stillDue', { amount: due }) }}</UiNotice>
     <div class="flex flex-wrap items-start justify-end gap-2">
-      <PrintButtons ref="printer" :order="result.order" :tendered="tendered" :has-receipt="result.cash_paid_out.amount > 0 || Boolean(result.order.refunded_as_credit)" shortcut />
+      <PrintButtons ref="printer" :order="result.order" :tendered="tendered" :has-receipt="hasPaidOut || Boolean(result.order.refunded_as_credit)" shortcut />
       <UiButton ref="done" variant="primary" @click="$emit('done')">{{ $t('c.counter.done') }} <KeyHint name="Enter" /></UiButton>
     </div>
   </div>

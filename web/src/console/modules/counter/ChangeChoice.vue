@@ -42,7 +42,7 @@ watch(fares, (now) => now.some(({ code }) => code === fare.value) || (fare.value
 
 watchEffect(() => {
   if (mode.value === 'route') emit('chosen', route.value && { ticket_ids: route.value.change.ticket_ids, legs: route.value.change.legs })
-  else emit('chosen', offer.value && { ticket_ids: ticketIds.value, legs: [{ ...legOf(offer.value), ...(fare.value && { product: fare.value }) }] })
+  else emit('chosen', offer.value && { ticket_ids: ticketIds.value, legs: offer.value.rides.map((ride) => ({ ...legOf(ride), ...(fare.value && { product: fare.value }) })) })
 })
 
 const picker = useTemplateRef<{ focusDate: () => void }>('picker')

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Changes a journey of any booking or the extras of a ticket, and takes or pays out the difference in cash. Render it with v-if.
+// Changes a journey of any booking or the extras of a ticket, and takes or pays out the difference. Render it with v-if.
 import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import { until } from '@vueuse/core'
 import type { Booking, BookingJourney, Money, Order } from '@/api/types'
@@ -15,7 +15,7 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { useFormat } from '../../composables/useFormat'
 import { departureTime } from '../orders/orderText'
 import AfterSaleResult from './AfterSaleResult.vue'
-import { counterApi, type BookingChange, type ExtrasChange } from './api'
+import { counterApi, type BookingChange, type CounterResult, type ExtrasChange } from './api'
 import { changeableJourneys } from './bookingState'
 import ChangeChoice from './ChangeChoice.vue'
 import ExtrasChoice from './ExtrasChoice.vue'
@@ -40,7 +40,7 @@ const chosenId = ref(props.journeyId ?? journeys[0]?.journey_id ?? '')
 const journey = computed(() => journeys.find(({ journey_id }) => journey_id === chosenId.value))
 const optionOf = ({ journey_id, from, to, legs, passengers }: BookingJourney) => ({
   value: journey_id,
-  text: `${placeName(from)} → ${placeName(to)} · ${departureTime(legs[0]?.departs_at ?? null)} · ${passengers.map(({ name }) => name).join(', ')}`,
+  text: `${placeName(from)} → ${placeName(to)} · ${departureTime(legs[0]?.departs_at ?? null)} · ${passengers.map(({ name }) => name || '–').join(', ')}`,
 })
 const choice = shallowRef<BookingChange | ExtrasChange>()
 const droppedExtras = ref<string[]>([])
@@ -59,7 +59,7 @@ const { confirm, finish, retry, quote, quoted, shift, result, pending, problem, 
 })
 const lacksShift = computed(() => takesCash && Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
 
-const tender = shallowRef<{ amount: number; change: Money }>()
+const tender = shallowRef<{ amount?: number; change: Money }>()
 
 const picker = useTemplateRef<{ focus: () => unknown }>('picker')
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
@@ -76,8 +76,8 @@ function settled(order: Order) {
   if (order.status === 'CANCELLED') close()
 }
 
-function paidOut(left: Money) {
-  if (result.value) result.value = { ...result.value, cash_due: left }
+function paidOut({ cash_due, tenders_due }: CounterResult) {
+  if (result.value) result.value = { ...result.value, cash_due, tenders_due }
 }
 
 function discard() {
@@ -97,7 +97,7 @@ function close() {
       <TicketLines :tickets="result.order.tickets" />
       <template v-if="result.order.status === 'RESERVED' && takesCash">
         <!-- The refund of a cancelled train pays for its replacement. -->
-        <OrderCash :booking="booking" only-due @changed="paidOut" />
+        <OrderCash :booking="booking" only-due @paid-out="paidOut" />
         <TenderForm :order="result.order" @tender="(amount, change) => (tender = { amount, change })" @changed="settled" />
       </template>
       <template v-else-if="result.order.hold_expires_at">
@@ -111,7 +111,7 @@ function close() {
         :is-resumed="isResumed"
         :already-due="alreadyDue"
         :tendered="tender?.amount"
-        :change="tender?.change"
+        :change="tender?.amount ? tender.change : undefined"
         @done="close"
       />
       <UiNotice v-else tone="warn">{{ $t('c.counter.notSold', { status: $t(`order.status.${result.order.status}`) }) }}</UiNotice>

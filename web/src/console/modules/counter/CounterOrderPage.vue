@@ -39,7 +39,7 @@ const booking = useResource((signal) => counterApi.booking(props.id, signal))
 const cash = useTemplateRef('cash')
 const step = shallowRef<AfterSaleStep>()
 const isFinding = ref(false)
-const tender = shallowRef<{ orderId: string; amount: number; change: Money }>()
+const tender = shallowRef<{ orderId: string; amount?: number; change: Money }>()
 
 const unpaid = computed(() => booking.data && unpaidOrder(booking.data))
 const taken = computed(() => (booking.data?.orders.some(({ order_id, status }) => order_id === tender.value?.orderId && ['TICKETED', 'PAID'].includes(status)) ? tender.value : undefined))
@@ -82,9 +82,9 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
             <TenderForm v-if="shift.data" :key="unpaid.order_id" :order="unpaid" @tender="(amount, change) => (tender = { orderId: unpaid!.order_id, amount, change })" @changed="booking.reload" />
             <RouterLink v-else to="/counter" class="link">{{ $t('c.counter.needsShift') }}</RouterLink>
           </PageSection>
-          <UiNotice v-if="taken" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
+          <UiNotice v-if="taken?.amount" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
           <PrintButtons :order="currentOrder(data)" :tendered="taken?.amount" :has-receipt="cash?.hasReceipt" shortcut />
-          <OrderCash ref="cash" :booking="data" />
+          <OrderCash ref="cash" :booking="data" offers-corrections @corrected="afterSale" />
           <BookingHistory :booking="data" />
           <RouterLink :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
         </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Trains in rows and their classes as radio buttons. The arrows move in both directions, and typing a
+// Journeys in rows and their classes as radio buttons. The arrows move in both directions, and typing a
 // train number jumps to it.
 import { nextTick, useId, useTemplateRef } from 'vue'
 import { useClassName } from '@/composables/useClassName'
@@ -30,7 +30,7 @@ const sameClassIn = (train: TrainOffers | undefined) =>
 
 function jumpTo(event: KeyboardEvent) {
   typed = { text: (event.timeStamp - typed.at < typingPauseMs ? typed.text : '') + event.key.toUpperCase(), at: event.timeStamp }
-  const having = (fits: (number: string) => boolean) => props.trains.find(({ leg }) => [leg.service, ...leg.numbers].some((number) => fits(number.toUpperCase())))
+  const having = (fits: (number: string) => boolean) => props.trains.find(({ legs }) => legs.flatMap((leg) => [leg.service, ...leg.numbers]).some((number) => fits(number.toUpperCase())))
   void choose(sameClassIn(having((number) => number === typed.text) ?? having((number) => number.startsWith(typed.text))))
 }
 
@@ -54,12 +54,12 @@ defineExpose({ focus })
 
 <template>
   <div ref="root" role="radiogroup" :aria-label="$t('c.counter.trainAndClass')" class="relative max-h-[19rem] scroll-py-3 divide-y divide-line overflow-y-auto rounded-lg border border-line" @keydown="press">
-    <div v-for="{ leg, offers } in trains" :key="offers[0]?.id" class="flex flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-1.5 has-checked:bg-paper">
-      <div class="w-56 min-w-0">
+    <div v-for="{ legs, offers } in trains" :key="offers[0]?.id" class="flex flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-1.5 has-checked:bg-paper">
+      <div v-for="leg in legs" :key="leg.departure_id" class="w-56 min-w-0">
         <p class="flex items-baseline gap-3">
           <span class="min-w-14 font-semibold wrap-anywhere">{{ leg.service }}</span>
           <span class="whitespace-nowrap tabular-nums">
-            {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}<sup v-if="dayShift(leg.departs_at, leg.arrives_at)">+{{ dayShift(leg.departs_at, leg.arrives_at) }}</sup>
+            {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.arrives_at)">+{{ dayShift(legs[0]!.departs_at, leg.arrives_at) }}</sup>
           </span>
         </p>
         <p class="truncate text-sm text-muted">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</p>
@@ -72,7 +72,7 @@ defineExpose({ focus })
           class="relative w-36 cursor-pointer rounded-lg border border-line-strong bg-white px-2.5 py-1 has-checked:border-rail has-checked:bg-rail-soft has-checked:ring-1 has-checked:ring-rail has-focus:outline-2 has-focus:outline-offset-2 has-focus:outline-rail"
         >
           <input type="radio" class="absolute inset-0 size-full cursor-pointer opacity-0" :name="group" :checked="offer.id === chosen?.id" @change="chosen = offer" />
-          <span class="sr-only">{{ leg.service }} {{ clockTime(leg.departs_at) }}</span>
+          <span v-for="leg in legs" :key="leg.departure_id" class="sr-only">{{ leg.service }} {{ clockTime(leg.departs_at) }}</span>
           <span class="block truncate text-sm">{{ className(offer.place) }}</span>
           <span class="flex items-baseline justify-between gap-2">
             <span class="font-semibold">{{ offer.place.price && money(offer.place.price) }}</span>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-// The cash of a booking, and the payout of what is still due back. Shows nothing if there is none.
-// `changed` gives what is due afterwards.
-import { computed, shallowRef } from 'vue'
+// The counter payments of a booking, and the payout of what is still due back. Shows nothing if there is none.
+// Corrections are a void, and giving back a fee.
+import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking, Money } from '@/api/types'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
-import { money } from '@/i18n/format'
+import { clockTime, money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -14,31 +14,39 @@ import { confirmAction } from '../../composables/confirm'
 import { useFormat } from '../../composables/useFormat'
 import { useResource } from '../../composables/useResource'
 import PageSection from '../../ui/PageSection.vue'
-import { counterApi } from './api'
+import { counterApi, type CounterResult } from './api'
+import FeeReturnDialog from './FeeReturnDialog.vue'
+import { amountsText, tenderName } from './tenders'
 import { useOwnShift } from './useOwnShift'
+import VoidDialog from './VoidDialog.vue'
 
-const props = defineProps<{ booking: Booking; onlyDue?: boolean }>()
-const emit = defineEmits<{ changed: [due: Money] }>()
+const props = defineProps<{ booking: Booking; onlyDue?: boolean; offersCorrections?: boolean }>()
+const emit = defineEmits<{ paidOut: [result: CounterResult]; corrected: [] }>()
 
 const { t } = useI18n()
 const format = useFormat()
 const access = useAccessStore()
 const shift = useOwnShift()
 const key = useIdempotencyKey()
-const paidOut = shallowRef<Money>()
+const paidOut = ref<string>()
 const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(props.booking.booking_id, signal) : undefined), { watch: () => props.booking })
+const due = computed(() => cash.data && amountsText(cash.data.due, cash.data.tenders_due))
+const fees = computed(() => (props.offersCorrections && access.may('returnFee') && cash.data?.returnable_fees) || [])
+const voidableUntil = computed(() => props.offersCorrections && cash.data?.voidable_until)
+const isVoiding = ref(false)
+const feeToReturn = shallowRef<{ order_id: string; amount: Money }>()
 
-const payOut = (due: Money) =>
+const payOut = () =>
   confirmAction({
-    heading: t('c.counter.payOutAmount', { amount: money(due) }),
+    heading: t('c.counter.payOutAmount', { amount: due.value }),
     text: t('c.counter.payOutText'),
     action: t('c.counter.payOut'),
     async run() {
       const result = await counterApi.payOut(props.booking.booking_id, key.keyFor(props.booking.booking_id))
-      paidOut.value = result.cash_paid_out
+      paidOut.value = amountsText(result.cash_paid_out, result.tenders_paid_out)
       key.done()
       await cash.reload()
-      emit('changed', result.cash_due)
+      emit('paidOut', result)
     },
   })
 
@@ -46,24 +54,34 @@ defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)) 
 </script>
 
 <template>
-  <PageSection v-if="cash.problem || (onlyDue ? paidOut : cash.data?.movements.length) || cash.data?.due.amount" :heading="$t('c.counter.cash')">
+  <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || voidableUntil" :heading="$t('c.counter.cash')">
     <UiProblem :problem="cash.problem" :retry="cash.reload" />
     <div v-if="cash.data" class="space-y-3">
       <ul v-if="!onlyDue" class="space-y-1">
         <li v-for="movement in cash.data.movements" :key="movement.movement_id" class="flex justify-between gap-4">
-          <span>{{ $t(`c.counter.kinds.${movement.kind}`) }} <span class="ms-2 text-sm text-muted">{{ format.dateTime(movement.at) }}</span></span>
+          <span>{{ $t(`c.counter.kinds.${movement.kind}`) }} · {{ tenderName(movement.tender) }} <span class="block text-sm text-muted">{{ format.dateTime(movement.at) }}</span></span>
           <span v-if="movement.amount" class="font-medium">{{ money(movement.amount) }}</span>
         </li>
       </ul>
       <UiNotice v-if="!cash.data.up_to_date" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
-      <UiNotice v-if="paidOut" :tone="paidOut.amount ? 'good' : 'warn'">
-        {{ paidOut.amount ? $t('c.counter.handOverAmount', { amount: money(paidOut) }) : $t('c.counter.paidElsewhere') }}
+      <UiNotice v-if="paidOut !== undefined" :tone="paidOut ? 'good' : 'warn'">
+        {{ paidOut ? $t('c.counter.handOverAmount', { amount: paidOut }) : $t('c.counter.paidElsewhere') }}
       </UiNotice>
-      <template v-if="cash.data.due.amount">
-        <UiNotice tone="warn">{{ $t('c.counter.stillDue', { amount: money(cash.data.due) }) }}</UiNotice>
-        <UiButton v-if="access.may('payOutCash') && shift.data && !shift.data.automatic" variant="primary" @click="payOut(cash.data.due)">{{ $t('c.counter.payOut') }}</UiButton>
+      <template v-if="due">
+        <UiNotice tone="warn">{{ $t('c.counter.stillDue', { amount: due }) }}</UiNotice>
+        <UiButton v-if="access.may('payOutCash') && shift.data && !shift.data.automatic" variant="primary" @click="payOut">{{ $t('c.counter.payOut') }}</UiButton>
         <RouterLink v-else-if="access.may('payOutCash') && !shift.pending" to="/counter" class="link block">{{ $t('c.counter.needsShift') }}</RouterLink>
       </template>
+      <p v-for="fee in fees" :key="fee.order_id" class="flex flex-wrap items-center justify-between gap-2">
+        {{ $t('c.counter.goodwill.kept', { amount: money(fee.amount) }) }}
+        <UiButton @click="feeToReturn = fee">{{ $t('c.counter.goodwill.action') }}</UiButton>
+      </p>
+      <p v-if="voidableUntil" class="flex flex-wrap items-center justify-between gap-2">
+        {{ $t('c.counter.void.until', { time: clockTime(voidableUntil) }) }}
+        <UiButton @click="isVoiding = true">{{ $t('c.counter.void.action') }}</UiButton>
+      </p>
     </div>
+    <FeeReturnDialog v-if="feeToReturn" :order-id="feeToReturn.order_id" :kept="feeToReturn.amount" @returned="emit('corrected')" @close="feeToReturn = undefined" />
+    <VoidDialog v-if="isVoiding" :order="booking.orders[0]!" @voided="emit('corrected')" @close="isVoiding = false" />
   </PageSection>
 </template>

@@ -18,7 +18,7 @@ import PassengerOptions from './PassengerOptions.vue'
 import type { SalePassenger } from './salePassenger'
 import { isPlainEnter, useShortcuts } from './useShortcuts'
 
-const { extras = [], takesPass, isHolder } = defineProps<{ errors: Partial<Record<string, string>>[]; extras?: readonly ExtraOffer[]; takesPass?: boolean; isHolder?: boolean }>()
+const { extras = [], takesPass, isHolder, namesOptional } = defineProps<{ errors: Partial<Record<string, string>>[]; extras?: readonly ExtraOffer[]; takesPass?: boolean; isHolder?: boolean; namesOptional?: boolean }>()
 const passengers = defineModel<SalePassenger[]>({ required: true })
 
 const { t } = useI18n()
@@ -27,7 +27,8 @@ const documents = computed(() => documentTypes.map((value) => ({ value, text: t(
 const types = computed(() => [...typesOnSale(), ...(isHolder ? [] : [lapInfant])].map((value) => ({ value, text: typeName(value) })))
 const optionsKind = computed(() => (extras.length ? (takesPass ? 'both' : 'extras') : takesPass ? 'pass' : undefined))
 const rowElements = () => [...(root.value?.children ?? [])]
-const textFields = () => [...(root.value?.querySelectorAll<HTMLElement>('input:not([type=checkbox])') ?? [])]
+// A passenger without a name has no document to type.
+const textFields = () => [...(root.value?.querySelectorAll<HTMLElement>('input:not([type=checkbox], [data-skipped])') ?? [])]
 
 // Saves choosing the two most usual documents.
 function guessDocument(passenger: NewPassenger) {
@@ -76,8 +77,8 @@ defineExpose({ focus })
 <template>
   <div ref="root" class="space-y-3" @keydown="press">
     <div v-for="({ person: passenger, showsOptions }, row) in passengers" :key="row" role="group" :aria-label="$t('passenger.nth', { n: row + 1 })" class="grid grid-cols-2 items-start gap-x-3 gap-y-2 md:grid-cols-[4fr_5fr_5fr_4fr_auto]">
-      <FormField v-model="passenger.name" :label="$t('passenger.name')" :error="errors[row]?.['name']" autocomplete="off" />
-      <FormField v-model="passenger.document_number" :label="$t(needsDocument(passenger) ? 'passenger.number' : 'passenger.numberOptional')" :error="errors[row]?.['document_number']" autocomplete="off" @input="guessDocument(passenger)" />
+      <FormField v-model="passenger.name" :label="$t('passenger.name')" :placeholder="namesOptional ? $t('c.counter.nameOptional') : undefined" :error="errors[row]?.['name']" autocomplete="off" />
+      <FormField v-model="passenger.document_number" :data-skipped="(namesOptional && !passenger.name.trim()) || undefined" :label="$t(needsDocument(passenger) ? 'passenger.number' : 'passenger.numberOptional')" :error="errors[row]?.['document_number']" autocomplete="off" @input="guessDocument(passenger)" />
       <UiSelect v-model="passenger.document_type" :label="$t('passenger.document')" :options="documents" />
       <UiSelect :model-value="kindOf(passenger)" :label="$t('passenger.type')" :options="types" :hint="typeHint(kindOf(passenger))" :error="errors[row]?.['type'] ?? errors[row]?.['on_lap']" @update:model-value="setKind(row, $event)" />
       <div class="flex empty:hidden max-md:col-span-2 md:mt-6">

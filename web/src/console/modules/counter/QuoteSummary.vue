@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { Money, Quote } from '@/api/types'
+import type { Quote } from '@/api/types'
 import { money } from '@/i18n/format'
 
-defineProps<{ quote: Quote; alreadyDue?: Money }>()
+defineProps<{ quote: Quote; alreadyDue?: string }>()
 </script>
 
 <template>
@@ -25,7 +25,7 @@ defineProps<{ quote: Quote; alreadyDue?: Money }>()
     <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
     <template v-if="alreadyDue">
       <dt class="text-muted">{{ $t('c.counter.alreadyDue') }}</dt>
-      <dd>{{ money(alreadyDue) }}</dd>
+      <dd>{{ alreadyDue }}</dd>
     </template>
   </dl>
 </template>

@@ -11,9 +11,9 @@ vi.mock('./useOwnShift', () => ({ useOwnShift: () => ({ pending: false, data: { 
 it('names the cash that was already due, in the quote and in what is handed over', async () => {
   await signInWith('getOrderCash')
   vi.setSystemTime(beforeSampleTrip)
-  vi.spyOn(counterApi, 'cash').mockResolvedValue({ taken: yuan(953), paid_out: yuan(0), due: yuan(400), movements: [], up_to_date: true })
+  vi.spyOn(counterApi, 'cash').mockResolvedValue({ taken: yuan(953), paid_out: yuan(0), due: yuan(400), tenders_due: [], returnable_fees: [], voidable_until: null, movements: [], up_to_date: true })
   vi.spyOn(counterApi, 'quoteRefund').mockResolvedValue({ order_id: 'abc', quote: 'q', valid_until: '', fee: yuan(0), to_pay: yuan(0), to_return: yuan(553), tickets: [] })
-  vi.spyOn(counterApi, 'refund').mockResolvedValue({ order: sampleOrder(), cash_paid_out: yuan(953), cash_due: yuan(0) })
+  vi.spyOn(counterApi, 'refund').mockResolvedValue({ order: sampleOrder(), cash_paid_out: yuan(953), cash_due: yuan(0), tenders_paid_out: [], tenders_due: [] })
   const { view, submit } = await mountPage({ render: () => h(RefundDialog, { booking: sampleBooking() }) })
   expect(view.text()).toMatch(/To refund¥553.*earlier refunds¥400/)
   await submit()

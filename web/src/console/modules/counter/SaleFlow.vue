@@ -2,7 +2,7 @@
 // One sale after another. The order of the present one is kept in the tab until the next begins.
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useSessionStorage } from '@vueuse/core'
-import type { Order, Schemas } from '@/api/types'
+import type { Money, Order, Schemas } from '@/api/types'
 import { money } from '@/i18n/format'
 import { useSessionStore } from '@/stores/session'
 import { useResource } from '../../composables/useResource'
@@ -22,7 +22,7 @@ const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 // The page stays open all day, during which products and their prices can change.
 const emit = defineEmits<{ reloadCatalog: [] }>()
 
-const sale = useSessionStorage<{ orderId?: string; tendered?: number; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
+const sale = useSessionStorage<{ orderId?: string; tendered?: number; change?: Money; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
 const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
 const form = useTemplateRef<{ isBusy: boolean }>('form')
@@ -79,8 +79,8 @@ defineExpose({ reset, isUnfinished })
         <p v-if="data.discount" class="mt-4 text-muted">{{ $t('c.counter.promoTaken', { code: data.promo_code, amount: money(data.discount) }) }}</p>
       </PageSection>
       <PageSection :heading="$t('c.counter.payment')">
-        <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="sale.tendered = $event" @changed="changed" />
-        <SaleResult v-else :order="data" :tendered="sale.tendered" :just-paid="justPaid" @next="reset()" />
+        <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="(tendered, change) => Object.assign(sale, { tendered, change })" @changed="changed" />
+        <SaleResult v-else :order="data" :tendered="sale.tendered" :change="sale.change" :just-paid="justPaid" @next="reset()" />
       </PageSection>
     </div>
   </AsyncContent>

@@ -3,7 +3,7 @@
 import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSessionStorage } from '@vueuse/core'
-import type { Order, Schemas, Station } from '@/api/types'
+import type { Order, Schemas, SeatChoice, Station } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
 import { isBlank, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
@@ -18,10 +18,12 @@ import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
-import { legOf, type Offer } from './offer'
+import { legOf, type Offer, type Ride } from './offer'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
 import { findPass, lacksPass, passengerOfSale, passOf, salePassenger } from './salePassenger'
+import SeatDialog from './SeatDialog.vue'
+import { useTenders } from './tenders'
 import TripChoice from './TripChoice.vue'
 import { useDurableRequest } from './useDurableRequest'
 import { useShortcuts } from './useShortcuts'
@@ -54,10 +56,23 @@ const promoCode = ref(hold.resumed?.promo_code ?? '')
 const asksPromoCode = ref(promoCode.value !== '')
 const contact = reactive({ email: hold.resumed?.email ?? '', phone: hold.resumed?.phone ?? '' })
 const tried = ref(false)
+const { terms, request: termsRequest } = useTenders()
+const namesOptional = computed(() => terms.value?.names_required === false)
+const ownErrors = computed(() =>
+  passengerErrors(people.value, true).map((own, row) => (namesOptional.value && isBlank(people.value[row]!) ? { ...(own.type && { type: own.type }) } : own)),
+)
+
+const rides = computed(() => [offer.value, returnOffer.value].flatMap((each) => each?.rides ?? []))
+const seated = computed(() => people.value.filter(({ on_lap }) => !on_lap).length)
+const seats = shallowRef<Record<string, SeatChoice[]>>({})
+const seatsOn = ({ id }: Ride): SeatChoice[] => seats.value[id]?.slice(0, seated.value) ?? []
+const seatLabels = computed(() => rides.value.flatMap(seatsOn).map(({ seat }) => seat).join(', '))
+const choosesSeats = ref(false)
+const chooseSeats = () => (choosesSeats.value = rides.value.length > 0 && !hold.isUncertain.value)
 
 const products = computed(() => catalog?.products ?? [])
-// Extras are sold for both ways of a return trip.
-const ridesWithExtras = computed(() => (products.value.some(({ kind }) => kind === 'extra') ? [offer.value, returnOffer.value].flatMap((each) => (each ? legOf(each) : [])) : []))
+// Extras are sold for every ride of the sale.
+const ridesWithExtras = computed(() => (products.value.some(({ kind }) => kind === 'extra') ? rides.value.map(legOf) : []))
 const extras = useResource(async (signal) => extrasOfJourney(await Promise.all(ridesWithExtras.value.map((ride) => counterApi.extras(ride, signal)))), {
   watch: () => JSON.stringify(ridesWithExtras.value),
 })
@@ -67,7 +82,7 @@ const lacksTrain = computed(() => !offer.value || (returnStart.value !== undefin
 const refusedField = computed(() => hold.problem.value?.field)
 const refusalAt = (field: string) => (hold.problem.value && refusedField.value === field ? problemText(hold.problem.value) : undefined)
 const errors = computed(() =>
-  passengerErrors(people.value, true).map((own, row) => ({
+  ownErrors.value.map((own, row) => ({
     ...Object.fromEntries(['name', 'document_number', 'type', 'on_lap', 'pass_id'].map((name) => [name, refusalAt(`passengers[${row}].${name}`)])),
     ...(tried.value && Object.fromEntries(Object.entries(own).map(([name, key]) => [name, t(`passenger.${key}`)]))),
   })),
@@ -81,11 +96,11 @@ function addPassenger() {
 }
 
 async function toggleReturn() {
-  if (!catalog?.return_percent) return
   returnOffer.value = undefined
   returnStart.value = returnStart.value ? undefined : { from: picker.value?.to, to: picker.value?.from, date: picker.value?.date }
   await nextTick()
-  inward.value?.picker?.focusDate()
+  if (returnStart.value) inward.value?.picker?.focusDate()
+  else await rows.value?.focus()
 }
 
 async function askPromoCode() {
@@ -94,11 +109,12 @@ async function askPromoCode() {
   root.value?.querySelector<HTMLElement>('[name=promo_code]')?.focus()
 }
 
-const saleLeg = (chosen: Offer, product: string) => ({
-  ...legOf(chosen),
-  ...(product && { product }),
-  ...(chosen.place.available === 0 && chosen.place.standing ? { standing: 'if_no_seat' as const } : {}),
-})
+const saleLegs = (chosen: Offer | undefined, chosenFare: string) =>
+  (chosen?.rides ?? []).map((ride) => ({
+    ...legOf(ride),
+    ...((ride.product ?? chosenFare) && { product: ride.product ?? chosenFare }),
+    ...(seatsOn(ride).length ? { seats: seatsOn(ride) } : ride.place.available === 0 && ride.place.standing ? { standing: 'if_no_seat' as const } : {}),
+  }))
 
 async function focusError() {
   await nextTick()
@@ -110,13 +126,14 @@ async function focusError() {
 
 async function submit() {
   if (hold.isUncertain.value) return hold.retry()
-  passengers.value = passengers.value.filter((each, row) => row === 0 || !isBlank(each.person))
+  passengers.value = passengers.value.filter((each, row) => row === 0 || namesOptional.value || !isBlank(each.person))
   tried.value = true
   if (passengers.value.some(lacksPass)) await passSearch.run()
-  if (!offer.value || lacksTrain.value || passengers.value.some(lacksPass) || passengerErrors(people.value, true).some((own) => Object.keys(own).length)) return focusError()
+  if (!offer.value || lacksTrain.value || passengers.value.some(lacksPass) || ownErrors.value.some((own) => Object.keys(own).length)) return focusError()
+  if (rides.value.some((ride) => ![0, seated.value].includes(seatsOn(ride).length))) return void chooseSeats()
   last.value = { from: picker.value?.from }
   await hold.send({
-    legs: [saleLeg(offer.value, fare.value), ...(returnOffer.value ? [saleLeg(returnOffer.value, returnFare.value)] : [])],
+    legs: [...saleLegs(offer.value, fare.value), ...saleLegs(returnOffer.value, returnFare.value)],
     passengers: passengers.value.map((each) => passengerOfSale(each, extras.data ?? [])),
     ...(promoCode.value.trim() && { promo_code: promoCode.value }),
     ...(contact.email.trim() && { email: contact.email }),
@@ -135,7 +152,7 @@ watch(hold.result, (order) => {
   if (order) emit('held', order)
   hold.finish()
 })
-useShortcuts({ F4: addPassenger, F6: askPromoCode, F8: toggleReturn })
+useShortcuts({ F1: chooseSeats, F4: addPassenger, F6: askPromoCode, F8: toggleReturn })
 onMounted(() => picker.value?.focus())
 defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.value) })
 </script>
@@ -144,9 +161,9 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
   <form ref="root" class="space-y-4" novalidate @submit.prevent="submit">
     <div class="space-y-4" :inert="hold.isUncertain.value">
       <PageSection :heading="$t('c.counter.trip')">
-        <template v-if="catalog?.return_percent" #actions>
+        <template #actions>
           <UiButton variant="quiet" class="-my-2" aria-keyshortcuts="F8" @click="toggleReturn">
-            {{ returnStart ? $t('c.counter.return.remove') : $t('c.counter.return.add', { percent: catalog.return_percent }) }} <KeyHint name="F8" />
+            {{ returnStart ? $t('c.counter.return.remove') : catalog?.return_percent ? $t('c.counter.return.add', { percent: catalog.return_percent }) : $t('c.counter.return.plain') }} <KeyHint name="F8" />
           </UiButton>
         </template>
         <TripChoice ref="outward" v-model:offer="offer" v-model:fare="fare" :start="last" :products="products" :passenger-types="payingTypes" @next="returnStart ? inward?.picker?.focusDate() : rows?.focus()" />
@@ -156,12 +173,15 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
       </PageSection>
       <PageSection :heading="$t('passenger.heading')">
         <template #actions>
+          <UiButton variant="quiet" class="md:-my-2" aria-keyshortcuts="F1" :disabled="!rides.length" @click="chooseSeats">{{ $t('c.counter.seats.choose') }} <KeyHint name="F1" /></UiButton>
           <UiButton variant="quiet" class="md:-my-2" aria-keyshortcuts="F6" @click="askPromoCode">{{ $t('c.counter.promoCode') }} <KeyHint name="F6" /></UiButton>
           <UiButton variant="quiet" class="-my-2" aria-keyshortcuts="F4" :disabled="passengers.length >= store.passengersMax" @click="addPassenger">
             {{ $t('passenger.add') }} <KeyHint name="F4" />
           </UiButton>
         </template>
-        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="store.settings?.passes" />
+        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="store.settings?.passes" :names-optional="namesOptional" />
+        <p v-if="seatLabels" class="mt-3 font-medium">{{ $t('c.counter.seats.chosen', { seats: seatLabels }) }}</p>
+        <UiProblem :problem="termsRequest.problem" :retry="termsRequest.reload" class="mt-3" />
         <UiProblem :problem="extras.problem" :retry="extras.reload" class="mt-3" />
         <UiProblem :problem="passSearch.problem.value" class="mt-3" />
         <div class="mt-3 grid grid-cols-2 items-start gap-3" :class="asksPromoCode ? 'md:grid-cols-[1fr_1fr_1fr_auto]' : 'md:grid-cols-[1fr_1fr_auto]'">
@@ -174,5 +194,6 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
     </div>
     <UiNotice v-if="tried && lacksTrain && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>
     <RequestProblem v-if="!isShownAtField" :problem="hold.problem.value" :is-uncertain="hold.isUncertain.value" @retry="hold.retry" @discard="hold.finish" />
+    <SeatDialog v-if="choosesSeats" v-model="seats" :rides="rides" :wanted="seated" @close="choosesSeats = false" />
   </form>
 </template>

@@ -13,9 +13,8 @@ import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import FilterBar from '../../ui/FilterBar.vue'
 import FormField from '../../ui/FormField.vue'
-import StatusTag from '../../ui/StatusTag.vue'
 import { counterApi, type Shift } from './api'
-import CashDifference from './CashDifference.vue'
+import ShiftStatus from './ShiftStatus.vue'
 
 const { t } = useI18n()
 const format = useFormat()
@@ -54,8 +53,7 @@ const columns = computed((): Column<Shift>[] => [
   <UiNotice v-if="list.rows?.some((row) => !row.up_to_date)" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
   <DataTable :label="$t('c.counter.shift.title')" :list="list" :columns="columns" :row-key="(row) => row.shift_id" :row-link="(row) => `/shifts/${row.shift_id}`" :empty-heading="$t('c.counter.shift.none')" :empty-text="$t('c.counter.shift.noneText')">
     <template #difference="{ row }">
-      <CashDifference v-if="row.difference" :difference="row.difference" />
-      <StatusTag v-else>{{ $t('c.counter.shift.status.open') }}</StatusTag>
+      <ShiftStatus :shift="row" />
     </template>
   </DataTable>
 </template>

@@ -18,12 +18,12 @@ import DataTable from '../../ui/DataTable.vue'
 import DetailList from '../../ui/DetailList.vue'
 import PageSection from '../../ui/PageSection.vue'
 import StatTile from '../../ui/StatTile.vue'
-import StatusTag from '../../ui/StatusTag.vue'
 import { counterApi, type CashMovement, type Shift } from './api'
-import CashDifference from './CashDifference.vue'
 import CloseShiftDialog from './CloseShiftDialog.vue'
 import KeyHint from './KeyHint.vue'
 import PaperSelect from './PaperSelect.vue'
+import ShiftStatus from './ShiftStatus.vue'
+import { tenderName } from './tenders'
 import { useOwnShift } from './useOwnShift'
 import { usePrinter } from './usePrinter'
 import { useShortcuts } from './useShortcuts'
@@ -47,10 +47,20 @@ const canClose = computed(() => shift.data?.status === 'open' && (access.may('cl
 const canPrint = computed(() => shift.data !== undefined && access.may('printShiftReport'))
 
 const columns = computed((): Column<CashMovement>[] => [
-  { id: 'at', header: t('c.counter.shift.time'), text: (row) => format.dateTime(row.at) },
-  { id: 'kind', header: t('c.counter.shift.kind'), text: (row) => t(`c.counter.kinds.${row.kind}`), secondary: true },
+  { id: 'at', header: t('c.counter.shift.time'), text: (row) => format.dateTime(row.at), secondary: true },
+  { id: 'kind', header: t('c.counter.shift.kind'), text: (row) => `${t(`c.counter.kinds.${row.kind}`)} · ${tenderName(row.tender)}` },
   { id: 'reference', header: t('c.counter.order') },
   { id: 'amount', header: t('c.counter.shift.amount'), text: (row) => row.amount && money(row.amount), numeric: true },
+])
+const tenderColumns = computed((): Column<Shift['tenders'][number]>[] => [
+  { id: 'tender', header: t('c.counter.tender.label'), text: (row) => tenderName(row.tender) },
+  ...(['taken', 'paid_out', 'expected', 'counted', 'difference'] as const).map((id) => ({
+    id,
+    header: t(`c.counter.tender.columns.${id}`),
+    text: (row: Shift['tenders'][number]) => row[id] && money(row[id]),
+    numeric: true,
+    secondary: id !== 'expected' && id !== 'counted',
+  })),
 ])
 const details = (s: Shift) => [
   { label: t('c.counter.shift.clerk'), value: s.clerk.username ?? '–' },
@@ -58,6 +68,7 @@ const details = (s: Shift) => [
   { label: t('c.counter.shift.closed'), value: s.closed_at && format.dateTime(s.closed_at) },
   { label: t('c.counter.shift.closedBy'), value: s.closed_by?.username },
   { label: t('c.counter.shift.counted'), value: s.counted && money(s.counted) },
+  { label: t('c.counter.void.count'), value: String(s.voids) },
   { label: t('c.counter.shift.note'), value: s.note },
 ]
 
@@ -73,8 +84,7 @@ useShortcuts({ F8: () => canPrint.value && report.print(), F10: () => (isClosing
 <template>
   <ConsolePage :heading="$t('c.counter.shift.number', { id })" :back="{ to: '/shifts', text: $t('c.counter.shift.title') }">
     <template #tags>
-      <CashDifference v-if="shift.data?.difference" :difference="shift.data.difference" />
-      <StatusTag v-else-if="shift.data">{{ $t('c.counter.shift.status.open') }}</StatusTag>
+      <ShiftStatus v-if="shift.data" :shift="shift.data" />
     </template>
     <template #actions>
       <template v-if="canPrint">
@@ -96,6 +106,9 @@ useShortcuts({ F8: () => canPrint.value && report.print(), F10: () => (isClosing
         <StatTile v-if="data.paid_out" :label="$t('c.counter.shift.paid_out')" :value="money(data.paid_out)" />
         <StatTile v-if="data.expected" :label="$t('c.counter.shift.expected')" :value="money(data.expected)" data-amount="expected" />
       </div>
+      <PageSection v-if="data.expected && data.tenders.length" :heading="$t('c.counter.tender.others')" flush>
+        <DataTable :label="$t('c.counter.tender.others')" :rows="data.tenders" :columns="tenderColumns" :row-key="(row) => row.tender.code" />
+      </PageSection>
       <div class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
         <PageSection :heading="$t('c.counter.shift.movements')" flush>
           <DataTable :label="$t('c.counter.shift.movements')" :list="movements" :columns="columns" :row-key="(row) => row.movement_id" :empty-heading="$t('c.counter.shift.noMovements')">

@@ -2,7 +2,7 @@
 // Stations, date, train and class. Enter leads from each to the next, and then emits `next`.
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
-import type { Station } from '@/api/types'
+import type { Journey, Station } from '@/api/types'
 import { dayText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useResource } from '../../composables/useResource'
@@ -15,7 +15,7 @@ import StationField from './StationField.vue'
 import { isPlainEnter } from './useShortcuts'
 import { useTypedDate } from './useTypedDate'
 
-// `channel` is the one whose fares are listed. A change has those of the shop.
+// `channel` is the one whose fares are listed. A change has those of the shop, and only direct departures.
 const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string }; channel?: 'counter' }>()
 defineEmits<{ next: [] }>()
 const offer = defineModel<Offer | undefined>({ required: true })
@@ -32,7 +32,17 @@ const date = useTypedDate(typedDate)
 const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: props.channel } : undefined))
 const queryText = computed(() => JSON.stringify(query.value))
 
-const found = useResource(async (signal) => ({ of: queryText.value, trains: query.value ? trainsOf(await api.journeys(query.value, signal)) : [] }), { watch: queryText })
+// Direct departures come first, and are sold even while the planner is overloaded.
+async function search(trip: NonNullable<typeof query.value>, signal: AbortSignal): Promise<Journey[]> {
+  if (!props.channel) return api.journeys(trip, signal)
+  const [direct, planned] = await Promise.allSettled([api.journeys(trip, signal), api.journeys({ ...trip, changes: 2, only_available: 'true' }, signal)])
+  if (direct.status === 'rejected') throw direct.reason
+  if (planned.status === 'fulfilled') return [...direct.value, ...planned.value.filter(({ legs }) => legs.length > 1)]
+  if (!direct.value.length) throw planned.reason
+  return direct.value
+}
+
+const found = useResource(async (signal) => ({ of: queryText.value, trains: query.value ? trainsOf(await search(query.value, signal)) : [] }), { watch: queryText })
 const trains = computed(() => (query.value && found.data?.of === queryText.value ? found.data?.trains : undefined))
 watch(queryText, () => (offer.value = undefined), { flush: 'sync' })
 // A reload after a refusal has the fares that are left now.

@@ -4,6 +4,7 @@ import type { Quote } from '@/api/types'
 import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
 import { counterApi, type CounterResult } from './api'
+import { amountsText } from './tenders'
 import { useDurableRequest } from './useDurableRequest'
 import { useOwnShift } from './useOwnShift'
 
@@ -17,14 +18,14 @@ interface AfterSale<Body> {
   send: (body: Body, key: string, payOut: boolean) => Promise<CounterResult>
 }
 
-// A refund or change: quoted whenever the choice changes, and carried out at the quoted cost. Cash is paid
+// A refund or change: quoted whenever the choice changes, and carried out at the quoted cost. Money is paid
 // out only within a shift; without one it stays due. A payout includes what was `alreadyDue`.
 export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
   const shift = useOwnShift()
   const request = useDurableRequest(steps.name, ({ body, payOut }: { body: Body; payOut: boolean }, key) => steps.send(body, key, payOut))
   const access = useAccessStore()
   const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(steps.bookingId, signal) : undefined))
-  const alreadyDue = computed(() => (cash.data?.due.amount ? cash.data.due : undefined))
+  const alreadyDue = computed(() => cash.data && amountsText(cash.data.due, cash.data.tenders_due))
   const choice = computed(() => JSON.stringify(steps.body()))
   const quoted = useResource(
     async (signal) => {

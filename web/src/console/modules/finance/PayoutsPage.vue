@@ -13,6 +13,7 @@ import type { Column } from '../../ui/column'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import DataTable from '../../ui/DataTable.vue'
 import StatusTag from '../../ui/StatusTag.vue'
+import { tenderName } from '../counter/tenders'
 import { financeApi, type Payout } from './api'
 import OrderLink from './OrderLink.vue'
 import PaymentTabs from './PaymentTabs.vue'
@@ -78,7 +79,7 @@ function settled() {
               <p v-if="row.trouble && waitOf(row) === 'waitsForStaff'" class="font-mono text-sm wrap-anywhere">{{ row.trouble.said }}</p>
             </template>
             <RetryStatus v-else-if="row.trouble" :attempts="row.trouble.tries" :next-at="row.trouble.next_try_at" :message="row.trouble.said" />
-            <StatusTag v-else-if="row.method === 'counter'" tone="warn">{{ t('c.finance.payouts.cash') }}</StatusTag>
+            <StatusTag v-else-if="row.method === 'counter'" tone="warn">{{ row.tender ? t('c.finance.payouts.byTender', { tender: tenderName(row.tender) }) : t('c.finance.payouts.cash') }}</StatusTag>
             <StatusTag v-else>{{ t('c.finance.payouts.sending') }}</StatusTag>
           </div>
           <div class="flex flex-wrap gap-2">

@@ -28,10 +28,11 @@ export default {
   },
   payouts: {
     title: 'Refunds due',
-    description: 'Refunds are sent automatically. Those that a provider rejects, and cash refunds, wait here.',
+    description: 'Refunds are sent automatically. Those that a provider rejects, and refunds of counter payments, wait here.',
     since: 'Due since',
     sending: 'Being sent',
     cash: 'Due in cash',
+    byTender: 'Due at a counter: {tender}',
     underWay: 'With the provider',
     waitsForProvider: 'The provider pays it. Do not pay it by hand.',
     waitsForFunds: 'Add funds to the merchant account, and the provider pays it. Do not pay it by hand.',

@@ -26,10 +26,11 @@ export default {
   },
   payouts: {
     title: '待退款项',
-    description: '退款会自动发起。被支付机构拒绝的退款和现金退款在这里等待处理。',
+    description: '退款会自动发起。被支付机构拒绝的退款和窗口退款在这里等待处理。',
     since: '待退起始时间',
     sending: '正在退款',
     cash: '等待窗口退款',
+    byTender: '等待窗口退款：{tender}',
     underWay: '支付机构处理中',
     waitsForProvider: '将由支付机构退回，请勿人工退款。',
     waitsForFunds: '商户余额不足。充值后由支付机构退回，请勿人工退款。',

@@ -14,7 +14,7 @@ defineProps<{ timeline: Resource<Timeline>; references: string[] }>()
 
 const { t } = useI18n()
 const format = useFormat()
-const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed', 'card_refunded', 'extras_completed']
+const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed', 'card_refunded', 'extras_completed', 'voided']
 
 function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason, delay_seconds: delay }: TimelineEntry) {
   return [

@@ -11,12 +11,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import FormDialog from '../../ui/FormDialog.vue'
 import { ordersApi } from './api'
-
-// The most needed first.
-const waiverReasons: readonly Waiver['reason'][] = [
-  'delay_compensation', 'disruption', 'connection_broken', 'stop_not_served', 'equipment_failure', 'technical_failure', 'strike',
-  'payment_failure', 'sales_staff_error', 'medical_condition', 'inability_to_travel', 'death', 'ticket_not_used', 'other',
-]
+import { waiverReasons } from './waiverReasons'
 
 const { order } = defineProps<{ order: Order }>()
 const emit = defineEmits<{ done: [refunded: Order]; close: [] }>()

@@ -20,7 +20,6 @@ export const ordersApi = {
   searchTrains: (q: string, signal?: AbortSignal) => post('/admin/train-searches', { body: { q }, signal }),
   timeline: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/timeline', { path: { id }, query: wholeBooking, signal }),
   passengers: (id: string) => get('/admin/orders/{id}/passengers', { path: { id }, query: wholeBooking }),
-  takeCash: (id: string, key: string) => post('/admin/orders/{id}/payments', { path: { id }, body: { method: 'counter' }, key }),
   waiveFee: (id: string, waiver: Waiver, key: string) => post('/admin/orders/{id}/refunds', { path: { id }, body: waiver, key }),
   resend: (id: string, key: string) => post('/admin/orders/{id}/confirmations', { path: { id }, key }),
   notes: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}/notes', { path: { id }, query: wholeBooking, signal }),

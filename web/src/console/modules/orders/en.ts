@@ -76,6 +76,7 @@ export default {
       payout: 'Refund paid out', payout_failed: 'Refund failed', external_refund: 'Refunded at the provider', dispute_opened: 'Dispute open',
       dispute_lost: 'Dispute lost', reversal_cancelled: 'Dispute or external refund reversed', confirmation_resent: 'Confirmation resent',
       card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed', discount_returned: 'Withheld discount refunded',
+      voided: 'Sale voided', fee_returned: 'Fee given back',
       extras_requested: 'Change of extras requested', extras_changed: 'Reissued with different extras', extras_completed: 'Extras changed',
     },
   },
@@ -100,7 +101,7 @@ export default {
     text: 'The new seats are released. The rest of the booking is not affected.',
     done: 'Change cancelled',
   },
-  cash: { action: 'Take cash', text: 'Collect {amount} from the customer. The order is paid once you confirm.', taken: 'Cash received', done: 'Payment recorded' },
+  cash: { action: 'Take payment', text: 'Collect {amount} from the customer. The order is paid once you confirm.', taken: 'Payment received', done: 'Payment recorded' },
   waiver: {
     action: 'Refund without a fee',
     text: 'These tickets are refunded in full. Their seats are released at once and cannot be restored. Your name and the reason are recorded, and the customer is notified.',

@@ -7,7 +7,7 @@ import { ordersApi } from './api'
 import TakeCashDialog from './TakeCashDialog.vue'
 import WaiverDialog from './WaiverDialog.vue'
 
-vi.mock('@/stores/access', () => ({ useAccessStore: () => ({ may: () => true }) }))
+vi.mock('@/stores/access', () => ({ useAccessStore: () => ({ may: (permission: string) => permission !== 'listTenders' }) }))
 
 const waiver = (tickets = [sampleTicket(1), sampleTicket(2)]) => mount(WaiverDialog, { props: { order: sampleOrder({ tickets }) } })
 
@@ -18,7 +18,7 @@ async function submit(view: VueWrapper) {
 
 it('takes cash once, however often the network fails', async () => {
   const paid = sampleOrder()
-  const take = vi.spyOn(ordersApi, 'takeCash').mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValueOnce(paid)
+  const take = vi.spyOn(counterApi, 'pay').mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValueOnce(paid)
   const view = mount(TakeCashDialog, { props: { order: sampleOrder({ status: 'RESERVED' }) } })
   expect(view.text()).toContain('¥553')
   await submit(view)
@@ -62,7 +62,7 @@ it('warns when a child would stay without an adult', async () => {
 })
 
 it('names the cash that is due back before more is taken', async () => {
-  vi.spyOn(counterApi, 'cash').mockResolvedValue({ due: yuan(60) } as Awaited<ReturnType<typeof counterApi.cash>>)
+  vi.spyOn(counterApi, 'cash').mockResolvedValue({ taken: yuan(60), paid_out: yuan(0), due: yuan(60), tenders_due: [], returnable_fees: [], voidable_until: null, movements: [], up_to_date: true })
   const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['old-1'] }
   const view = mount(TakeCashDialog, { props: { order: sampleOrder({ status: 'RESERVED', replaces }) } })
   await flushPromises()

@@ -74,6 +74,7 @@ export default {
       payout: '退款已付', payout_failed: '退款失败', external_refund: '在支付平台直接退款', dispute_opened: '支付争议处理中',
       dispute_lost: '支付争议败诉', reversal_cancelled: '争议或外部退款已撤销', confirmation_resent: '重发确认邮件',
       card_ordered: '已下单', card_refunded: '退款', voucher_redeemed: '代金券抵扣', discount_returned: '退还此前扣回的优惠',
+      voided: '已作废', fee_returned: '退还手续费',
       extras_requested: '申请变更附加服务', extras_changed: '因变更附加服务重新出票', extras_completed: '附加服务已变更',
     },
   },
@@ -98,7 +99,7 @@ export default {
     text: '新座位将立即释放，原订单不受影响。',
     done: '改签已撤销',
   },
-  cash: { action: '现金收款', text: '请向客户收取 {amount}，确认后订单即完成支付。', taken: '已收款', done: '收款成功' },
+  cash: { action: '窗口收款', text: '请向客户收取 {amount}，确认后订单即完成支付。', taken: '已收款', done: '收款成功' },
   waiver: {
     action: '免手续费退票',
     text: '所选车票全额退款，座位立即释放，不能恢复。操作人和原因会记录在案，并通知购票人。',

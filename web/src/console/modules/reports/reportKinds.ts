@@ -23,6 +23,7 @@ export const reportKinds: Record<ReportName, ReportKind> = {
   'revenue': { permission: 'getRevenueReport', groupings: ['period', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue', 'fees'] },
   'refunds': { permission: 'getRefundsReport', groupings: ['period', 'cause', 'class', 'channel', 'method'], filters: salesFilters, bars: ['refunded'], line: 'refunded_tickets' },
   'channels': { permission: 'getChannelsReport', groupings: ['channel', 'method'], filters: salesFilters, bars: ['revenue'] },
+  'tenders': { permission: 'getTendersReport', groupings: ['tender', 'period'], filters: [], bars: ['takings'] },
   'origin-destination': { permission: 'getOriginDestinationReport', groupings: ['pair'], filters: ['origin', 'destination'], bars: ['tickets'] },
   'segment-load': { permission: 'getSegmentLoadReport', groupings: ['departure', 'period'], filters: ['train'], bars: ['load_permille'] },
   'unmet-demand': { permission: 'getUnmetDemandReport', groupings: ['pair', 'period'], filters: ['origin', 'destination'], bars: ['unmet'] },

@@ -1,0 +1,27 @@
+import { computed, shallowRef } from 'vue'
+import type { Money, Schemas } from '@/api/types'
+import { nameOf } from '@/features/product/productText'
+import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
+import { useResource } from '../../composables/useResource'
+import { counterApi } from './api'
+
+export type Tender = Schemas['Tender']
+export type TenderAmount = Schemas['TenderAmount']
+
+export const cashTender: Tender = { code: 'cash', name: '现金', name_en: 'Cash' }
+export const tenderName = (tender: Tender): string => nameOf(tender)
+
+// "¥20 (Cash) + ¥5 (Card)"; empty if there is nothing.
+export const amountsText = (cash: Money, others: readonly TenderAmount[]): string =>
+  [{ tender: cashTender, amount: cash }, ...others].flatMap(({ tender, amount }) => (amount.amount ? `${money(amount)} (${tenderName(tender)})` : [])).join(' + ')
+
+// Shared, so that a form has them before the clerk's next key.
+const terms = shallowRef<Schemas['CounterTerms']>()
+
+// The counter's tenders and settings, read again for each form. Without the permission there is only cash.
+export function useTenders() {
+  const access = useAccessStore()
+  const request = useResource(async (signal) => (terms.value = access.may('listTenders') ? await counterApi.terms(signal) : undefined))
+  return { tenders: computed(() => terms.value?.tenders ?? [cashTender]), terms, request }
+}
