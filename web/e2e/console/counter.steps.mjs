@@ -41,41 +41,71 @@ export async function chooseOffer(clerk, { service = '', keys = [] }) {
   await page.keyboard.press('Enter')
 }
 
-// The last Enter holds the seats.
+// The last Enter holds the seats. A passenger may be {} where names are optional.
 export async function enterPassengers(clerk, passengers) {
   for (const [row, { name, number }] of passengers.entries()) {
-    await enter(clerk, clerk.field(clerk.t('passenger.name')).nth(row), name)
-    await focused(clerk, clerk.field(clerk.t(number ? 'passenger.number' : 'passenger.numberOptional')).nth(row))
+    if (name) await enter(clerk, clerk.field(clerk.t('passenger.name')).nth(row), name)
+    await focused(clerk, clerk.field(clerk.t(!name ? 'passenger.name' : number ? 'passenger.number' : 'passenger.numberOptional')).nth(row))
     await clerk.page.keyboard.type(number ?? '')
     await clerk.page.keyboard.press(row + 1 < passengers.length ? 'F4' : 'Enter')
   }
 }
 
-export async function takeCash(clerk, tendered) {
-  const { page, t } = clerk
-  await enter(clerk, clerk.field(t('c.counter.tendered')), tendered)
-  await focused(clerk, clerk.button(t('c.counter.nextSale')))
-  const link = page.locator('[data-reference]')
-  return { orderId: (await link.getAttribute('href')).split('/').at(-1), reference: await link.innerText(), change: await shownAmount(clerk, 'change') }
+async function finishedSale(clerk) {
+  await focused(clerk, clerk.button(clerk.t('c.counter.nextSale')))
+  const link = clerk.page.locator('[data-reference]')
+  return { orderId: (await link.getAttribute('href')).split('/').at(-1), reference: await link.innerText() }
 }
 
-// A whole sale on the counter page, within an open shift. Without `tendered` the exact amount is paid.
-export async function sell(clerk, { passengers, tendered, ...trip }) {
+export async function takeCash(clerk, tendered) {
+  await enter(clerk, clerk.field(clerk.t('c.counter.tendered')), tendered)
+  return { ...(await finishedSale(clerk)), change: await shownAmount(clerk, 'change') }
+}
+
+// All that is due, or all but `cash`.
+export async function takeCard(clerk, { cash = '' } = {}) {
+  const { page, t } = clerk
+  await focused(clerk, clerk.field(t('c.counter.tendered')))
+  await page.keyboard.type(cash)
+  await page.keyboard.press(cash ? 'F6' : 'ArrowDown')
+  await page.locator('[value=card]:checked').waitFor()
+  await page.keyboard.press('Enter')
+  return finishedSale(clerk)
+}
+
+// From the result of a sale to the next sale.
+export async function voidSale(clerk) {
+  await clerk.page.keyboard.press('F6')
+  await enter(clerk, clerk.button(clerk.t('c.counter.void.confirm')))
+  await focused(clerk, clerk.button(clerk.t('c.counter.done')))
+  await clerk.inspect('voided')
+  await enter(clerk, clerk.button(clerk.t('c.counter.done')))
+}
+
+// A whole sale on the counter page, within an open shift. Without `tendered` or `byCard` it is paid in exact cash.
+export async function sell(clerk, { passengers, tendered, byCard, ...trip }) {
   await chooseTrip(clerk, trip)
   await enterPassengers(clerk, passengers)
-  const sale = await takeCash(clerk, tendered)
+  const sale = await (byCard ? takeCard(clerk) : takeCash(clerk, tendered))
   await clerk.page.keyboard.press('Enter')
   return sale
 }
 
-// Ends on the shift's page, and returns the shift's id.
-export async function closeShift(clerk, { counted, note = '' }) {
+// Ends on the shift's page, and returns the shift's id. `tenders` has the other totals by name, such as { Card: '18' }.
+export async function closeShift(clerk, { counted, tenders = {}, note = '' }) {
   const { page, t } = clerk
   await clerk.goto('/counter')
   await page.locator('[data-amount=drawer]').waitFor()
   await page.keyboard.press('F10')
   await focused(clerk, clerk.field(t('c.counter.shift.counted')))
   await page.keyboard.type(counted)
+  for (const [tender, total] of Object.entries(tenders)) {
+    const field = clerk.field(t('c.counter.tender.counted', { tender }))
+    await field.waitFor()
+    await page.keyboard.press('Tab')
+    await focused(clerk, field)
+    await page.keyboard.type(total)
+  }
   await page.keyboard.press('Tab')
   await enter(clerk, clerk.field(t('c.counter.shift.note')), note)
   await page.locator('[data-amount=expected]').waitFor()

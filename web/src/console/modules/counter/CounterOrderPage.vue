@@ -84,7 +84,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
           </PageSection>
           <UiNotice v-if="taken?.amount" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
           <PrintButtons :order="currentOrder(data)" :tendered="taken?.amount" :has-receipt="cash?.hasReceipt" shortcut />
-          <OrderCash ref="cash" :booking="data" offers-corrections @corrected="afterSale" />
+          <OrderCash ref="cash" :booking="data" @corrected="afterSale" />
           <BookingHistory :booking="data" />
           <RouterLink :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
         </div>

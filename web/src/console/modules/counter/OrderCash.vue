@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The counter payments of a booking, and the payout of what is still due back. Shows nothing if there is none.
-// Corrections are a void, and giving back a fee.
+// Unless `onlyDue`, it also offers a void and giving back a fee, which emit `corrected`.
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking, Money } from '@/api/types'
@@ -20,7 +20,7 @@ import { amountsText, tenderName } from './tenders'
 import { useOwnShift } from './useOwnShift'
 import VoidDialog from './VoidDialog.vue'
 
-const props = defineProps<{ booking: Booking; onlyDue?: boolean; offersCorrections?: boolean }>()
+const props = defineProps<{ booking: Booking; onlyDue?: boolean }>()
 const emit = defineEmits<{ paidOut: [result: CounterResult]; corrected: [] }>()
 
 const { t } = useI18n()
@@ -31,8 +31,8 @@ const key = useIdempotencyKey()
 const paidOut = ref<string>()
 const cash = useResource(async (signal) => (access.may('getOrderCash') ? counterApi.cash(props.booking.booking_id, signal) : undefined), { watch: () => props.booking })
 const due = computed(() => cash.data && amountsText(cash.data.due, cash.data.tenders_due))
-const fees = computed(() => (props.offersCorrections && access.may('returnFee') && cash.data?.returnable_fees) || [])
-const voidableUntil = computed(() => props.offersCorrections && cash.data?.voidable_until)
+const fees = computed(() => (!props.onlyDue && access.may('returnFee') && cash.data?.returnable_fees) || [])
+const voidableUntil = computed(() => !props.onlyDue && cash.data?.voidable_until)
 const isVoiding = ref(false)
 const feeToReturn = shallowRef<{ order_id: string; amount: Money }>()
 

@@ -65,6 +65,7 @@ export default {
     changed: 'Extras changed. Print the new ticket: the old barcode is no longer valid.',
   },
 
+  noName: 'No name',
   nameOptional: 'Optional',
   seats: { choose: 'Choose seats', chosen: 'Seats: {seats}', any: 'Any seats' },
   tender: {
@@ -182,7 +183,7 @@ export default {
   stillDue: '{amount} is still to be refunded at a counter.',
   needsShift: 'Open a shift before you handle money',
   done: 'Done',
-  cash: 'Payments and refunds',
+  cash: 'At the counter',
   payOut: 'Pay out',
   payOutAmount: 'Pay out {amount}?',
   payOutText: 'It is recorded in your shift. Check the customer’s ticket or document first, and refund any card payment on the terminal.',

@@ -63,6 +63,7 @@ export default {
     changed: '附加服务已变更。原条码已失效，请打印新车票。',
   },
 
+  noName: '无姓名',
   nameOptional: '选填',
   seats: { choose: '选座', chosen: '已选座位：{seats}', any: '自动分配' },
   tender: {
@@ -180,7 +181,7 @@ export default {
   stillDue: '还有 {amount} 待退，旅客可到窗口办理。',
   needsShift: '收款或退款前请先开班',
   done: '完成',
-  cash: '收款与退款',
+  cash: '窗口业务',
   payOut: '办理退款',
   payOutAmount: '退还 {amount}？',
   payOutText: '这笔支出将记入您的当班记录。请先核对旅客的车票或证件；刷卡部分请在刷卡机上退款。',

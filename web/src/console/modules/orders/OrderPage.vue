@@ -52,7 +52,7 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
           <BookingJourneys :booking="data" @open="step = $event" />
           <OrderTickets v-if="allTickets(data).length" :booking="data" />
           <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />
-          <OrderCash :booking="data" :only-due="Boolean(timeline)" offers-corrections @paid-out="version++" @corrected="version++" />
+          <OrderCash :booking="data" @paid-out="version++" @corrected="version++" />
           <OrderNotes v-if="access.may('listOrderNotes')" :order-id="data.booking_id" />
         </div>
         <div class="min-w-0 space-y-4">

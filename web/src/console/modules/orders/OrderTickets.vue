@@ -60,7 +60,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
       <ul class="divide-y divide-line">
         <li v-for="ticket in leg.tickets" :key="ticket.ticket_id" class="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 gap-y-1 px-4 py-3 sm:grid-cols-[minmax(0,3fr)_minmax(0,2fr)_auto]">
           <div class="wrap-anywhere">
-            <span class="font-medium">{{ ticket.person.name || $t('c.orders.erased') }}</span>
+            <span class="font-medium">{{ ticket.person.name || $t('c.counter.noName') }}</span>
             <span class="text-muted"> · {{ ticketTypeName(ticket) }}</span>
             <p v-if="ticket.person.document_type" class="text-sm text-muted">
               {{ $t(`passenger.documents.${ticket.person.document_type}`) }} {{ ticket.person.document_number }}

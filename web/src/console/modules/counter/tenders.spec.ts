@@ -1,0 +1,38 @@
+import { expect, it, vi } from 'vitest'
+import { h } from 'vue'
+import type { ClassOffer, Journey } from '@/api/types'
+import { signInWith } from '@/test-access'
+import { mountPage } from '@/test-console'
+import { sampleLeg, sampleOrder, yuan } from '@/test-samples'
+import { counterApi } from './api'
+import { legOf, trainsOf } from './offer'
+import TenderForm from './TenderForm.vue'
+import { cashTender } from './tenders'
+
+it('splits a payment, and gives change only on the cash', async () => {
+  await signInWith('listTenders')
+  vi.spyOn(counterApi, 'terms').mockResolvedValue({ tenders: [cashTender, { code: 'card', name: '', name_en: 'Card' }], names_required: true, void_minutes: 15 })
+  const pay = vi.spyOn(counterApi, 'pay').mockResolvedValue(sampleOrder())
+  const onTender = vi.fn()
+  const { view, submit } = await mountPage({ render: () => h(TenderForm, { order: sampleOrder({ status: 'RESERVED', due: yuan(553) }), onTender }) })
+  const press = (key: string) => view.get('[inputmode=decimal]').trigger('keydown', { key })
+  await press('ArrowDown')
+  await submit({ 'Card amount': '600' })
+  expect(view.text()).toContain('Enter at most ¥553')
+  await press('F6')
+  expect(view.text()).toContain('less than ¥553')
+  await submit({ 'Card amount': '500' })
+  expect(pay).not.toHaveBeenCalled()
+  await press('F6')
+  await submit({ 'Cash tendered': '60' })
+  expect(pay).toHaveBeenCalledWith('abc', [{ code: 'card', amount: 50_000 }, { code: 'cash', amount: 5_300 }])
+  expect(onTender).toHaveBeenCalledWith(6_000, yuan(7))
+})
+
+it('offers a journey whose legs have no class in common', () => {
+  const legIn = (code: string) => ({ ...sampleLeg(), classes: [{ class: code, name: code, name_en: code, available: 3, price: yuan(5) } as ClassOffer] })
+  const journey: Journey = { legs: [legIn('seat'), legIn('deck')], classes: [], cheapest: { price: yuan(10), classes: ['seat', 'deck'] }, duration_minutes: 60, fares_assumed: false, formation_assumed: false }
+  const offer = trainsOf([journey])[0]!.offers[0]!
+  expect(offer.place).toMatchObject({ name_en: 'seat + deck', price: yuan(10) })
+  expect(offer.rides.map((ride) => legOf(ride).class)).toEqual(['seat', 'deck'])
+})
