@@ -22,7 +22,7 @@ it('loads names and documents only on request', async () => {
   await flushPromises()
   const [first, second] = view.findAll('li').map((row) => row.text())
   expect(first).toMatch(/王伟.*Chinese resident ID card 11010519491231002X/)
-  expect(second).toMatch(/^Erased/)
+  expect(second).toMatch(/^No name/)
 })
 
 it('does not offer them without the permission', async () => {

@@ -66,5 +66,5 @@ it('names the cash that is due back before more is taken', async () => {
   const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['old-1'] }
   const view = mount(TakeCashDialog, { props: { order: sampleOrder({ status: 'RESERVED', replaces }) } })
   await flushPromises()
-  expect(view.text()).toContain('¥60 due back')
+  expect(view.text()).toContain('¥60 (Cash) due back')
 })
