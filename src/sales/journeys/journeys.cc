@@ -175,9 +175,11 @@ travel_plan plan_of_legs(std::vector<issued_leg>& legs, timetable const& schedul
   return out;
 }
 
+// Remedies are offered to a whole party, so its members must have the same rights.
 bool is_shared_leg(journey_leg const& a, journey_leg const& b) {
   return a.departure == b.departure && a.origin() == b.origin() &&
-         a.destination() == b.destination() && a.place_class == b.place_class && a.state == b.state;
+         a.destination() == b.destination() && a.place_class == b.place_class &&
+         a.state == b.state && a.route.fee_free == b.route.fee_free;
 }
 
 }  // namespace

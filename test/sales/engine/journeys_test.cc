@@ -264,6 +264,20 @@ TEST_F(journeys, move_a_party_in_two_orders_as_one) {
   EXPECT_EQ(booking().orders.size(), 4U);
 }
 
+TEST_F(journeys, offer_remedies_only_to_the_passenger_who_was_moved) {
+  buy({"AB08"}, 2);
+  auto later = change({"AB08"}, {"AB09"});
+  later.booking_tickets.pop_back();
+  if (auto const changed = run(later); changed.status == order_status::reserved) pay(changed);
+  run(cancel_departure{leg("AB08").departure, {leg("AB09").departure}});
+
+  auto const all = booking().journeys;
+  ASSERT_EQ(all.size(), 2U);
+  EXPECT_EQ(all[0].legs[0].departure, all[1].legs[0].departure);
+  EXPECT_FALSE(all[0].remedies.has_value());
+  EXPECT_EQ(count(all[1].remedies.value().refund.value().amount), kFare);
+}
+
 TEST_F(journeys, let_the_return_make_room_for_a_new_route) {
   buy({"AB08", "BC09", "CB17"});
   auto later = change({"CB17"}, {"CB17"});
