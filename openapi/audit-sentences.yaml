@@ -35,9 +35,12 @@ actions:
   waiveFee: {en: "{refund/refunded} [{refund}|tickets] of booking {booking} without a fee", zh: "为预订 {booking} 免费退票[，退款 {refund}]"}
   changeAnyOrder, changeAnyBooking: {en: "{change/changed} a journey of booking {booking}", zh: "为预订 {booking} 办理改签"}
   changeAnyExtras: {en: "{change/changed} the extras of booking {booking}", zh: "变更预订 {booking} 的附加服务"}
+  voidSale: {en: "{void/voided} the sale of booking {booking}[, giving back {refund}]", zh: "作废预订 {booking}[，退款 {refund}]"}
+  returnFee: {en: "{give/gave} back [{refund} of the fees|fees] of booking {booking}", zh: "退还预订 {booking} 的手续费[ {refund}]"}
+  setTenders: {en: "{change/changed} the accepted tenders", zh: "修改收款方式"}
   payOutCash:
-    en: "{pay/paid} out [{result.cash_paid_out:money}|a refund] for booking {booking}"
-    zh: "为预订 {booking} 支付退款[ {result.cash_paid_out:money}]"
+    en: "{pay/paid} out [{result.paid_out:money}|{result.cash_paid_out:money}|a refund] for booking {booking}"
+    zh: "为预订 {booking} 支付退款[ {result.paid_out:money}| {result.cash_paid_out:money}]"
   getPassengers: {en: "{reveal/revealed} the passengers’ names and documents of booking {booking}", zh: "查看预订 {booking} 的乘客姓名和证件"}
   addOrderNote: {en: "{add/added} a note to booking {booking}", zh: "为预订 {booking} 添加备注"}
   deleteOrderNote: {en: "{delete/deleted} a note of booking {booking}", zh: "删除预订 {booking} 的一条备注"}
@@ -264,6 +267,7 @@ routine:
   getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}
   getOrderTimeline: {en: "{view/viewed} the timeline of booking {booking}", zh: "查看预订 {booking} 的动态"}
   listOrderNotes: {en: "{view/viewed} the notes of booking {booking}", zh: "查看预订 {booking} 的备注"}
+  listTenders: {en: "{view/viewed} the accepted tenders", zh: "查看收款方式"}
   getOrderCash: {en: "{view/viewed} the counter payments of booking {booking}", zh: "查看预订 {booking} 的窗口收支"}
   printTickets: {en: "{print/printed} the tickets of booking {booking}", zh: "打印预订 {booking} 的车票"}
   listAnyAlternatives: {en: "{look/looked} for other routes for booking {booking}", zh: "查询预订 {booking} 可改签的路线"}
@@ -297,6 +301,7 @@ routine:
   getSegmentLoadReport: {en: "{view/viewed} the load report", zh: "查看区间客座率报表"}
   getUnmetDemandReport: {en: "{view/viewed} the unmet demand report", zh: "查看未满足需求报表"}
   getProductsReport: {en: "{view/viewed} the products report", zh: "查看产品报表"}
+  getTendersReport: {en: "{view/viewed} the tenders report", zh: "查看收款方式报表"}
   getVouchersReport: {en: "{view/viewed} the vouchers report", zh: "查看代金券报表"}
   listReportSchedules: {en: "{view/viewed} the report schedules", zh: "查看报表定时发送任务"}
   getDashboard: {en: "{view/viewed} the dashboard", zh: "查看仪表盘"}

@@ -100,7 +100,7 @@ async function cancellations(shop) {
   await takeNewRoute(shop, onward, email, 30_000)
   const notice = await cash.read()
   await takeRefund(shop, notice, 9000)
-  for (const each of [notice, await cash.read()]) shop.says('cash is collected', each, shop.pick('collect it at our ticket office', '到售票窗口领取'))
+  for (const each of [notice, await cash.read()]) shop.says('cash is collected', each, shop.pick('ask at our ticket office', '到售票窗口办理'))
 
   const [first, second, replacement] = await shop.route(6, 'K1', 'K13', 'K3')
   await moved.buy([first, second])

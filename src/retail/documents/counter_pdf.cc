@@ -37,7 +37,7 @@ void add_roll_ticket(slip_layout& slip,
   slip.add_rule();
   slip.add_pair(l.place, t.place_class);
   slip.add_pair("", t.place, 11, true);
-  slip.add_pair(l.passenger, t.passenger);
+  slip.add_pair(l.passenger, t.passenger.empty() ? "–" : t.passenger);
   if (!t.document.empty()) {
     slip.add_pair("", t.document);
   }

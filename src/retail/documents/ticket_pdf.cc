@@ -49,7 +49,8 @@ class ticket_layout {
     }
 
     y += 4;
-    auto const name_end = add_field(kFirstColumn, y, l.passenger, t.passenger);
+    auto const name_end =
+        add_field(kFirstColumn, y, l.passenger, t.passenger.empty() ? "–" : t.passenger);
     auto const place_end = add_field(kSecondColumn, y, l.place, t.place);
     y = std::max(add(kFirstColumn, name_end, t.document, {.size = 9}, {kColumnWidth, 16}),
                  add(kSecondColumn, place_end, t.place_class, {.size = 9}, {kColumnWidth, 54}));

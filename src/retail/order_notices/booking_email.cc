@@ -111,7 +111,8 @@ outbound::letter booking_email(booking_update const& update,
     out.facts[outbound::kWithTicketsFact] = "true";
   }
   // After a refund, the calendar file cancels the events of the confirmation.
-  if (has_tickets || std::ranges::any_of(update.news, &order_news::is_refund)) {
+  if (has_tickets || (std::ranges::any_of(update.news, &order_news::is_refund) &&
+                      !std::ranges::all_of(update.news, &order_news::is_fee_return))) {
     out.facts[outbound::kFilesOfFact] = to_text(booking);
   }
   return out;

@@ -227,7 +227,10 @@ void add_amounts(draft& d) {
       tables.push_back(sale_rows(d, news));
     }
   }
-  if (std::ranges::any_of(d.update.news, &order_news::is_refund)) {
+  auto const ends_tickets = [](order_news const& news) {
+    return news.is_refund() && !news.is_fee_return();
+  };
+  if (std::ranges::any_of(d.update.news, ends_tickets)) {
     tables.push_back(refund_rows(d));
   }
   if (tables.empty()) {

@@ -113,6 +113,10 @@ headline headline_for(draft const& d, order_news const& news) {
       card && (news.kind == letter_kind::order_ticketed || news.is_refund())) {
     return card_headline(d, news, card->terms);
   }
+  if (std::ranges::all_of(d.update.news, &order_news::is_fee_return)) {
+    return {d.say("email.subject.refunded", {{"amount", d.money(returned_by(d.update))}}),
+            d.say("email.news.fee_returned", {{"reference", reference}})};
+  }
   switch (news.kind) {
     case letter_kind::order_ticketed:
       return ticket_headline(d, news);

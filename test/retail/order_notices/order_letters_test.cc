@@ -376,6 +376,16 @@ TEST_F(letters_about_orders, say_where_a_refund_goes) {
   }
 }
 
+TEST_F(letters_about_orders, announce_a_fee_that_is_given_back) {
+  buy(1, kAlice);
+  happens({payment_captured{order_number(1), payment_method::counter, minor_units{1'000}}});
+  told_of({tickets_refunded{order_number(1), {0}, minor_units{800}, minor_units{200}}});
+  auto const email = told_of({fee_returned{order_number(1), minor_units{200}}}).at(0);
+  EXPECT_TRUE(email_says(email, "goodwill"));
+  EXPECT_TRUE(email_says(email, "the same way you paid"));
+  EXPECT_FALSE(email_says(email, "Refunded tickets"));
+}
+
 TEST_F(letters_about_orders, mark_tickets_from_the_sandbox) {
   buy(1, kAlice);
   auto const all =

@@ -118,6 +118,13 @@ std::string counter_audit_summary(http::response const& response) {
       out[pointer.substr(pointer.rfind('/') + 1)] = *found;
     }
   }
+  if (out.contains("tenders_paid_out")) {
+    auto total = out.at("cash_paid_out");
+    for (auto const& each : out.at("tenders_paid_out").as_array()) {
+      total.at("amount").as_int64() += each.at("amount").at("amount").as_int64();
+    }
+    out["paid_out"] = std::move(total);
+  }
   return boost::json::serialize(out);
 }
 

@@ -6,14 +6,14 @@ import { isResidentId } from './residentId'
 export { isBlank } from './passengerKind'
 
 export const documentTypes: readonly DocumentType[] = [
-  'resident_id', 'passport', 'hk_macau_permit', 'taiwan_permit', 'foreigner_residence',
+  'resident_id', 'passport', 'national_id', 'hk_macau_permit', 'taiwan_permit', 'foreigner_residence',
 ]
 // The built-in ones. The settings list those on sale.
 export const passengerTypes: readonly PassengerType[] = ['adult', 'child', 'student', 'disabled']
 export const typeOffer = (type: PassengerType): Schemas['PassengerTypeOffer'] | undefined => useSettingsStore().settings?.passenger_types?.find(({ code }) => code === type)
 
 // Keys of the texts under `passenger`.
-type ShapeError = 'numberResident' | 'numberPassport' | 'numberHkMacau' | 'numberTaiwan' | 'numberForeigner'
+type ShapeError = 'numberResident' | 'numberPassport' | 'numberNational' | 'numberHkMacau' | 'numberTaiwan' | 'numberForeigner'
 export type NumberError = ShapeError | 'numberMissing' | 'numberDuplicate'
 export interface PassengerErrors {
   name?: 'nameMissing' | 'nameTooLong'
@@ -25,6 +25,7 @@ export interface PassengerErrors {
 const shapes: Record<DocumentType, { fits: (number: string) => boolean; error: ShapeError }> = {
   resident_id: { fits: isResidentId, error: 'numberResident' },
   passport: { fits: (number) => /^[A-Z0-9]{5,17}$/.test(number), error: 'numberPassport' },
+  national_id: { fits: (number) => /^[A-Z0-9]{5,17}$/.test(number), error: 'numberNational' },
   hk_macau_permit: { fits: (number) => /^[HM](\d{8}|\d{10})$/.test(number), error: 'numberHkMacau' },
   taiwan_permit: { fits: (number) => /^\d{8}[A-Z0-9]{0,4}$/.test(number), error: 'numberTaiwan' },
   foreigner_residence: { fits: (number) => /^([A-Z0-9]{15}|9[A-Z0-9]{17})$/.test(number), error: 'numberForeigner' },
