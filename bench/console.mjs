@@ -1,8 +1,8 @@
 // The console's searches, dashboard and reports on the national timetable, with ORDERS orders and with a tenth of
 // them, side by side; then the rate of holds with and without reports running.
-// Usage: ./dev bench console [--orders N] [--national DIR]
+// Usage: ./dev bench console [--orders N] [--national DIR] [--surnames-only]
 import assert from 'node:assert/strict'
-import { cpSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
@@ -10,11 +10,13 @@ import { Client, day, traveller } from '../test/drill/client.mjs'
 import { startLoad } from '../test/drill/load-generator.mjs'
 import { missingData, realData } from '../test/drill/real-data.mjs'
 import { newFolder, removeFolder, run, Server } from '../test/drill/server.mjs'
+import { fullName, population, surname } from './names.mjs'
 
 const { values: options } = parseArgs({
   options: {
     orders: { type: 'string', default: '1000000' },
     national: { type: 'string' },
+    'surnames-only': { type: 'boolean' },
   },
 })
 options.national ??= realData('cn-timetable-2019')
@@ -56,9 +58,9 @@ class Site {
   }
 
   // Buys a ticket for a new traveller, on a day that the load leaves alone.
-  async buy(n) {
+  async buy(n, name) {
     const { departure_id, from, to } = this.legs[n % this.legs.length]
-    const passenger = traveller(50_000_000 + n)
+    const passenger = { ...traveller(50_000_000 + n), ...(name && { name }) }
     const held = await this.client.hold(this.buyer, { legs: [{ departure_id, from: from.code, to: to.code, class: 'second' }], passengers: [passenger] })
     assert.equal(held.status, 201, held.text)
     assert((await this.client.pay(this.buyer, held.body.order_id)).status < 300)
@@ -69,12 +71,12 @@ class Site {
     return startLoad(['--port', this.server.port, '--first-day', 1, '--last-day', 13, '--warm-up', 0, ...more]).report
   }
 
-  // Paid orders between any two stops: a twentieth is refunded, and a tenth is for a new traveller.
+  // Paid orders between any two stops: a twentieth is refunded, and half are for a new traveller.
   async fill(orders) {
     let made = 0
     while (made < orders) {
       const seconds = Math.max(0.1, (1.01 * (orders - made)) / salesPerSecond)
-      const { operations } = await this.load(...network, '--accounts', 64, '--fresh-travellers', 0.1, '--scenario', 'purchase=19', '--scenario', 'purchase-refund=1',
+      const { operations } = await this.load(...network, '--accounts', 64, '--fresh-travellers', 0.5, '--names', namesFile, '--scenario', 'purchase=19', '--scenario', 'purchase-refund=1',
         '--connections', 256, '--rate', salesPerSecond, '--fixed-rate', '--seconds', seconds, '--seed', orders + made)
       const paid = Object.entries(operations.pay?.status ?? {}).reduce((sum, [status, count]) => sum + (status < 300 ? count : 0), 0)
       assert(paid > 0, `nothing was sold: ${JSON.stringify(operations)}`)
@@ -86,6 +88,7 @@ class Site {
   async catchUp() {
     const began = performance.now()
     while ((await this.call('GET', reportPath('sales'))).up_to_date === false) await wait(200)
+    while (!(await this.call('POST', '/api/v1/admin/order-searches', { q: 'nobody' })).up_to_date) await wait(200)
     return (performance.now() - began) / 1000
   }
 
@@ -138,6 +141,42 @@ async function compare(sites) {
   return met
 }
 
+// Each search follows a sale to somebody of that name, which must come first. Around rank 15 the server changes
+// from reading the newest orders to reading those of each traveller, and both are at their slowest.
+async function searchSurnames(site) {
+  const kinds = {
+    'the most common surname': { rank: () => 1 },
+    'surnames of rank 2 to 31': { rank: (n) => 2 + (n % 30) },
+    'surnames of rank 32 to 999': { rank: (n) => 32 + 16 * n },
+    'rare surnames': { rank: (n) => 1000 + 400 * n },
+    'common surname, given name': { rank: (n) => 1 + (n % 10), text: fullName },
+  }
+  let sales = 1_000_000
+  let met = true
+  console.log(`\n${'search by name, p95 in ms'.padEnd(28)}${'page 1'.padStart(9)}${'page 2'.padStart(9)}`)
+  for (const [name, { rank, text = surname }] of Object.entries(kinds)) {
+    const times = [[], []]
+    const search = async (page, body) => {
+      const began = performance.now()
+      const found = await site.call('POST', '/api/v1/admin/order-searches', { ...body, scope: 'booking' })
+      times[page].push(performance.now() - began)
+      return found
+    }
+    for (let n = 0; n < samples; ++n) {
+      const order = await site.buy(++sales, fullName(rank(n), n))
+      const q = text(rank(n), n)
+      const { orders, next_cursor: cursor } = await search(0, { q })
+      assert.equal(orders[0]?.order_id, order.order_id, `the newest order of ${q} is not first`)
+      if (cursor) await search(1, { q, cursor })
+    }
+    const p95 = times.filter((each) => each.length).map((each) => quantile(each, 0.95))
+    const isMet = Math.max(...p95) <= 100
+    met &&= isMet
+    console.log(`${name.padEnd(28)}${p95.map((each) => each.toFixed(1).padStart(9)).join('')}${isMet ? '' : '  missed'}`)
+  }
+  return met
+}
+
 async function holdRate(site, seed, withReports) {
   await site.catchUp()
   let isRunning = true
@@ -171,6 +210,8 @@ async function holdsBesideReports(site) {
 }
 
 const folder = newFolder('bench-console')
+const namesFile = join(folder, 'names.txt')
+writeFileSync(namesFile, population().join('\n'))
 const sites = []
 try {
   const [small, large] = ['small', 'large'].map((name) => join(folder, name))
@@ -184,8 +225,9 @@ try {
 
   for (const data of [small, large]) sites.push(await Site.start(data))
   const all = tenth + (await sites[1].fill(Number(options.orders) - tenth))
-  console.log(`${tenth} and ${all} paid orders; reports caught up ${(await sites[1].catchUp()).toFixed(0)} s after the last`)
-  const results = [await compare(sites), await holdsBesideReports(sites[1])]
+  console.log(`${tenth} and ${all} paid orders; reports and names caught up ${(await sites[1].catchUp()).toFixed(0)} s after the last`)
+  const results = [await searchSurnames(sites[1])]
+  if (!options['surnames-only']) results.push(await compare(sites), await holdsBesideReports(sites[1]))
   process.exitCode = results.every(Boolean) ? 0 : 1
 } finally {
   for (const site of sites) await site.stop()

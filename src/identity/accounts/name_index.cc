@@ -99,7 +99,10 @@ name_query::name_query(sql::connection& db, key_ring const& keys, std::string_vi
 }
 
 std::string name_query::select() const {
-  auto out = std::string{"SELECT passenger FROM traveller_words w WHERE word = ?"};
+  // In the primary key, the travellers of one word share a few pages.
+  auto out = std::string{
+      "SELECT passenger FROM traveller_words w"
+      " INDEXED BY sqlite_autoindex_traveller_words_1 WHERE word = ?"};
   for (auto i = std::size_t{1}; i < words_.size(); ++i) {
     out += " AND EXISTS (SELECT 1 FROM traveller_words WHERE word = ? AND passenger = w.passenger)";
   }
