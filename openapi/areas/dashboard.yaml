@@ -147,6 +147,7 @@ schemas:
           today: {$ref: DashboardSales}
           last_week: {$ref: DashboardSales}
       departures: {type: array, items: {$ref: BoardDeparture}, description: The next eight. Needs `listDepartures`.}
+      load_permille: {type: [integer, "null"], description: "The average load of today's departures, empty ones included; null if none runs. Needs `getSegmentLoadReport`."}
       waitlist:
         type: object
         description: Needs `listDepartures`.

@@ -13,6 +13,7 @@
 #include "back_office/dashboard/waitlist_demand.h"
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/reports/dashboard_sums.h"
+#include "back_office/reports/report_service.h"
 #include "contract/dashboard.h"
 #include "notify/outbox/outbox.h"
 #include "planning/catalog_versions/unsellable.h"
@@ -103,6 +104,17 @@ std::vector<contract::BoardDeparture> dashboard_departures(request_context const
       [&](sql::connection& db) { return next_departures(db, c.schedule, now, kShown); });
   return contract::list_of(
       next, [&](auto const& each) { return board_departure_json(c.schedule, each, now); });
+}
+
+std::optional<contract::integer> dashboard_load(request_context const& c, instant now) {
+  auto const today = c.schedule.today(now);
+  auto const report = c.reports.builder.build({.kind = reports::report_kind::segment_load,
+                                               .days = {today, today},
+                                               .by = reports::grouping::period},
+                                              c.catalog);
+  auto const* const load = std::get_if<std::int64_t>(&report.value().totals.rows.at(0).at(0));
+  if (load == nullptr) return std::nullopt;
+  return *load;
 }
 
 contract::DashboardWaitlist dashboard_waitlist(request_context const& c, instant now) {
@@ -224,6 +236,7 @@ result<contract::Dashboard> get_dashboard(request_context const& c, dashboard_st
   };
   if (show("sales", "getSalesReport")) out.sales = dashboard_sales(c, now);
   if (show("departures", "listDepartures")) out.departures = dashboard_departures(c, now);
+  if (show("load", "getSegmentLoadReport")) out.load_permille.emplace(dashboard_load(c, now));
   if (show("waitlist", "listDepartures")) out.waitlist = dashboard_waitlist(c, now);
   if (show("unsellable", "listDrafts")) out.unsellable = dashboard_unsellable(c, state, now);
   if (show("payments", "listFailedPayments")) out.payments = dashboard_payments(c, now);

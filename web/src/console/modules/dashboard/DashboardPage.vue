@@ -36,7 +36,7 @@ const hasSide = computed(() => hasFailures.value || Boolean(dashboard.data?.heal
       <div class="grid items-start gap-4" :class="{ 'xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]': hasMain }">
         <div v-if="hasMain" class="min-w-0 space-y-4">
           <SalesChart v-if="data.sales" :sales="data.sales" :as-of="data.as_of" />
-          <NextDepartures v-if="data.departures" :departures="data.departures" :as-of="data.as_of" />
+          <NextDepartures v-if="data.departures" :departures="data.departures" :load-permille="data.load_permille ?? undefined" :as-of="data.as_of" />
         </div>
         <div class="grid min-w-0 items-start gap-4" :class="{ 'lg:grid-cols-2': !hasMain }">
           <AttentionList v-if="hasFailures" :dashboard="data" />

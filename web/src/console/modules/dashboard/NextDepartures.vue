@@ -11,7 +11,7 @@ import LoadBar from '../departures/LoadBar.vue'
 import type { BoardDeparture } from './api'
 import { departureLink, routeText } from './departureText'
 
-const { asOf } = defineProps<{ departures: BoardDeparture[]; asOf: string }>()
+const { asOf } = defineProps<{ departures: BoardDeparture[]; asOf: string; loadPermille?: number }>()
 
 const { t } = useI18n()
 const format = useFormat()
@@ -29,7 +29,7 @@ const columns = computed<Column<BoardDeparture>[]>(() => [
 </script>
 
 <template>
-  <PageSection :heading="t('c.dashboard.departures.heading')" flush>
+  <PageSection :heading="t('c.dashboard.departures.heading')" :description="loadPermille === undefined ? undefined : t('c.dashboard.departures.average', { load: format.percent(loadPermille / 1000) })" flush>
     <template #actions>
       <RouterLink :to="{ path: '/departures', query: { upcoming: 'true' } }" class="link">{{ t('c.dashboard.departures.all') }}</RouterLink>
     </template>

@@ -28,7 +28,7 @@ export default {
     waitingEmails: 'Queued emails',
     providerErrors: 'Provider errors in 24 hours',
   },
-  departures: { heading: 'Next departures', all: 'All departures', train: 'Service', departs: 'Departs', route: 'Route', load: 'Peak load', empty: 'No departures in the next month' },
+  departures: { average: 'Average load today: {load}', heading: 'Next departures', all: 'All departures', train: 'Service', departs: 'Departs', route: 'Route', load: 'Peak load', empty: 'No departures in the next month' },
   waitlist: { heading: 'Waitlist demand', total: 'Passengers: {passengers} · Orders: {orders}', waiting: 'Waiting', empty: 'Nobody is on the waitlist' },
   health: {
     heading: 'System health',

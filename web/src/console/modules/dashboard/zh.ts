@@ -26,7 +26,7 @@ export default {
     waitingEmails: '等待发送的邮件',
     providerErrors: '服务商错误（24 小时内）',
   },
-  departures: { heading: '即将出发', all: '全部班次', train: '班次', departs: '发车', route: '区间', load: '最高上座率', empty: '未来一个月没有班次' },
+  departures: { average: '今日平均客座率 {load}', heading: '即将出发', all: '全部班次', train: '班次', departs: '发车', route: '区间', load: '最高上座率', empty: '未来一个月没有班次' },
   waitlist: { heading: '候补需求', total: '{passengers} 人 · {orders} 个订单', waiting: '候补人数', empty: '没有人在候补' },
   health: {
     heading: '系统状态',

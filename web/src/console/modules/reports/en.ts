@@ -12,7 +12,7 @@ export default {
     'refunds': 'Refunds and changes count on the day they are made. Disruption includes the free refunds that passengers take while a journey of their booking is disrupted. A late payment arrived after its order had ended, and goes back in full.',
     'channels': 'Changes and refunds count for the channel and payment method of the original order.',
     'origin-destination': 'Net tickets between each pair of stations. Each leg of a journey with changes counts for its own pair.',
-    'segment-load': 'Load is the share of seats taken, averaged over segments. Cancelled departures and those that never had a booking are left out. Choose a departure to see its segments.',
+    'segment-load': 'Load is the share of seats taken, averaged over segments. Empty departures count, and cancelled ones do not. Choose a departure to see its segments.',
     'unmet-demand': 'Waitlist passengers who paid a deposit and have no seats, by the day they joined and their first choice. Searches and sold-out refusals are not counted.',
     'tax': 'The tax contained in fares and fees, at the invoice rate of the day on which each ticket was sold.',
     'products': 'What was sold, less refunds and changes. Revenue matches the ledger. A gift card becomes revenue only when it is spent.',
@@ -22,7 +22,7 @@ export default {
   },
   empty: {
     'sales': 'No sales on these days', 'revenue': 'No revenue on these days', 'refunds': 'No refunds or changes on these days', 'channels': 'No sales on these days',
-    'origin-destination': 'No sales on these days', 'segment-load': 'No departure of these days has a booking', 'unmet-demand': 'Nobody joined a waitlist on these days',
+    'origin-destination': 'No sales on these days', 'segment-load': 'No departures on these days', 'unmet-demand': 'Nobody joined a waitlist on these days',
     'tax': 'No taxable income on these days', 'products': 'No sales on these days', 'vouchers': 'No vouchers on these days', 'tenders': 'Staff took no payments on these days',
   },
   daysOfSale: 'Days of sale',
