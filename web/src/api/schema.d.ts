@@ -10306,6 +10306,8 @@ export interface components {
                 waiting: number;
             };
             health?: components["schemas"]["DashboardHealth"];
+            /** @description The average load of today's departures, empty ones included; null if none runs. Needs `getSegmentLoadReport`. */
+            load_permille?: number | null;
             /** @description Needs `listFailedPayments`. */
             payments?: {
                 /** @description Ended without money. */

@@ -106,7 +106,8 @@ std::vector<contract::DriverPassenger> driver_passengers_json(request_context co
   auto out = std::vector<contract::DriverPassenger>{};
   for (auto const& each : view.boarding) {
     auto const& order = orders.at(each.ticket.order);
-    auto const who = c.accounts.find(order.tickets.at(each.ticket.index).passenger);
+    auto const who =
+        c.accounts.find(order.tickets.at(each.ticket.index).passenger, order.booking());
     out.push_back({.ticket = std::move(list.tickets.at(out.size())),
                    .name = who ? who->name : "",
                    .reference = to_text(reference_of(order.booking())),

@@ -12,6 +12,7 @@ import type { Announcement } from './AnnounceDialog.vue'
 import { type ChangeKind, type Chart, departuresApi } from './api'
 import ChangeDialog from './ChangeDialog.vue'
 import ManifestDialog from './ManifestDialog.vue'
+import MessageDialog from './MessageDialog.vue'
 import RescheduleDialog, { type Reschedule } from './RescheduleDialog.vue'
 
 const { chart } = defineProps<{ chart: Chart }>()
@@ -21,6 +22,7 @@ const { t } = useI18n()
 const access = useAccessStore()
 const changing = ref<ChangeKind>()
 const isPrinting = ref(false)
+const isWriting = ref(false)
 const rescheduling = ref<Reschedule>()
 const may = (operation: string) => chart.operable && access.may(operation)
 
@@ -37,6 +39,7 @@ const actions = computed(() => {
   const reschedule = (what: Reschedule) => ({ text: t(`c.departures.reschedule.${what}.title`), run: () => (rescheduling.value = what) })
   const change = (kind: ChangeKind) => may(`${kind}Run`) && { text: t(`c.departures.change.${kind}.title`), danger: kind === 'cancel', run: () => (changing.value = kind) }
   return [
+    access.may('previewDepartureMessage') && access.may('sendDepartureMessage') && { text: t('c.departures.message.title'), run: () => (isWriting.value = true) },
     may('setPlatform') && { text: t('c.departures.announce.platform'), run: () => emit('announce', { what: 'platform' }) },
     may(`${sales}RunSales`) && { text: t(`c.departures.sales.${sales}`), run: () => switchSales(sales) },
     sales === 'close' && Boolean(chart.departure.skipped_stops) && may('openRunSales') && { text: t('c.departures.sales.serveAll'), run: () => switchSales('open') },
@@ -56,5 +59,6 @@ const actions = computed(() => {
   <UiButton v-if="may('delayRun')" variant="primary" @click="$emit('announce', { what: 'delay' })">{{ $t('c.departures.announce.delay') }}</UiButton>
   <ChangeDialog v-if="changing" :kind="changing" :chart="chart" @changed="$emit('changed')" @close="changing = undefined" />
   <RescheduleDialog v-if="rescheduling" :what="rescheduling" :chart="chart" @changed="$emit('changed')" @close="rescheduling = undefined" />
+  <MessageDialog v-if="isWriting" :departure-id="chart.departure.departure_id" @close="isWriting = false" />
   <ManifestDialog v-if="isPrinting" :departure="chart.departure" @close="isPrinting = false" />
 </template>

@@ -18,6 +18,8 @@ export type ChangeKind = 'cancel' | 'shorten' | 'restock'
 const seatsPerRequest = 256
 
 export const departuresApi = {
+  previewMessage: (id: string, text: string) => post('/admin/departures/{id}/message-previews', { path: { id }, body: { text } }),
+  sendMessage: (id: string, text: string, key: string) => post('/admin/departures/{id}/messages', { path: { id }, body: { text }, key }),
   board: (query: Query<'/admin/departures'>, signal: AbortSignal) => get('/admin/departures', { query, signal }),
   chart: (id: string, signal: AbortSignal) => get('/admin/departures/{id}/chart', { path: { id }, signal }),
   impact: (id: string, change: Change, signal: AbortSignal) => get('/admin/departures/{id}/impact', { path: { id }, query: change, signal }),

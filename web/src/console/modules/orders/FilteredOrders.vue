@@ -4,17 +4,22 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { X } from 'lucide-vue-next'
 import type { Query } from '@/api/contract'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
+import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useList } from '../../composables/useList'
+import ActionMenu from '../../ui/ActionMenu.vue'
 import FilterBar from '../../ui/FilterBar.vue'
 import FormField from '../../ui/FormField.vue'
-import { listOrders } from './api'
+import { exportOrders, listOrders } from './api'
 import OrderTable from './OrderTable.vue'
 import { statusTones } from './orderText'
 
 const { t } = useI18n()
+const access = useAccessStore()
 const list = useList({
   filters: { status: '', channel: '', from: '', until: '', departure: '', customer: '' } satisfies Query<'/admin/orders'>,
   sort: '-created_at',
@@ -30,6 +35,12 @@ const statuses = computed(() => [
 ])
 const channels = computed(() => [all.value, ...['web', 'counter', 'agency'].map((value) => ({ value, text: t(`c.orders.channels.${value}`) }))])
 const linkedFilters = computed(() => (['departure', 'customer'] as const).filter((name) => list.filters[name]))
+
+const exporting = useAsyncAction(exportOrders)
+const exports = computed(() => (['orders', 'tickets'] as const).flatMap((rows) => (['xlsx', 'csv'] as const).map((format) => ({
+  text: t(`c.orders.export.${rows}`, { format: format.toUpperCase() }),
+  run: () => exporting.run({ ...list.filters, sort: list.sort, rows, format }),
+}))))
 </script>
 
 <template>
@@ -47,7 +58,11 @@ const linkedFilters = computed(() => (['departure', 'customer'] as const).filter
     >
       {{ $t(`c.orders.filter.${name}`) }}<X class="size-4" aria-hidden="true" />
     </UiButton>
+    <div v-if="access.may('exportOrders')" class="sm:order-1 sm:ms-auto sm:text-end">
+      <ActionMenu :label="$t('c.ui.export')" :actions="exports" :pending="exporting.pending.value" />
+    </div>
   </FilterBar>
+  <UiProblem :problem="exporting.problem.value" />
   <UiNotice v-if="list.page?.isUpToDate === false" tone="warn">{{ $t('c.orders.behind') }}</UiNotice>
   <OrderTable :list="list" />
 </template>

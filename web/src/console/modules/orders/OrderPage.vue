@@ -50,13 +50,13 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
           <BookingNotices :booking="data" />
           <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
-          <OrderTickets v-if="allTickets(data).length" :booking="data" />
+          <OrderTickets v-if="allTickets(data).length" :booking="data" @changed="version++" />
           <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />
           <OrderCash :booking="data" @paid-out="version++" @corrected="version++" />
           <OrderNotes v-if="access.may('listOrderNotes')" :order-id="data.booking_id" />
         </div>
         <div class="min-w-0 space-y-4">
-          <OrderSummary :booking="data" :timeline="timeline?.data" />
+          <OrderSummary :booking="data" :timeline="timeline?.data" @changed="version++" />
           <BookingHistory :booking="data" />
           <OrderTimeline v-if="timeline" :timeline="timeline" :references="data.orders.map(({ reference }) => reference)" />
         </div>

@@ -4,16 +4,20 @@ import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
 import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
 import { useFormat } from '../../composables/useFormat'
 import DetailList from '../../ui/DetailList.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { currentTickets, orderSum, unpaidOrder } from '../counter/bookingState'
-import type { Timeline } from './api'
+import { ordersApi, type Timeline } from './api'
+import CorrectionButton from './CorrectionButton.vue'
 import CustomerLink from './CustomerLink.vue'
 
 const { booking, timeline } = defineProps<{ booking: Booking; timeline?: Timeline }>()
+const emit = defineEmits<{ changed: [] }>()
 
 const { t } = useI18n()
+const access = useAccessStore()
 const format = useFormat()
 const first = computed(() => booking.orders[0]!)
 const unpaid = computed(() => unpaidOrder(booking))
@@ -32,12 +36,21 @@ const items = computed(() => [
   { label: t('c.orders.created'), value: format.dateTime(first.value.created_at) },
   { label: t('c.orders.summary.id'), id: 'id' },
 ])
+
+async function correctEmail(email: string): Promise<string> {
+  const { tickets_sent } = await ordersApi.correctEmail(booking.booking_id, email)
+  emit('changed')
+  return t(tickets_sent ? 'c.orders.correct.email.sent' : 'c.orders.correct.email.done')
+}
 </script>
 
 <template>
   <PageSection :heading="$t('c.orders.summary.heading')">
     <DetailList :items="items">
-      <template v-if="timeline" #customer><CustomerLink :customer="timeline.customer" /></template>
+      <template v-if="timeline" #customer>
+        <CustomerLink :customer="timeline.customer" />
+        <CorrectionButton v-if="timeline.customer?.kind === 'guest' && access.may('correctOrderEmail')" what="email" :save="correctEmail" />
+      </template>
       <template #id><span class="font-mono text-sm">{{ booking.booking_id }}</span></template>
     </DetailList>
   </PageSection>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // All tickets of a booking, leg by leg, the current ones first. Names and documents are masked until they are asked for.
 import { computed, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { Booking, Order, Passengers, Ticket } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
@@ -19,10 +20,13 @@ import PageSection from '../../ui/PageSection.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import { isReissued } from '../counter/bookingState'
 import { ordersApi } from './api'
+import CorrectionButton from './CorrectionButton.vue'
 import { departureTime, statusTones } from './orderText'
 
 const { booking } = defineProps<{ booking: Booking }>()
+const emit = defineEmits<{ changed: [] }>()
 
+const { t } = useI18n()
 const access = useAccessStore()
 const className = useClassName()
 const placeText = usePlaceText()
@@ -31,13 +35,20 @@ const revealed = shallowRef<Passengers['passengers']>()
 const mayReveal = computed(() => !revealed.value && access.may('getPassengers'))
 const { run: reveal, pending, problem } = useAsyncAction(async () => (revealed.value = (await ordersApi.passengers(booking.booking_id)).passengers))
 
+async function correctName(orderId: string, { ticket_id }: Ticket, name: string): Promise<string> {
+  await ordersApi.correctName(orderId, { ticket_id, name })
+  if (revealed.value) await reveal()
+  emit('changed')
+  return t('c.orders.correct.name.done')
+}
+
 const withPerson = (ticket: Ticket) => ({ ...ticket, person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
 const openIds = computed(() => ticketsToRefund(booking).map(({ ticket_id }) => ticket_id))
 const legsOf = (order: Order) =>
   order.legs.map((leg) => {
     const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson)
     const isFree = leg.fee_free && tickets.some(({ ticket_id }) => openIds.value.includes(ticket_id))
-    return { ...asItRuns(leg), sold: leg, reference: order.reference, tickets, isCurrent: tickets.some(isLive), isFree }
+    return { ...asItRuns(leg), sold: leg, orderId: order.order_id, reference: order.reference, tickets, isCurrent: tickets.some(isLive), isFree }
   })
 const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent) || Date.parse(a.sold.departs_at ?? '') - Date.parse(b.sold.departs_at ?? '')))
 </script>
@@ -65,6 +76,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
             <p v-if="ticket.person.document_type" class="text-sm text-muted">
               {{ $t(`passenger.documents.${ticket.person.document_type}`) }} {{ ticket.person.document_number }}
             </p>
+            <CorrectionButton v-if="isLive(ticket) && access.may('correctPassengerName')" what="name" :current="ticket.person.name" :save="(name) => correctName(leg.orderId, ticket, name)" />
           </div>
           <div class="max-sm:order-1 max-sm:col-span-2">
             {{ placeText(ticket) }}

@@ -42,6 +42,7 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
             <RouterLink v-else-if="entry.other_order && !references.includes(entry.other_order.reference)" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
           <p v-if="details(entry)">{{ details(entry) }}</p>
+          <p v-if="entry.text" class="wrap-anywhere whitespace-pre-line">{{ entry.text }}</p>
           <p class="text-sm text-muted">
             <time :datetime="entry.at">{{ format.dateTime(entry.at) }}</time>
             <template v-if="references.length > 1"> · <span class="font-mono">{{ entry.reference }}</span></template>

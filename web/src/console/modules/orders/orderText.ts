@@ -15,14 +15,22 @@ export const orderPath = ({ order_id }: { order_id: string }) => `/orders/${orde
 // By the station's clock.
 export const departureTime = (instant: string | null) => (instant ? `${dayText(dayOf(instant))} ${clockTime(instant)}` : '')
 
+// The leg after which a round trip turns back: the one before the longest stay.
+function turningLeg({ legs }: Order): Order['legs'][number] | undefined {
+  if (legs.length < 2 || legs[0]?.from?.code !== legs.at(-1)?.to?.code) return undefined
+  const stays = legs.slice(1).map((next, index) => Date.parse(next.departs_at ?? '') - Date.parse(legs[index]?.arrives_at ?? ''))
+  return legs[stays.indexOf(Math.max(...stays))]
+}
+
 // The whole journey of an order, its first choice while it waits, or its card. `others` counts further legs or choices.
 export function journeyOf(order: Order) {
   if (order.card) return { route: nameOf(order.card), train: validityText(order.card), others: 0 }
   const legs = orderLegs(order)
   const [first] = legs
   const last = order.legs.length ? legs.at(-1) : first
+  const turn = turningLeg(order)
   return {
-    route: first ? `${placeName(first.from)} → ${placeName(last?.to)}` : '',
+    route: first ? `${placeName(first.from)} ${turn ? '⇄' : '→'} ${placeName((turn ?? last)?.to)}` : '',
     train: [first?.service, departureTime(first?.departs_at ?? null)].filter(Boolean).join(' · '),
     others: Math.max(legs.length - 1, 0),
   }

@@ -38,7 +38,7 @@ export default {
       seats_seen: 'Watch job: seats available', waitlist_joined: 'Watch job: deposit due', watch_stopped: 'Watch job: stopped',
       train_cancelled: 'Departure cancelled', schedule_changed: 'Schedule change', train_delayed: 'Delay', platform_changed: 'Platform change',
       connection_missed: 'Missed connection', report: 'Report', staff_invitation: 'Staff invitation', agency_notice: 'Agency notification', order_link: 'Booking link',
-      not_running: 'Cancelled or not stopping', running_again: 'Running again',
+      not_running: 'Cancelled or not stopping', running_again: 'Running again', departure_message: 'Message to passengers',
     },
   },
   audit: {

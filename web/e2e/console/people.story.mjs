@@ -1,0 +1,62 @@
+// Staff write to a departure's passengers, find a guest by surname, correct her name and address, and export her tickets.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { day } from '../../../test/drill/client.mjs'
+import { Inbox } from '../../../test/drill/guest-mail.mjs'
+import { apiClient, signInToApi } from './harness.mjs'
+import { correct, openOrderOf, writeToPassengers } from './people.steps.mjs'
+
+const inbox = await new Inbox().start()
+export const server = { feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)), flags: inbox.flags() }
+
+async function buyReturn(api, name) {
+  const leg = async (from, to, days) => {
+    const [{ legs, classes }] = (await api('GET', `/journeys?from=${from}&to=${to}&date=${day(days)}`)).journeys
+    return { departure_id: legs[0].departure_id, from, to, class: classes[0].class }
+  }
+  const held = await api('POST', '/orders', { legs: [await leg('MUC', 'SZG', 3), await leg('SZG', 'MUC', 5)], passengers: [{ name }] })
+  return api('POST', `/orders/${held.order_id}/payments`, { method: 'sandbox' })
+}
+
+export default async function ({ open, step, t, server: { url } }) {
+  const staff = await open({ username: 'staff' })
+  const { page } = staff
+  const [wrong, right] = ['gerta', 'greta'].map((name) => `${name}.${staff.language}@example.org`)
+  const anyone = apiClient(url)
+  const { token } = await anyone('POST', '/guest-sessions', { email: wrong, language: 'de' })
+  const order = await buyReturn(apiClient(url, token), 'Gerta Müller')
+  const unverified = await buyReturn((await signInToApi(url, 'demo')).api, 'Tom Baker')
+  const confirmation = await inbox.email(wrong, 1)
+
+  await step('a message is previewed, and arrives as text in a German email', async () => {
+    await staff.goto(`/departures/${order.legs[0].departure_id}`)
+    assert.match(await writeToPassengers(staff, 'Abfahrt heute an Steig <4>.\nToday we leave from bay 4.'), new RegExp(unverified.reference))
+    const email = await inbox.email(wrong, 2)
+    assert.match(email.subject, /Mitteilung zu Ihrer Reise/)
+    assert.match(email.html, /Steig &lt;4&gt;/)
+  })
+
+  await step('the corrected address gets tickets with the corrected name, and the old link ends', async () => {
+    await staff.goto('/orders')
+    await openOrderOf(staff, 'mueller', order.reference)
+    await correct(staff, 'name', 'Greta Möller')
+    await correct(staff, 'email', right)
+    await page.getByText('Steig <4>').waitFor()
+    await staff.inspect('order')
+    const email = await inbox.email(right, 1)
+    assert.match(email.text, /Greta Möller/)
+    assert.match(execFileSync('pdftotext', ['-', '-'], { input: email.files[`${order.reference}.pdf`], encoding: 'utf8' }), /Greta Möller/)
+    await anyone('POST', '/guest-orders', { token: email.token })
+    await assert.rejects(anyone('POST', '/guest-orders', { token: confirmation.token }), /guest_link_invalid/)
+  })
+
+  await step('the list exports its tickets', async () => {
+    await staff.goto('/orders?status=TICKETED')
+    await staff.inspect('list')
+    await staff.button(t('c.ui.export')).click()
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: t('c.orders.export.tickets', { format: 'CSV' }) }).click()])
+    assert.equal(readFileSync(await file.path(), 'utf8').match(/Greta Möller/g).length, 2)
+  })
+}
