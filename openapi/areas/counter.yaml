@@ -321,8 +321,8 @@ operations:
       - name: lang
         in: query
         required: false
-        description: Language of the document.
-        schema: {type: string, enum: [zh, en], default: zh}
+        description: Language of the document; the operator's default if absent.
+        schema: {type: string, enum: [zh, en, de, fr, es]}
       - name: paper
         in: query
         required: false
@@ -655,7 +655,7 @@ schemas:
       passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, x-unchecked: [type], description: "Where the setting `counter-names` is optional, `name` may be empty."}
       email: {type: string, x-unchecked: [type], description: Receives the emails about the order.}
       phone: {type: string, x-unchecked: [type]}
-      language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
+      language: {type: string, enum: [zh, en, de, fr, es], description: Of the emails; the operator's default if absent.}
       promo_code: {type: string, x-unchecked: [type], description: A code with a limit per account is not for walk-ins.}
       quote: {type: string, x-unchecked: [type], description: "The quote for the same body: it is sold at that price, or refused."}
     additionalProperties: false
@@ -668,7 +668,7 @@ schemas:
       username: {type: string, x-max-bytes: 256, description: "Sells it to this customer's account, so that a pass also reserves in the shop. Left out: to a walk-in."}
       email: {type: string, x-unchecked: [type], description: "Of a walk-in, like the next two. Receives the emails about the order."}
       phone: {type: string, x-unchecked: [type]}
-      language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
+      language: {type: string, enum: [zh, en, de, fr, es], description: Of the emails; the operator's default if absent.}
     additionalProperties: false
 
   CounterResult:

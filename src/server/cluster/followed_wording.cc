@@ -13,23 +13,18 @@ namespace chepiao::app {
 
 followed_wording::followed_wording(std::filesystem::path const& data_folder)
     : store_{data_folder / back_office_store().name} {
-  poll();
-  thread_.start([this] {
-    poll();
-    return milliseconds{1'000};
-  });
+  refresh();
 }
 
-void followed_wording::poll() {
+void followed_wording::refresh() {
   try {
-    if (!db_) db_.emplace(open_reader(store_));
-    if (auto const stored = wording_revision(*db_); stored != revision_) {
-      load_wording(*db_);
+    auto db = open_reader(store_);
+    if (auto const stored = wording_revision(db); stored != revision_) {
+      load_wording(db);
       revision_ = stored;
     }
     is_failing_ = false;
   } catch (std::exception const& e) {  // also while a leader of an older release lacks the tables
-    db_.reset();
     if (!std::exchange(is_failing_, true)) {
       spdlog::warn("the operator's languages and texts cannot be read: {}", e.what());
     }

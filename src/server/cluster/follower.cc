@@ -85,12 +85,15 @@ struct follower::impl {
   std::function<http::server_figures()> listener_figures;
 
   followed_connections connections{env};
+  followed_wording wording{config.folder};
   live_feed feed;
   api::position_waiter waiter{kPositionTimeout, kPositionWaitersMax};
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};
-  journal_follower journal{env, feed, waiter, [this] { connections.refresh(); }};
-  followed_wording wording{config.folder};
+  journal_follower journal{env, feed, waiter, [this] {
+                             connections.refresh();
+                             wording.refresh();
+                           }};
   leader_probe probe{peer_key_of(config.folder), [this] { return member.leader_address(); },
                      [this] { return journal.status().age; }};
   http::forwarder forwarder{{.peer_key = peer_key_of(config.folder),
@@ -229,7 +232,6 @@ void follower::stop_following() {
   }
   impl_->waiter.stop();
   impl_->probe.stop();
-  impl_->wording.stop();
   impl_->journal.stop();
   spdlog::info("stopped following at journal position {}", applied_seq());
 }

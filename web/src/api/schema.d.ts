@@ -12265,10 +12265,10 @@ export interface components {
             /** @description Of a walk-in, like the next two. Receives the emails about the order. */
             email?: string;
             /**
-             * @description Of the emails; `zh` if absent.
+             * @description Of the emails; the operator's default if absent.
              * @enum {string}
              */
-            language?: "zh" | "en";
+            language?: "zh" | "en" | "de" | "fr" | "es";
             phone?: string;
             /** @description Sells it to this customer's account, so that a pass also reserves in the shop. Left out: to a walk-in. */
             username?: string;
@@ -12277,10 +12277,10 @@ export interface components {
             /** @description Receives the emails about the order. */
             email?: string;
             /**
-             * @description Of the emails; `zh` if absent.
+             * @description Of the emails; the operator's default if absent.
              * @enum {string}
              */
-            language?: "zh" | "en";
+            language?: "zh" | "en" | "de" | "fr" | "es";
             /** @description In order of travel. */
             legs: components["schemas"]["NewLeg"][];
             /** @description Where the setting `counter-names` is optional, `name` may be empty. */
@@ -20742,8 +20742,8 @@ export interface operations {
             query?: {
                 /** @description How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European railways. */
                 format?: "CP1" | "U2";
-                /** @description Language of the document. */
-                lang?: "zh" | "en";
+                /** @description Language of the document; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
                 /** @description A4 sheets, or an 80 mm roll. */
                 paper?: "a4" | "roll";
                 /** @description With `booking`, the answer covers all orders of this order's booking. */

@@ -10,7 +10,7 @@
 #include "back_office/counter/tenders.h"
 #include "contract/counter.h"
 #include "platform/base/order_reference.h"
-#include "platform/text/amount_text.h"
+#include "platform/i18n/local_format.h"
 #include "platform/text/scan.h"
 #include "retail/documents/counter_pdf.h"
 #include "retail/documents/shift_report_pdf.h"
@@ -33,18 +33,17 @@ struct print_options {
 };
 
 print_options print_options_of(auto const& query) {
-  return {.language = language_from_code<paper_language>(query.lang),
+  return {.language = passenger_language(query.lang),
           .paper = query.paper == "a4" ? paper_size::a4 : paper_size::roll};
 }
 
 std::string printed_amount(minor_units amount, currency const& money) {
-  return fmt::format("{} {}", money.text(), amount_text(amount, money));
+  return printed_money(amount, money, language::en);
 }
 
 // "2026-11-23 07:00"
 std::string printed_time(request_context const& c, instant at) {
-  auto const text = to_rfc3339(at, c.schedule.operator_offset(at));
-  return fmt::format("{} {}", text.substr(0, 10), text.substr(11, 5));
+  return numeric_time(at, c.schedule.operator_offset(at), language::en);
 }
 
 http::response pdf_response(std::string pdf, std::string_view name) {
@@ -56,7 +55,8 @@ http::response pdf_response(std::string pdf, std::string_view name) {
 
 result<cash_receipt> receipt_of(request_context const& c,
                                 std::span<order_view const> orders,
-                                std::optional<std::string_view> tendered_text) {
+                                std::optional<std::string_view> tendered_text,
+                                language in) {
   auto out = cash_receipt{};
   // The passenger gets the tickets even while the store is behind.
   if (!c.reporting.catch_up()) {
@@ -66,10 +66,10 @@ result<cash_receipt> receipt_of(request_context const& c,
   auto paid = std::optional<minor_units>{};
   for (auto const& each : order_cash_movements(c, orders)) {
     auto const is_payout = each.amount < minor_units{};
-    out.lines.push_back({.time = printed_time(c, each.at),
+    out.lines.push_back({.time = numeric_time(each.at, c.schedule.operator_offset(each.at), in),
                          .is_payout = is_payout,
-                         .amount = printed_amount(
-                             is_payout ? minor_units{} - each.amount : each.amount, each.money),
+                         .amount = printed_money(
+                             is_payout ? minor_units{} - each.amount : each.amount, each.money, in),
                          .tender = each.tender.code,
                          .tender_name = each.tender.name});
     out.is_void = out.is_void || each.kind == cash_kind::voided;
@@ -83,8 +83,8 @@ result<cash_receipt> receipt_of(request_context const& c,
       return refuse(refusal_code::invalid_field, "tendered");
     }
     if (paid) {
-      out.tendered = printed_amount(minor_units{*tendered}, orders.front().money);
-      out.change = printed_amount(minor_units{*tendered} - *paid, orders.front().money);
+      out.tendered = printed_money(minor_units{*tendered}, orders.front().money, in);
+      out.change = printed_money(minor_units{*tendered} - *paid, orders.front().money, in);
     }
   }
   return out;
@@ -170,7 +170,7 @@ result<http::response> print_tickets(request_context const& c,
   auto const form = barcode_form_named(query.format);
   auto tickets = ticket_documents(c).printed(orders, options.language, form);
   tickets.card = card_to_print(c, orders, options.language);
-  auto const receipt = TRY(receipt_of(c, orders, query.tendered));
+  auto const receipt = TRY(receipt_of(c, orders, query.tendered, options.language));
   if (tickets.tickets.empty() && !tickets.card && receipt.lines.empty()) {
     return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date
                                          : refusal_code::unknown_ticket);

@@ -94,7 +94,7 @@ result<guest_contact> walk_in_contact(auto const& body) {
   auto contact = guest_contact{};
   if (body.email) contact.email = TRY(personal_text(body.email, "email"));
   if (body.phone) contact.phone = TRY(personal_text(body.phone, "phone"));
-  contact.language = language_from_code<outbound::language>(body.language);
+  contact.language = passenger_language(body.language);
   return contact;
 }
 
