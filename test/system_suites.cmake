@@ -87,7 +87,7 @@ foreach(application IN ITEMS console agency shop watch)
   endforeach()
 endforeach()
 chepiao_suite(web/wechat-pay PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-pay.mjs)
-chepiao_suite(web/components TIER quick INPUTS web SECONDS 150
+chepiao_suite(web/components TIER quick INPUTS web locales SECONDS 150
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 

@@ -47,6 +47,8 @@ if (options.list) {
     'bash tools/pip-install.sh tools/lint/requirements.txt "$0" && exec "$0/bin/python" -m "$@"', 'build/lint-python', ...command)
 
   report(`clang-format, ${cpp.length} files`, run('clang-format-19', '--dry-run', '-Werror', ...cpp))
+  const catalogs = files.filter((file) => /^locales\/.*\.json$/.test(file))
+  report(`text catalogs, ${catalogs.length} files`, run('node', 'tools/lint/catalogs.mjs', ...catalogs))
   report(`ShellCheck, ${shell.length} files`, run('shellcheck', '--external-sources', ...shell))
   report(`ESLint, ${scripts.length} files`,
     withPackages('tools/lint', 'tools/lint/node_modules/.bin/eslint', '--config', 'tools/lint/eslint.config.js', '--max-warnings', '0', ...scripts))

@@ -147,6 +147,15 @@ await runCases({
     assert.equal(stranger.status, 401)
   },
 
+  async "learns the operator's languages and rewordings"() {
+    assert.equal((await office.call('PUT', '/api/v1/admin/languages', { languages: ['de', 'en'] })).status, 200)
+    assert.equal((await office.call('PUT', '/api/v1/admin/texts/de/errors.sold_out', { text: 'Voll' })).status, 200)
+    await until('the follower has both', async () => {
+      const [settings, texts] = await Promise.all(['settings', 'texts/de'].map((path) => atFollower.call('GET', `/api/v1/${path}`)))
+      return isLocal(settings) && isLocal(texts) && settings.body.languages[0] === 'de' && texts.body.texts['errors.sold_out'] === 'Voll'
+    })
+  },
+
   async 'shows a client its own writes, by header or by cookie'() {
     for (let i = 1; i <= 20; ++i) {
       const held = await hold(i % 2 ? atLeader : atFollower)

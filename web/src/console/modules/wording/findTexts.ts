@@ -1,0 +1,17 @@
+import type { Schemas } from '@/api/types'
+
+export type PassengerText = Schemas['PassengerText']
+
+const folded = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
+const modeOf = (key: string): string | undefined => /_(rail|bus|ferry)(_one|_other)?$/.exec(key)?.[1]
+
+// The texts with all these words, whatever their case and accents. Variants for other modes are left out unless they are reworded.
+export function findTexts(texts: readonly PassengerText[], search: string, modes: readonly string[]): PassengerText[] {
+  const words = folded(search).split(/\s+/)
+  return texts.filter(({ key, original, text }) => {
+    const mode = modeOf(key)
+    if (mode && !modes.includes(mode) && text === undefined) return false
+    const content = folded(`${key} ${original} ${text ?? ''}`)
+    return words.every((word) => content.includes(word))
+  })
+}
