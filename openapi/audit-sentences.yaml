@@ -3,8 +3,8 @@
 #
 #   {refund/refunded}      the English verb: after "tried to", and when it was done
 #   {path.0}               a placeholder of the route, or an argument of the command
-#   {request.a.b}          a field of the logged body; likewise `result`, and the snapshot `before`
-#   {path.0:departure}     with a format: account, departure, invitee, money, role, scope, term (see `terms`) or time
+#   {request.a.b}          a field of the logged body; likewise `result`, and the snapshot `before`. Of plain text: `result.0`, a word
+#   {path.0:departure}     with a format: account, departure, invitee, money, role, scope, settings, term (see `terms`) or time
 #   {booking}, {refund}    the booking's reference; the amount that this action refunded
 #   [one|other]            the first choice whose values the entry has, or nothing. A refused request has only its path
 #   {request.status=off}   in a choice: no text, but the choice needs this value
@@ -146,8 +146,8 @@ actions:
     en: "[{path.1=--at}{schedule/scheduled} a timetable for {path.2:time}|{path.0=rollback}{roll/rolled} the timetable and fares back|{import/imported} a timetable]"
     zh: "[{path.1=--at}安排时刻表于 {path.2:time} 生效|{path.0=rollback}回滚时刻表和票价|导入时刻表]"
   changeOperatorSettings:
-    en: "{change/changed} the settings[, with the comment “{request.comment}”]"
-    zh: "修改设置[，备注“{request.comment}”]"
+    en: "{change/changed} the settings[ ({request.values:settings})][, with the comment “{request.comment}”]"
+    zh: "修改设置[（{request.values:settings}）][，备注“{request.comment}”]"
   changeShopAppearance: {en: "{change/changed} the shop’s appearance", zh: "修改网站外观"}
   setLanguages: {en: "{change/changed} the passengers’ languages", zh: "修改旅客语言"}
   rewordText: {en: "{reword/reworded} the text {path.1} ({path.0})[ to “{request.text}”]", zh: "修改文案 {path.1}（{path.0}）[为“{request.text}”]"}
@@ -231,7 +231,9 @@ actions:
   resetMemberPassword: {en: "{reset/reset} the password of the agency user {path.0}", zh: "重置代理用户 {path.0} 的密码"}
   deleteMember: {en: "{delete/deleted} the agency user {path.0}", zh: "删除代理用户 {path.0}"}
   putMember: {en: "{change/changed} the agency user {path.0}", zh: "修改代理用户 {path.0}"}
-  changeFunds: {en: "{change/changed} the funds of the agency user {path.0}", zh: "调整代理用户 {path.0} 的资金"}
+  changeFunds:
+    en: "{change/changed} the funds of the agency user {path.0}[ by a {result.0:term} of {result.1}]"
+    zh: "调整代理用户 {path.0} 的资金[，{result.0:term} {result.1}]"
   addPrice: {en: "{add/added} a task price", zh: "添加任务价格"}
   changePrice: {en: "{change/changed} task price {path.0}", zh: "修改任务价格 {path.0}"}
   dropPrice: {en: "{delete/deleted} task price {path.0}", zh: "删除任务价格 {path.0}"}
@@ -355,3 +357,8 @@ terms:
   products: {en: "products", zh: "产品"}
   product-order: {en: "order of products", zh: "产品顺序"}
   order-discounts: {en: "return and group discounts", zh: "往返和团体折扣"}
+  recharge: {en: "top-up", zh: "充值"}
+  deduction: {en: "deduction", zh: "扣款"}
+  refund: {en: "refund", zh: "退款"}
+  correction: {en: "correction", zh: "更正"}
+  fare_refund: {en: "fare refund", zh: "退还票款"}

@@ -146,7 +146,7 @@ operations:
     description: "Every change that staff made or attempted, over HTTP or the command line. Each has two entries: one before it (status 0) with
       the previous state, and one with the result. Entries are hash-chained; `chepiao verify` detects any that were changed or removed."
     permission: {zh: 查看操作日志, en: Read the audit log, roles: [auditor]}
-    pool: reports
+    pool: console
     queuePriority: order_read
     parameters:
       - name: view

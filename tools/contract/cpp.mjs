@@ -55,7 +55,7 @@ function groupRows({ areas, groups }) {
 
 /** @param {Contract} contract @returns {string} */
 function sentenceRows({ sentences }) {
-  const known = /\{([a-z ]+\/[a-z ]+|booking|refund|(path|request|result|before)(\.\w+)+(=[\w-]+|:(account|departure|invitee|money|role|scope|term|time))?)\}/g
+  const known = /\{([a-z ]+\/[a-z ]+|booking|refund|(path|request|result|before)(\.\w+)+(=[\w-]+|:(account|departure|invitee|money|role|scope|settings|term|time))?)\}/g
   const choices = /\[[^[\]]*\]/g
   const isValid = (text) => text && !/[{}]/.test(text.replace(known, '')) && !/[[\]|]|\{(request|result|before)\./.test(text.replace(choices, ''))
   return Object.entries(sentences).flatMap(([section, rows]) => Object.entries(rows).flatMap(([names, { en, zh }]) => {

@@ -34,6 +34,26 @@ TEST(audit_search, examines_a_limited_number_of_entries_and_says_where_to_go_on)
   EXPECT_EQ(search_audit_log(folder.path(), query).entries.size(), 1U);
 }
 
+TEST(audit_search, joins_the_two_entries_of_actions_that_overlap) {
+  auto const folder = temporary_folder{};
+  auto log = logbook{folder.path(), digest256{}};
+  auto const write = [&](unsigned who, int second, int status, char const* outcome) {
+    log.write({0, instant{seconds{second}}, account_id{who}, "", "POST /a", "", status, outcome});
+  };
+  write(1, 1, 0, "first");
+  write(1, 2, 0, "unfinished");
+  write(0, 3, 0, "command");
+  write(1, 1, 200, "");
+  write(0, 4, 200, "");
+  auto const found = search_audit_log(
+      folder.path(),
+      {.from = instant{}, .accepts = [](auto const&) { return true; }, .joins_entries = true});
+  ASSERT_EQ(found.entries.size(), 3U);
+  EXPECT_EQ(found.entries[2].outcome, "unfinished");
+  EXPECT_EQ(found.snapshots.at(4), "first");
+  EXPECT_EQ(found.snapshots.at(5), "command");
+}
+
 TEST(audit_search, and_the_chain_check_read_past_one_batch_of_rows) {
   auto const folder = temporary_folder{};
   auto log = logbook{folder.path(), digest256{}};

@@ -19,10 +19,13 @@
 namespace chepiao::api::console {
 namespace {
 
-// Null for plain text, and for JSON that was cut off.
+// Text that is no JSON object gives the list of its words. Null for JSON that was cut off.
 boost::json::value logged_json(std::string_view text) {
   auto error = boost::json::error_code{};
-  return boost::json::parse(text, error);
+  if (text.contains('{')) return boost::json::parse(text, error);
+  auto words = boost::json::array{};
+  while (!text.empty()) words.emplace_back(take_field(text, ' '));
+  return words;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include <boost/json.hpp>
 
+#include "back_office/settings/general_settings.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/staff_invitations.h"
 #include "platform/i18n/local_format.h"
@@ -62,6 +63,19 @@ std::string invitee_fact(request_context const& c, std::string const& text) {
   return found && caller_may(c, "listInvitations") ? found->email : "";
 }
 
+// The titles of the settings that an object names.
+std::string settings_fact(boost::json::value const& value, language in) {
+  auto out = std::string{};
+  auto const add = [&](auto const& setting) {
+    if (!value.is_object() || !value.get_object().contains(setting.name)) return;
+    if (!out.empty()) out += in == language::zh ? "、" : ", ";
+    out += in == language::zh ? setting.title.zh : setting.title.en;
+  };
+  std::ranges::for_each(kGeneralSettings, add);
+  std::ranges::for_each(selling_setting_table(), add);
+  return out;
+}
+
 std::string term_fact(std::string const& text, language in) {
   auto const* const term = sentence_template_of("term " + text);
   if (term == nullptr) return text;
@@ -88,6 +102,7 @@ std::optional<std::string> fact_text(request_context const& c,
   if (format == "role") text = role_fact(c, text, in);
   if (format == "account") text = account_fact(c, text);
   if (format == "invitee") text = invitee_fact(c, text);
+  if (format == "settings") text = settings_fact(value, in);
   if (format == "term") text = term_fact(text, in);
   if (format == "scope" && text == "/") text.clear();
   return text.empty() ? std::nullopt : std::optional{std::move(text)};
