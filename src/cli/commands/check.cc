@@ -56,6 +56,7 @@ class setup_check {
     step("mail", &setup_check::check_mail);
     step("sign_on", &setup_check::check_sign_on);
     step("events", &setup_check::check_events);
+    fmt::print("Settings made in the console are not included. Test them there, under Go live.\n");
     fmt::print("{} failed, {} with a warning\n", failures_, warnings_);
     return failures_ == 0 ? kDone : kFailed;
   }
