@@ -31,3 +31,10 @@ export async function scanTicket(person, barcode) {
     await page.keyboard.press('Enter')
   })
 }
+
+// How many entries an IndexedDB store has.
+export const storedCount = (page, database, store) =>
+  page.evaluate(async ([database, store]) => {
+    const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    return result((await result(indexedDB.open(database))).transaction(store).objectStore(store).count())
+  }, [database, store])

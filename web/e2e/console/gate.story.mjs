@@ -4,7 +4,7 @@ import { readBarcode } from '../barcode.mjs'
 import { visible } from '../browser.mjs'
 import { residentId } from '../people.mjs'
 import { cameraFlags, holdToCamera } from './fake-camera.mjs'
-import { barcodeOnScreen, scanTicket, verdictAfter } from './gate.steps.mjs'
+import { barcodeOnScreen, scanTicket, storedCount, verdictAfter } from './gate.steps.mjs'
 import { demoPassword, signInToApi } from './harness.mjs'
 
 export const browser = { flags: cameraFlags }
@@ -21,12 +21,6 @@ async function boardableTrain(api) {
   const legs = found.flatMap(({ journeys }) => journeys.map((journey) => journey.legs[0]))
   return legs.find(({ departs_at }) => Math.abs(Date.parse(departs_at) - Date.now() - 13 * hour) < 10 * hour)
 }
-
-const storedCount = (page, database, store) =>
-  page.evaluate(async ([database, store]) => {
-    const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-    return result((await result(indexedDB.open(database))).transaction(store).objectStore(store).count())
-  }, [database, store])
 
 export default async function ({ open, step, t, server }) {
   const admin = await signInToApi(server.url, 'staff')

@@ -14,6 +14,7 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { extrasText } from '../counter/productLines'
 import type { Chart, ChartTicket, PassengerNames } from './api'
 import OrderLink from './OrderLink.vue'
+import { searchKey } from './searchKey'
 import { rangeText, stopName } from './stops'
 import { useChartText } from './useChartText'
 
@@ -30,7 +31,6 @@ const search = ref('')
 const boardsAt = ref('')
 const shownMax = ref(rowsAtOnce)
 
-const searchKey = (text: string) => text.normalize('NFKD').replace(/[\p{M}\s-]/gu, '').toLowerCase()
 const sold = computed(() => chart.tickets.filter(({ status, lost }) => status !== 'held' && !lost))
 const matching = computed(() => {
   const wanted = searchKey(search.value)
@@ -38,6 +38,7 @@ const matching = computed(() => {
   return sold.value.filter((ticket) => (!boardsAt.value || String(ticket.from) === boardsAt.value) && texts(ticket).some((text) => searchKey(text).includes(wanted)))
 })
 const checkedIn = computed(() => matching.value.filter(({ status }) => status === 'checked_in').length)
+const noShows = computed(() => matching.value.filter(({ no_show }) => no_show).length)
 const stops = computed(() => [{ value: '', text: t('c.ui.all') }, ...chart.stops.slice(0, -1).map((_, index) => ({ value: String(index), text: stopName(chart.stops, index) }))])
 
 const columns = computed((): Column<ChartTicket>[] => [
@@ -62,7 +63,10 @@ const columns = computed((): Column<ChartTicket>[] => [
       </FilterBar>
       <slot />
     </div>
-    <p role="status" class="text-muted">{{ $t('c.departures.boarding.count', { count: checkedIn, all: matching.length }) }}</p>
+    <p role="status" class="text-muted">
+      {{ $t('c.departures.boarding.count', { count: checkedIn, all: matching.length }) }}
+      <template v-if="noShows">· {{ $t('c.driver.noShowCount', { count: noShows }, noShows) }}</template>
+    </p>
     <DataTable :label="$t('c.departures.tabs.passengers')" :columns="columns" :rows="matching.slice(0, shownMax)" :row-key="(row) => row.ticket_id" :empty-heading="$t('c.ui.noMatch')">
       <template #seat="{ row }">
         <span class="font-medium">{{ placeText({ ...row, mode: chart.departure.mode }) }}</span>
@@ -75,7 +79,8 @@ const columns = computed((): Column<ChartTicket>[] => [
       <template #reference="{ row }"><OrderLink :order="row" /></template>
       <template #status="{ row }">
         <span class="inline-flex flex-wrap gap-1">
-          <StatusTag :tone="row.status === 'checked_in' ? 'good' : 'neutral'">{{ $t(`c.departures.statuses.${row.status}`) }}</StatusTag>
+          <StatusTag v-if="row.no_show" tone="warn">{{ $t('c.driver.states.no_show') }}</StatusTag>
+          <StatusTag v-else :tone="row.status === 'checked_in' ? 'good' : 'neutral'">{{ $t(`c.departures.statuses.${row.status}`) }}</StatusTag>
           <StatusTag v-if="row.test" tone="warn">{{ $t('c.departures.boarding.test') }}</StatusTag>
         </span>
       </template>

@@ -10,6 +10,7 @@ import TabView from '@/console/ui/TabView.vue'
 import { clockTime, dayShift, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
+import DepartureDrivers from '../driver/DepartureDrivers.vue'
 import AnnounceDialog, { type Announcement } from './AnnounceDialog.vue'
 import { departuresApi, type PassengerNames } from './api'
 import BoardingList from './BoardingList.vue'
@@ -60,6 +61,7 @@ const summary = computed(() => {
       <UiNotice v-if="!data.settled" tone="warn">{{ $t('c.departures.settling') }}</UiNotice>
       <UiNotice v-if="data.departure.reported_cancelled" tone="danger">{{ $t('c.departures.reportedCancelledText') }}</UiNotice>
       <DepartureFigures :chart="data" />
+      <DepartureDrivers :id="id" />
       <TabView v-model="view.tab" :label="$t('c.departures.sections')" :tabs="tabs">
         <template #seats>
           <SeatChart v-model:coach="view.coach" :chart="data" :names="names" :reload="chart.reload"><NamesButton v-model="names" :departure-id="id" /></SeatChart>

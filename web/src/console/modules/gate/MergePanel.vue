@@ -11,6 +11,8 @@ import type { StoredScan } from './gateStorage'
 import { useOfflineStore } from './offlineStore'
 import { useGateText } from './useGateText'
 
+defineProps<{ conflictsText?: string }>()
+
 const { t } = useI18n()
 const text = useGateText()
 const access = useAccessStore()
@@ -29,7 +31,7 @@ const dismiss = (scan: StoredScan) =>
     </UiNotice>
     <UiProblem :problem="offline.mergeProblem" />
   </template>
-  <PageSection v-if="offline.conflicts.length" :heading="t('c.gate.conflicts')" :description="t('c.gate.conflictsText')" flush>
+  <PageSection v-if="offline.conflicts.length" :heading="t('c.gate.conflicts')" :description="conflictsText ?? t('c.gate.conflictsText')" flush>
     <ul class="divide-y divide-line">
       <li v-for="scan in offline.conflicts" :key="scan.ticket.ticket_id" class="flex items-center justify-between gap-3 px-4 py-2">
         <div class="min-w-0">

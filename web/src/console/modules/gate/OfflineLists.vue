@@ -25,12 +25,12 @@ const isPicking = ref(false)
 const pageIsCached = ref<boolean>()
 const servedIsMissing = computed(() => served !== undefined && !offline.lists.some(({ departure }) => departure.id === served))
 const lists = computed(() => [...offline.lists].sort((a, b) => Date.parse(a.departure.departsAt) - Date.parse(b.departure.departsAt)))
-const scanned = computed(() => new Set(offline.scans.map(({ ticket }) => ticket.ticket_id)))
+const scanned = computed(() => new Set(offline.admitted.map(({ ticket }) => ticket.ticket_id)))
 
 const checkedIn = ({ tickets }: BoardingList) => tickets.filter((ticket) => ticket.checked_in || scanned.value.has(ticket.ticket_id)).length
 
 async function keepPage() {
-  pageIsCached.value = await cachePage().catch(() => false)
+  pageIsCached.value = await cachePage('/console/gate').catch(() => false)
 }
 
 const { run: download, pending, problem } = useAsyncAction(async (id: string) => {

@@ -11,8 +11,9 @@ const offline = useOfflineStore()
 </script>
 
 <template>
-  <UiNotice v-if="route.path !== '/gate' && (offline.unsent.length || offline.conflicts.length)" tone="warn" class="mb-4 print:hidden">
+  <UiNotice v-if="!route.meta.offline && (offline.unsent.length || offline.conflicts.length)" tone="warn" class="mb-4 print:hidden">
     {{ $t('c.gate.reminder', { unsent: offline.unsent.length, conflicts: offline.conflicts.length }) }}
     <RouterLink v-if="access.may('checkIn')" to="/gate" class="underline underline-offset-3">{{ $t('c.gate.open') }}</RouterLink>
+    <RouterLink v-else-if="access.may('listDriverDepartures')" to="/driver" class="underline underline-offset-3">{{ $t('c.driver.title') }}</RouterLink>
   </UiNotice>
 </template>

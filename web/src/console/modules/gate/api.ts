@@ -3,11 +3,16 @@ import type { Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
 
 export type BoardingTicket = Schemas['BoardingTicket']
+export type BoardingAction = Schemas['BoardingMark']['action']
+export type DriverDeparture = Schemas['DriverDeparture']
 export type TicketKey = Schemas['TicketKeys']['keys'][number]
 
 export const gateApi = {
   checkIn: (scan: Schemas['CheckIn'], key: string) => post('/checkins', { body: scan, key }),
   boarding: (id: string) => get('/admin/departures/{id}/boarding', { path: { id } }),
+  scanOnBoard: (id: string, barcode: string, key: string) => post('/admin/driver/departures/{id}/checkins', { path: { id }, body: { barcode }, key }),
+  mark: (body: Schemas['BoardingMark'], key: string) => post('/admin/driver/boarding-marks', { body, key }),
+  driverDeparture: (id: string) => get('/admin/driver/departures/{id}', { path: { id } }),
   ticketKeys: () => get('/ticket-keys'),
   departures: (query: Query<'/admin/departures'>, signal?: AbortSignal) =>
     get('/admin/departures', { query: { ...query, limit: 20 }, signal }),

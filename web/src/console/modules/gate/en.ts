@@ -58,7 +58,7 @@ export default {
   pageNotCached: 'Ready for offline use, but keep this page open: it cannot be reloaded without a network.',
   unsent: '1 scan is waiting, and will be uploaded automatically. | {count} scans are waiting, and will be uploaded automatically.',
   mergeNow: 'Upload now',
-  keptAtSignOut: '1 scan stays on this device until gate staff sign in again. | {count} scans stay on this device until gate staff sign in again.',
+  keptAtSignOut: '1 scan stays on this device until gate staff or the driver sign in again. | {count} scans stay on this device until gate staff or the driver sign in again.',
   reminder: 'Gate scans on this device: {unsent} to upload, {conflicts} in conflict.',
   conflicts: 'Conflicts',
   conflictsText: 'These passengers were admitted offline, but the server later refused their tickets.',

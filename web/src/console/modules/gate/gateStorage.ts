@@ -1,9 +1,9 @@
-// What the gate keeps in IndexedDB. Boarding lists go with the session; scans stay until they are merged.
+// What gates and drivers keep in IndexedDB. Boarding lists go with the session; scans, which have no names, stay until they are merged.
 import { createStore, del, delMany, entries, set, update, values } from 'idb-keyval'
 import type { Problem } from '@/api/problem'
 import type { StationRef } from '@/api/types'
 import { userCache } from '@/stores/userCache'
-import type { BoardingTicket, TicketKey } from './api'
+import type { BoardingAction, BoardingTicket, DriverDeparture, TicketKey } from './api'
 
 export interface DepartureSummary {
   id: string
@@ -24,14 +24,24 @@ export interface BoardingList {
   clockOffsetMs: number
   // The operator's, for a page that is opened offline and so has no settings.
   zone?: string
+  // Only on a driver's list. It has the names.
+  run?: DriverDeparture
 }
 
-// A ticket that this device admitted.
+export interface Mark {
+  action: BoardingAction
+  key: string
+  at: string
+}
+
+// A ticket that this device admitted or marked.
 export interface StoredScan {
   ticket: BoardingTicket
   seenAt: string
-  // Until the server has answered.
-  unsent?: { barcode: string; key: string }
+  // Absent: checked in.
+  state?: 'expected' | 'no_show'
+  // Until the server has answered: a gate's scan, or a driver's marks in order.
+  unsent?: { barcode: string; key: string; marks?: never } | { driver: string | undefined; marks: Mark[]; barcode?: never }
   // The server's refusal, until someone dismisses it.
   conflict?: Problem
 }
@@ -47,10 +57,16 @@ export const gateStorage = {
   scans: () => values<StoredScan>(scanStore),
   saveScan: (scan: StoredScan) => set(scan.ticket.ticket_id, scan, scanStore),
   removeScans: (ticketIds: string[]) => delMany(ticketIds, scanStore),
-  // Stores the scan unless its ticket has one, which it then returns. Atomic, also between tabs.
+  // Atomic, also between tabs. Returns what is stored afterwards.
+  async updateScan(ticketId: string, change: (stored: StoredScan | undefined) => StoredScan): Promise<StoredScan> {
+    let changed!: StoredScan
+    await update<StoredScan>(ticketId, (stored) => (changed = change(stored)), scanStore)
+    return changed
+  },
+  // Stores the scan unless its ticket has one that still counts, which it then returns. Atomic, also between tabs.
   async addScan(scan: StoredScan) {
     let earlier: StoredScan | undefined
-    await update<StoredScan>(scan.ticket.ticket_id, (stored) => (earlier = stored) ?? scan, scanStore)
+    await update<StoredScan>(scan.ticket.ticket_id, (stored) => (earlier = stored?.state && !stored.unsent ? undefined : stored) ?? scan, scanStore)
     return earlier
   },
 }

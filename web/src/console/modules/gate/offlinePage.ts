@@ -1,6 +1,5 @@
-// Keeps the gate page's own files in the cache that public/console-worker.js serves without a network.
+// Keeps the files of one page, the gate's or the driver's, in the cache that public/console-worker.js serves without a network.
 const cacheName = 'chepiao-gate'
-const gate = '/console/gate'
 
 const loaded = new Set<string>()
 
@@ -12,12 +11,12 @@ export function trackLoadedFiles() {
 }
 
 // True if the page will now open without a network.
-export async function cachePage(): Promise<boolean> {
+export async function cachePage(path: string): Promise<boolean> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return false
   await navigator.serviceWorker.register('/console-worker.js', { scope: '/console/' })
   // What the page may still need: the camera's decoder, and the page that follows a sign-out.
   const [{ wasmUrl }] = await Promise.all([import('./decoder'), import('../../shell/SignInPage.vue')])
-  const page = await fetch(gate, { headers: { accept: 'text/html' } })
+  const page = await fetch(path, { headers: { accept: 'text/html' } })
   const entry = document.querySelector('script[type=module]')?.getAttribute('src')
   // After an upgrade of the server, its page no longer fits the files of this one.
   if (!page.ok || !entry || !(await page.clone().text()).includes(entry)) return false
@@ -27,8 +26,8 @@ export async function cachePage(): Promise<boolean> {
   const cache = await caches.open(cacheName)
   const cached = (await cache.keys()).map(({ url }) => url)
   await cache.addAll([...files].filter((url) => !cached.includes(url)))
-  await cache.put(gate, page)
-  await Promise.all(cached.filter((url) => !files.has(url) && new URL(url).pathname !== gate).map((url) => cache.delete(url)))
+  await cache.put(path, page)
+  await Promise.all(cached.filter((url) => !files.has(url) && new URL(url).pathname !== path).map((url) => cache.delete(url)))
   await navigator.serviceWorker.ready
   return true
 }

@@ -3,50 +3,44 @@ import { defineStore } from 'pinia'
 import { useEventListener, useIntervalFn } from '@vueuse/core'
 import { serverNow } from '@/api/clock'
 import { api } from '@/api/endpoints'
+import { newKey } from '@/api/key'
 import { ApiError, asProblem, networkProblem, type Problem } from '@/api/problem'
 import { i18n } from '@/i18n'
 import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import { toast } from '../../composables/toast'
-import { gateApi, type BoardingTicket } from './api'
-import { gateStorage, type BoardingList, type DepartureSummary, type StoredScan } from './gateStorage'
-import { closesAfterMs } from './verdict'
+import { gateApi, type BoardingAction, type BoardingTicket } from './api'
+import { gateStorage, type BoardingList, type Mark, type StoredScan } from './gateStorage'
+import { gateList } from './listSources'
 
 export const listsMax = 20
 const mergeEveryMs = 15_000
 // Longer than any ticket can be checked in.
 const scanKeptMs = 7 * 24 * 3_600_000
+const stateAfter = { check_in: undefined, undo_check_in: 'expected', no_show: 'no_show', undo_no_show: 'expected' } as const
 
 // The server has judged the ticket. After any other failure the scan is sent again.
 export const isRefusal = ({ status, code }: Problem) => [404, 409, 422].includes(status) && code !== 'unexpected_answer'
 
 export const wasReached = ({ status }: Problem) => status !== 0 && status < 500
 
-export async function describeDeparture(id: string): Promise<DepartureSummary> {
-  const { service, stops } = await api.departure(id)
-  const [first, last] = [stops[0]!, stops.at(-1)!]
-  const station = ({ code, name, name_en }: typeof first) => ({ code, name, name_en })
-  const closesAt = Date.parse(last.expected_arrives_at ?? '') + closesAfterMs
-  return { id, service, from: station(first), to: station(last), departsAt: first.departs_at ?? '', closesAt }
-}
-
 // Returns the server's refusal, if there is one. Throws if the server has not judged the ticket.
-async function send(ticket: BoardingTicket, { barcode, key }: NonNullable<StoredScan['unsent']>, seenAt: string | undefined): Promise<Problem | undefined> {
+async function send(request: (seenAt: string | undefined) => Promise<unknown>, seenAt: string | undefined): Promise<Problem | undefined> {
   try {
-    await gateApi.checkIn({ barcode, seen_at: seenAt, ticket_id: ticket.pass_id && ticket.ticket_id }, key)
+    await request(seenAt)
     return undefined
   } catch (error) {
     if (!(error instanceof ApiError) || !isRefusal(error.problem)) throw error
     // An earlier attempt had this key and another time, and it counted: only its response was lost.
     if (error.problem.code === 'idempotency_key_reused') return undefined
     // This device's clock is ahead.
-    if (error.problem.field === 'seen_at' && seenAt) return send(ticket, { barcode, key }, undefined)
+    if (error.problem.field === 'seen_at' && seenAt) return send(request, undefined)
     return error.problem
   }
 }
 
-// The gate's boarding lists and stored scans. It merges scans in the background, on every console page.
+// The boarding lists and stored scans of gates and drivers. It merges scans in the background, on every console page.
 export const useOfflineStore = defineStore('gate', () => {
   const session = useSessionStore()
   const access = useAccessStore()
@@ -57,8 +51,11 @@ export const useOfflineStore = defineStore('gate', () => {
   const isMerging = ref(false)
   const mergeProblem = shallowRef<Problem>()
   const unsent = computed(() => scans.value.filter((scan) => scan.unsent))
+  const admitted = computed(() => scans.value.filter((scan) => !scan.state))
+  const mayMerge = computed(() => access.may('checkIn') || access.may('markBoarding'))
   const zone = computed(() => settings.settings?.zone ?? lists.value.at(-1)?.zone)
   const conflicts = computed(() => scans.value.filter((scan) => scan.conflict))
+  let hasNewMarks = false
 
   // After a reload without a network, the server's time is known only from the last download.
   const now = () => (Math.abs(serverNow() - Date.now()) < 1000 ? Date.now() + (lists.value.at(-1)?.clockOffsetMs ?? 0) : serverNow())
@@ -77,13 +74,26 @@ export const useOfflineStore = defineStore('gate', () => {
     await load()
   }
 
-  async function download(id: string, { onlyIfKept = false } = {}) {
+  async function download(id: string, { onlyIfKept = false, source = gateList } = {}) {
     const { username } = session
-    const [departure, { tickets }, { keys }] = await Promise.all([describeDeparture(id), gateApi.boarding(id), gateApi.ticketKeys()])
+    const merged = scans.value.filter((scan) => !scan.unsent)
+    const [content, { keys }] = await Promise.all([source(id), gateApi.ticketKeys()])
     if (username !== session.username || (onlyIfKept && !lists.value.some((list) => list.departure.id === id))) return
     const downloadedAt = new Date(serverNow()).toISOString()
-    await gateStorage.saveList({ departure, tickets, keys, downloadedAt, clockOffsetMs: serverNow() - Date.now(), zone: zone.value })
+    await gateStorage.saveList({ ...content, keys, downloadedAt, clockOffsetMs: serverNow() - Date.now(), zone: zone.value })
+    await followList(merged, content)
     await load()
+  }
+
+  // A list is newer than the scans that were merged before it was requested. Another device may have undone them.
+  async function followList(merged: StoredScan[], { tickets, run }: Pick<BoardingList, 'tickets' | 'run'>) {
+    const byTicket = new Map(merged.map((scan) => [scan.ticket.ticket_id, scan]))
+    for (const [index, { ticket_id, checked_in }] of tickets.entries()) {
+      const scan = byTicket.get(ticket_id)
+      const state = checked_in ? undefined : run?.passengers[index]?.no_show ? 'no_show' : 'expected'
+      if (!scan || scan.state === state) continue
+      await gateStorage.updateScan(ticket_id, (stored = scan) => (stored.unsent || stored.seenAt !== scan.seenAt ? stored : { ...stored, state }))
+    }
   }
 
   async function removeList(id: string) {
@@ -105,18 +115,57 @@ export const useOfflineStore = defineStore('gate', () => {
     return earlier
   }
 
+  // A driver's action. It counts once it is stored, and is sent in the background.
+  async function mark(ticket: BoardingTicket, action: BoardingAction, key = newKey()) {
+    const at = new Date(now()).toISOString()
+    const withMark = (stored?: StoredScan): StoredScan => {
+      const earlier = stored?.unsent?.marks ?? []
+      const marks = earlier.at(-1)?.action === action ? earlier : [...earlier, { action, key, at }]
+      return { ticket, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
+    }
+    remember(await gateStorage.updateScan(ticket.ticket_id, withMark))
+    hasNewMarks = true
+    if (isOnline.value) void merge()
+  }
+
+  // More may be added meanwhile. Those after a refused one are dropped, since they build on it.
+  async function sendMarks(scan: StoredScan, marks: Mark[]) {
+    const { ticket_id } = scan.ticket
+    for (const { action, key, at } of marks) {
+      const conflict = await send((seen_at) => gateApi.mark({ ticket_id, action, seen_at }, key), at)
+      if (conflict?.code === 'change_pending') return
+      const withoutMark = (stored = scan): StoredScan => {
+        if (!stored.unsent?.marks) return stored
+        const rest = conflict ? [] : stored.unsent.marks.filter((each) => each.key !== key)
+        return { ...stored, conflict, unsent: rest.length > 0 ? { ...stored.unsent, marks: rest } : undefined }
+      }
+      remember(await gateStorage.updateScan(ticket_id, withoutMark))
+      if (conflict) return
+    }
+  }
+
+  async function sendScan(scan: StoredScan) {
+    const { ticket, seenAt } = scan
+    const request = scan.unsent!
+    if (request.marks) return sendMarks(scan, request.marks)
+    const conflict = await send((seen_at) => gateApi.checkIn({ barcode: request.barcode, seen_at, ticket_id: ticket.pass_id && ticket.ticket_id }, request.key), seenAt)
+    // An unpaid change is soon paid or expires, and the ticket can be judged then.
+    if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
+  }
+
+  // The server would refuse a driver's marks from the next driver on this device.
+  const maySend = ({ unsent: request }: StoredScan) => (request?.marks ? request.driver?.toLowerCase() === session.username?.toLowerCase() : access.may('checkIn'))
+
   async function merge() {
-    if (isMerging.value || !navigator.onLine || !access.may('checkIn') || (isOnline.value && unsent.value.length === 0)) return
+    if (isMerging.value || !navigator.onLine || !mayMerge.value || (isOnline.value && unsent.value.length === 0)) return
     isMerging.value = true
+    hasNewMarks = false
     try {
       // Another tab may have stored or merged some.
       scans.value = await gateStorage.scans()
-      if (unsent.value.length === 0) await api.permissions()
-      for (const { ticket, seenAt, unsent: request } of [...unsent.value].sort((a, b) => a.seenAt.localeCompare(b.seenAt))) {
-        const conflict = await send(ticket, request!, seenAt)
-        // An unpaid change is soon paid or expires, and the ticket can be judged then.
-        if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
-      }
+      const due = unsent.value.filter(maySend)
+      if (due.length === 0) await api.permissions()
+      for (const scan of due.sort((a, b) => a.seenAt.localeCompare(b.seenAt))) await sendScan(scan)
       isOnline.value = true
       mergeProblem.value = undefined
     } catch (error) {
@@ -126,17 +175,20 @@ export const useOfflineStore = defineStore('gate', () => {
     } finally {
       isMerging.value = false
     }
+    if (hasNewMarks && isOnline.value) void merge()
   }
 
-  const dismiss = ({ ticket, seenAt }: StoredScan) => saveScan({ ticket, seenAt })
+  const dismiss = ({ ticket, seenAt, state }: StoredScan) => saveScan({ ticket, seenAt, state })
 
   // Without IndexedDB the gate works online, and says so when a list cannot be saved.
   const ready = prune().catch(() => undefined)
   void ready.then(merge)
   useIntervalFn(merge, mergeEveryMs)
+  // The names on a driver's list must go even if the console stays open.
+  useIntervalFn(() => lists.value.some(({ run, departure }) => run && departure.closesAt < now()) && prune(), mergeEveryMs)
   useEventListener('online', merge)
   useEventListener('offline', () => (isOnline.value = false))
-  watch(() => access.may('checkIn'), merge)
+  watch(mayMerge, merge)
   watch(isOnline, (online) => online && !settings.settings && settings.load())
   watch(
     () => session.username,
@@ -147,5 +199,5 @@ export const useOfflineStore = defineStore('gate', () => {
     },
   )
 
-  return { lists, scans, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, merge, dismiss }
+  return { lists, scans, admitted, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, mark, merge, dismiss }
 })

@@ -25,13 +25,21 @@ const failure = (code: string): Verdict => ({ kind: 'unchecked', problem: { ...n
 
 // Checks tickets with the server, or against the downloaded lists when it cannot be reached. The next
 // passenger does not wait for the verdict before. `served` is the gate's departure, if it has only one.
-export function useGate(served: () => string | undefined, announce: (verdict: Verdict) => void) {
+// `onBoard` is for its driver, whose scans go to routes of their own.
+export function useGate(served: () => string | undefined, announce: (verdict: Verdict) => void, { onBoard = false } = {}) {
   const offline = useOfflineStore()
   const scans = shallowRef<Scan[]>([])
   let count = 0
 
   const claimsOf = (barcode: string) => verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
-  const state = () => ({ lists: offline.lists, scans: offline.scans, served: served(), now: offline.now() })
+  const admissionOf = ({ ticket_id }: BoardingTicket) => offline.admitted.find(({ ticket }) => ticket.ticket_id === ticket_id)
+
+  // The lists are without the check-ins that were undone since their download.
+  function state() {
+    const undone = new Set(offline.scans.filter((scan) => scan.state && !scan.conflict).map(({ ticket }) => ticket.ticket_id))
+    const current = (ticket: BoardingTicket) => (undone.has(ticket.ticket_id) ? { ...ticket, checked_in: false } : ticket)
+    return { lists: offline.lists.map((list) => ({ ...list, tickets: list.tickets.map(current) })), scans: offline.admitted, served: served(), now: offline.now() }
+  }
 
   // The barcode of a pass is the same for every ride, so its scans are compared by their reservations.
   function unsentScanOf(barcode: string) {
@@ -42,7 +50,7 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   }
 
   async function askServer({ barcode, key }: Scan): Promise<Verdict> {
-    const request = gateApi.checkIn({ barcode, departure_id: served() }, key)
+    const request = onBoard ? gateApi.scanOnBoard(served()!, barcode, key) : gateApi.checkIn({ barcode, departure_id: served() }, key)
     const timeout = async () => promiseTimeout(serverTimeoutMs).then(() => Promise.reject(new ApiError(networkProblem)))
     try {
       const ticket = await (offline.lists.length > 0 ? Promise.race([request, timeout()]) : request)
@@ -61,7 +69,8 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   async function admitOffline({ barcode, key }: Scan, ticket: BoardingTicket): Promise<Verdict> {
     if (offline.unsent.length >= unsentMax) return failure('scan_not_saved')
     try {
-      const earlier = await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString(), unsent: { barcode, key } })
+      const earlier = onBoard ? admissionOf(ticket) : await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString(), unsent: { barcode, key } })
+      if (onBoard && !earlier) await offline.mark(ticket, 'check_in', key)
       return earlier ? refusal('already_checked_in', ticket, earlier.seenAt) : { kind: 'admit', ticket, offline: true }
     } catch {
       return failure('scan_not_saved')
@@ -71,16 +80,16 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   async function judgeLocally(scan: Scan): Promise<Verdict> {
     const verdict = judgeOffline(claimsOf(scan.barcode), state())
     if (verdict.kind === 'admit') return admitOffline(scan, verdict.ticket)
-    const earlier = verdict.kind === 'check' && offline.scans.find(({ ticket }) => ticket.ticket_id === verdict.ticket.ticket_id)
+    const earlier = verdict.kind === 'check' && admissionOf(verdict.ticket)
     return earlier ? refusal('already_checked_in', earlier.ticket, earlier.seenAt) : verdict
   }
 
   async function judge(scan: Scan): Promise<Verdict> {
     if (scan.barcode.length > barcodeMax) return refusal('ticket_invalid')
     await offline.ready
-    // The server does not know of these yet, and would admit the ticket again.
+    // The server does not know of these yet, and would admit the ticket again, or refuse one whose check-in was undone.
     const earlier = unsentScanOf(scan.barcode)
-    if (earlier) return refusal('already_checked_in', earlier.ticket, earlier.seenAt)
+    if (earlier) return earlier.state ? judgeLocally(scan) : refusal('already_checked_in', earlier.ticket, earlier.seenAt)
     const hasLists = offline.lists.length > 0
     if (hasLists && !offline.isOnline) return judgeLocally(scan)
     const verdict = await askServer(scan)

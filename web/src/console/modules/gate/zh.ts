@@ -56,7 +56,7 @@ export default {
   pageNotCached: '已可离线检票，但请保持本页打开：没有网络时无法重新加载。',
   unsent: '{count} 条检票记录待上传，稍后会自动上传。',
   mergeNow: '立即上传',
-  keptAtSignOut: '{count} 条检票记录仍保存在本设备上，检票员下次登录后会自动上传。',
+  keptAtSignOut: '{count} 条检票记录仍保存在本设备上，检票员或该司机下次登录后会自动上传。',
   reminder: '本设备上有 {unsent} 条检票记录待上传，{conflicts} 条冲突待处理。',
   conflicts: '冲突',
   conflictsText: '这些旅客已离线放行，但服务器随后拒绝了他们的车票。',

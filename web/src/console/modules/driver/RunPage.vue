@@ -1,0 +1,74 @@
+<script setup lang="ts">
+// One departure, stop by stop.
+import { computed, ref, watch } from 'vue'
+import { Clock, ScanLine, Ticket } from 'lucide-vue-next'
+import { duration, minutesBetween } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import ConsolePage from '../../ui/ConsolePage.vue'
+import LoadingRows from '../../ui/LoadingRows.vue'
+import StatusTag from '../../ui/StatusTag.vue'
+import { findRequest } from '../counter/storedRequests'
+import MergePanel from '../gate/MergePanel.vue'
+import { useOfflineStore } from '../gate/offlineStore'
+import { useGateText } from '../gate/useGateText'
+import DelayDialog from './DelayDialog.vue'
+import RecentSales from './RecentSales.vue'
+import SaleDialog from './SaleDialog.vue'
+import ScanDialog from './ScanDialog.vue'
+import StopPassengers from './StopPassengers.vue'
+import { useRun } from './useRun'
+
+const { id } = defineProps<{ id: string }>()
+
+const text = useGateText()
+const access = useAccessStore()
+const offline = useOfflineStore()
+const { list, passengers, download } = useRun(id)
+const run = computed(() => list.value?.run)
+const saleRequest = `on-board/${id}`
+const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(findRequest(saleRequest) && 'sale')
+
+// It starts at the stop that is nearest in time, and then moves only by hand: the vehicle may be late.
+const stopIndex = ref(-1)
+const stop = computed(() => run.value?.stops[stopIndex.value])
+watch(
+  run,
+  (loaded) => {
+    if (!loaded || stop.value?.served) return
+    const distances = loaded.stops.map(({ served, expected_at }) => (served ? Math.abs(Date.parse(expected_at) - offline.now()) : Infinity))
+    stopIndex.value = distances.indexOf(Math.min(...distances))
+  },
+  { immediate: true },
+)
+const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.scheduled_at, stop.value.expected_at) : 0))
+</script>
+
+<template>
+  <ConsolePage
+    :heading="list && `${list.departure.service} · ${text.time(list.departure.departsAt)}`"
+    :description="list && text.route(list.departure)"
+    :back="{ to: '/driver', text: $t('c.driver.title') }"
+  >
+    <template #tags><StatusTag v-if="lateMinutes" tone="warn">{{ $t('journey.late', { delay: duration(lateMinutes) }) }}</StatusTag></template>
+    <UiNotice v-if="list && !offline.isOnline" tone="warn">{{ $t('c.driver.offline', { time: text.time(list.downloadedAt) }) }}</UiNotice>
+    <UiProblem v-else :problem="download.problem" :retry="download.reload" />
+    <template v-if="run && stop?.served">
+      <div class="flex gap-2 *:min-h-14 *:flex-1 *:px-2">
+        <UiButton v-if="access.may('scanOnBoard')" variant="primary" @click="dialog = 'scan'"><ScanLine class="size-5" aria-hidden="true" />{{ $t('c.driver.scan') }}</UiButton>
+        <UiButton v-if="access.may('sellOnBoard')" :disabled="!offline.isOnline" @click="dialog = 'sale'"><Ticket class="size-5" aria-hidden="true" />{{ $t('c.driver.sell') }}</UiButton>
+        <UiButton v-if="access.may('reportOwnDelay')" :disabled="!offline.isOnline" @click="dialog = 'delay'"><Clock class="size-5" aria-hidden="true" />{{ $t('c.driver.delay') }}</UiButton>
+      </div>
+      <StopPassengers v-model="stopIndex" :stops="run.stops" :passengers="passengers" />
+      <RecentSales v-if="run.voidable_sales.length && offline.isOnline && access.may('voidOnBoardSale')" :run="run" @voided="download.reload" />
+      <ScanDialog v-if="dialog === 'scan'" :run="run" @close="dialog = undefined" />
+      <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" :request-name="saleRequest" @changed="download.reload" @close="dialog = undefined" />
+      <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="lateMinutes" @changed="download.reload" @close="dialog = undefined" />
+    </template>
+    <UiNotice v-else-if="run" tone="danger">{{ $t('c.driver.cancelled') }}</UiNotice>
+    <LoadingRows v-else-if="!download.problem" />
+    <MergePanel :conflicts-text="$t('c.driver.conflictsText')" />
+  </ConsolePage>
+</template>

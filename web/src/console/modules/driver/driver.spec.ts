@@ -1,0 +1,123 @@
+import { flushPromises } from '@vue/test-utils'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { ApiError, networkProblem } from '@/api/problem'
+import { signInWith } from '@/test-access'
+import { mountPage } from '@/test-console'
+import { sampleBoarding } from '@/test-samples'
+import { gateApi, type DriverDeparture } from '../gate/api'
+import { gateStorage, type BoardingList, type StoredScan } from '../gate/gateStorage'
+import { useOfflineStore } from '../gate/offlineStore'
+import DriverPage from './DriverPage.vue'
+
+const at = (time: string) => `2026-12-31T${time}:00+08:00`
+const stop = (name: string, time: string) => ({ station: { code: name, name, name_en: name }, scheduled_at: at(time), expected_at: at(time), served: true, boards: true, alights: true })
+const run: DriverDeparture = {
+  departure_id: '24-20261231', service: 'C1', closes_at: at('16:00'), classes: [], passenger_types: [], voidable_sales: [],
+  stops: [stop('Lisboa', '08:00'), stop('Coimbra', '09:00'), stop('Porto', '10:00')],
+  passengers: [
+    { ticket: sampleBoarding(1, { checked_in: true }), name: 'José Núñez', reference: 'KKKK-MMMM', from: 0, to: 1, no_show: false },
+    { ticket: sampleBoarding(2, { passenger_type: 'student' }), name: '<b>Ana</b>', reference: 'PPPP-QQQQ', from: 1, to: 2, no_show: false },
+  ],
+}
+const refusal = (code: string, status = 409) => new ApiError({ ...networkProblem, code, status })
+const marked = { order_id: 'abc' }
+
+let lists: BoardingList[]
+let scans: Map<string, StoredScan>
+
+beforeEach(async () => {
+  await signInWith('markBoarding', 'sellOnBoard')
+  vi.useFakeTimers({ now: Date.parse(at('09:10')) })
+  lists = []
+  scans = new Map()
+  vi.spyOn(gateStorage, 'lists').mockImplementation(async () => [...lists])
+  vi.spyOn(gateStorage, 'saveList').mockImplementation(async (list) => void (lists = [list]))
+  vi.spyOn(gateStorage, 'removeList').mockImplementation(async () => void (lists = []))
+  vi.spyOn(gateStorage, 'scans').mockImplementation(async () => [...scans.values()])
+  vi.spyOn(gateStorage, 'updateScan').mockImplementation(async (id, change) => scans.set(id, structuredClone(change(scans.get(id)))).get(id)!)
+  vi.spyOn(gateStorage, 'removeScans').mockResolvedValue()
+  vi.spyOn(gateApi, 'ticketKeys').mockResolvedValue({ keys: [] })
+})
+afterEach(() => vi.useRealTimers())
+
+async function opened() {
+  const download = vi.spyOn(gateApi, 'driverDeparture').mockResolvedValue(run)
+  const mark = vi.spyOn(gateApi, 'mark').mockResolvedValue(marked)
+  const page = await mountPage(DriverPage, `/driver?departure=${run.departure_id}`)
+  const state = () => page.view.get('[data-boarding]').attributes('data-boarding')
+  return { ...page, download, mark, state, sent: () => mark.mock.calls.map(([{ action }]) => action) }
+}
+
+it('starts at the nearest stop, and finds anybody by name or reference', async () => {
+  const { view } = await opened()
+  expect(view.text()).toMatch(/Getting on: 0 of 1.*<b>Ana<\/b>.*check the document.*Getting off: 1.*José/)
+  for (const typed of ['nunez jose', 'kkkkmm']) {
+    await view.get('input').setValue(typed)
+    expect(view.findAll('bdi').map((name) => name.text())).toEqual(['José Núñez'])
+  }
+})
+
+it('boards but does not sell offline, and sends the marks in order later', async () => {
+  const { view, button, press, mark, sent, state } = await opened()
+  mark.mockRejectedValueOnce(new ApiError(networkProblem))
+  for (const text of ['Check in', 'Undo', 'No-show']) await press(text)
+  expect(state()).toBe('no_show')
+  expect(view.text()).toContain('Selling and reporting a delay need a connection')
+  expect(button('Sell')!.element.disabled).toBe(true)
+  expect(JSON.stringify([...scans])).not.toContain('Ana')
+  await useOfflineStore().merge()
+  expect(sent()).toEqual(['check_in', 'check_in', 'undo_check_in', 'no_show'])
+  expect(mark.mock.calls[1]).toEqual(mark.mock.calls[0])
+  expect(useOfflineStore().unsent).toEqual([])
+})
+
+it('keeps an undo that is tapped while the check-in is on its way', async () => {
+  const { press, mark, sent, state } = await opened()
+  let answer!: (value: typeof marked) => void
+  mark.mockReturnValueOnce(new Promise((resolve) => (answer = resolve)))
+  await press('Check in')
+  await press('Undo')
+  answer(marked)
+  await flushPromises()
+  expect(sent()).toEqual(['check_in', 'undo_check_in'])
+  expect(state()).toBe('expected')
+})
+
+it('shows a refusal, and does not undo the check-in of another device', async () => {
+  const { view, press, mark, sent } = await opened()
+  useOfflineStore().isOnline = false
+  await press('Check in')
+  await press('Undo')
+  mark.mockRejectedValueOnce(refusal('already_checked_in'))
+  await press('Upload now')
+  expect(sent()).toEqual(['check_in'])
+  expect(view.get('[data-boarding]').text()).toContain('Also scanned')
+})
+
+it('follows an undo on another device', async () => {
+  const { press, state } = await opened()
+  await press('Check in')
+  expect(state()).toBe('checked_in')
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(state()).toBe('expected')
+})
+
+it('keeps the marks of another driver for that driver', async () => {
+  scans.set('abc-9', { ticket: sampleBoarding(9), seenAt: at('07:00'), unsent: { driver: 'emil', marks: [{ action: 'check_in', key: 'k', at: at('07:00') }] } })
+  const { sent } = await opened()
+  expect(sent()).toEqual([])
+  expect(useOfflineStore().unsent).toHaveLength(1)
+})
+
+it.each([
+  ['the run is over, also offline', new ApiError(networkProblem), '16:00'],
+  ['the assignment has ended', refusal('not_assigned', 404), '09:20'],
+])('deletes the names once %s', async (_, error, time) => {
+  const { view, download } = await opened()
+  expect(lists).toHaveLength(1)
+  download.mockRejectedValue(error)
+  vi.setSystemTime(at(time))
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(lists).toEqual([])
+  expect(view.text()).not.toContain('José')
+})
