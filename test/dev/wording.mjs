@@ -57,13 +57,14 @@ const stringsIn = (source) => [...source.matchAll(/\/\/.*|#include.*|R"\(([^]*?)
 const hasChinese = (text) => /\p{Script=Han}/u.test(text)
 const from = (where, texts) => texts.map((text) => ({ where, text }))
 
+const leavesOf = (value) => (typeof value === 'string' ? [value] : Object.values(value).flatMap(leavesOf))
+const catalogTexts = (pattern) => files.filter((path) => pattern.test(path)).flatMap((path) => from(path, leavesOf(JSON.parse(read(path)))))
+
 function webMessages(language) {
   const modules = files.filter((path) => path.startsWith('web/src/') && path.endsWith(`/${language}.ts`))
-  const sections = files.filter((path) => /^web\/src\/i18n\/messages\/\w+\.ts$/.test(path))
-  const halfOf = (source) => source.split(/^export const en\b/m)[language === 'zh' ? 0 : 1] ?? ''
   return [
     ...modules.flatMap((path) => from(path, messagesIn(read(path)))),
-    ...sections.flatMap((path) => from(path, messagesIn(halfOf(read(path))))),
+    ...catalogTexts(new RegExp(`^locales/${language}/shop`)),
   ]
 }
 
@@ -75,15 +76,10 @@ const permissionTexts = readContract(fileURLToPath(new URL('../../openapi', impo
   .flatMap(({ id, permission }) => from(id, permission ? [permission.zh, permission.en] : []))
 
 const programTexts = [
-  ['letter_templates.cc', 'template_of'],
-  ['letter_text.cc', 'text_of'],
-  ['booking_email.cc', 'compose'],
-  ['email_news.cc', 'add_news'],
-  ['email_options.cc', 'add_options'],
-  ['email_itinerary.cc', 'add_itinerary'],
-  ['email_amounts.cc', 'add_amounts'],
-  ['words.cc', 'kWordings'],
-].flatMap(([name, marker]) => from(name, stringsIn(productSource(name, marker)))).concat(permissionTexts)
+  ...from('letter_templates.cc', stringsIn(productSource('letter_templates.cc', 'template_of'))),
+  ...catalogTexts(/^locales\/(zh|en)\/(?!shop)/),
+  ...permissionTexts,
+]
 
 function apiTexts() {
   const texts = []

@@ -79,7 +79,7 @@ async function buyAndBeRefunded(company, inbox, language) {
   company.prints(`ticket-${language}.pdf`, attached(sale, '.pdf'), words.stop, words.price, words.adult)
 
   await company.must('PUT', `${order}/invoice`, { name: 'Vale GmbH', country: 'DE', language }, token)
-  await company.must('POST', `admin/departures/${request.legs[0].departure_id}/cancellation`, {})
+  await company.must('POST', `admin/departures/${request.legs[0].departure_id}/cancel`, {})
   const notice = await inbox.email(email, 2)
   save(`cancelled-${language}.html`, notice.html)
   company.reads(`the cancellation in ${language}`, `${notice.subject}\n${notice.text}`, words.cancelled, words.price)

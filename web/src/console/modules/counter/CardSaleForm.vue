@@ -7,7 +7,6 @@ import { useProblemText } from '@/composables/useProblemText'
 import { startDays } from '@/features/card/passRules'
 import { passengerErrors } from '@/features/passenger/passengerRules'
 import { descriptionOf, nameOf, productText as pt } from '@/features/product/productText'
-import { locale } from '@/i18n'
 import { dayText, money } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
@@ -15,6 +14,8 @@ import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
+import { passengerLanguage } from './passengerLanguage'
+import PassengerLanguageSelect from './PassengerLanguageSelect.vue'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
 import { salePassenger } from './salePassenger'
@@ -62,7 +63,7 @@ async function submit() {
   if (product.value && !ownErrors.value.length) {
     const [username, email] = [typed.username.trim(), typed.email.trim()]
     const ofPass = isPass.value && { holder: { ...holders.value[0]!.person }, ...(firstDay.value && { first_day: firstDay.value }) }
-    await order.send({ card: { product: product.value.code, price: product.value.amount.amount, ...ofPass }, ...(username ? { username } : { ...(email && { email }), language: locale.value }) })
+    await order.send({ card: { product: product.value.code, price: product.value.amount.amount, ...ofPass }, ...(username ? { username } : { ...(email && { email }), language: passengerLanguage.value }) })
     if (order.problem.value) emit('refused')
   }
   await nextTick()
@@ -105,6 +106,7 @@ defineExpose({ isBusy: computed(() => order.pending.value || order.isUncertain.v
           <FormField v-model="typed.email" type="email" :label="$t('c.counter.email')" :error="refusalAt('email')" :disabled="typed.username.trim() !== ''" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="md:mt-6" :aria-busy="order.pending.value">{{ $t('c.counter.card.order') }} <KeyHint name="Enter" /></UiButton>
         </div>
+        <PassengerLanguageSelect class="mt-3" />
       </PageSection>
     </div>
     <RequestProblem v-if="!isShownAtField" :problem="order.problem.value" :is-uncertain="order.isUncertain.value" @retry="order.retry" @discard="order.finish" />

@@ -9,6 +9,8 @@ import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
+import { passengerLanguage } from './passengerLanguage'
+import PassengerLanguageSelect from './PassengerLanguageSelect.vue'
 import PaperSelect from './PaperSelect.vue'
 import { usePrinter } from './usePrinter'
 import { useShortcuts } from './useShortcuts'
@@ -19,7 +21,7 @@ const access = useAccessStore()
 const isShown = computed(() => access.may('printTickets') && (props.order.status === 'TICKETED' || props.hasReceipt))
 const { print, pending, problem } = usePrinter(
   () => props.order.booking_reference,
-  (query) => counterApi.ticketsPdf(props.order.order_id, { ...query, scope: props.isNew ? 'order' : 'booking', tendered: props.tendered }),
+  (query) => counterApi.ticketsPdf(props.order.order_id, { ...query, lang: passengerLanguage.value, scope: props.isNew ? 'order' : 'booking', tendered: props.tendered }),
 )
 
 if (props.shortcut) useShortcuts({ F8: () => isShown.value && print() })
@@ -32,6 +34,7 @@ defineExpose({ print })
       <Printer class="size-4" aria-hidden="true" />{{ $t('c.ui.print') }} <KeyHint v-if="shortcut" name="F8" />
     </UiButton>
     <PaperSelect />
+    <PassengerLanguageSelect compact />
     <UiProblem :problem="problem" class="basis-full" />
   </div>
 </template>

@@ -8,7 +8,6 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
 import { isBlank, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
 import { extrasOfJourney } from '@/features/product/rideExtras'
-import { locale } from '@/i18n'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -18,6 +17,8 @@ import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
+import { passengerLanguage } from './passengerLanguage'
+import PassengerLanguageSelect from './PassengerLanguageSelect.vue'
 import { legOf, type Offer, type Ride } from './offer'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
@@ -138,7 +139,7 @@ async function submit() {
     ...(promoCode.value.trim() && { promo_code: promoCode.value }),
     ...(contact.email.trim() && { email: contact.email }),
     ...(contact.phone.trim() && { phone: contact.phone }),
-    language: locale.value,
+    language: passengerLanguage.value,
   })
   if (!hold.problem.value) return
   void picker.value?.reload()
@@ -190,6 +191,7 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
           <FormField v-model="contact.phone" type="tel" :label="$t('c.counter.phone')" :error="refusalAt('phone')" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="max-md:col-span-2 md:mt-6" :aria-busy="hold.pending.value">{{ $t('c.counter.hold') }} <KeyHint name="Enter" /></UiButton>
         </div>
+        <PassengerLanguageSelect class="mt-3" />
       </PageSection>
     </div>
     <UiNotice v-if="tried && lacksTrain && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>

@@ -120,6 +120,7 @@ export default {
   nextSale: 'Next sale',
   autoPrint: 'Print after each sale',
   paper: 'Paper',
+  ticketLanguage: 'Ticket language',
   roll: '80 mm roll',
 
   find: 'Find booking',

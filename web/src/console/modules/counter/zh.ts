@@ -118,6 +118,7 @@ export default {
   nextSale: '下一单',
   autoPrint: '出票后自动打印',
   paper: '纸张',
+  ticketLanguage: '车票语言',
   roll: '80 毫米卷纸',
 
   find: '查找订单',
