@@ -83,7 +83,8 @@ std::string words_of(json::object const& schema) {
   if (auto const* values = schema.if_contains("enum")) {
     auto out = std::string{};
     for (auto const& value : values->as_array()) {
-      out += (out.empty() ? "<code>" : " | <code>") + markup_text(value.as_string()) + "</code>";
+      auto const text = value.is_null() ? "null" : markup_text(value.as_string());
+      out += (out.empty() ? "<code>" : " | <code>") + text + "</code>";
     }
     return out;
   }
