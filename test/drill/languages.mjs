@@ -117,7 +117,6 @@ export async function drill(check) {
     await sellInOwnWords(company, inbox)
   } finally {
     await company.stop()
-    await inbox.stop()
   }
   removeFolder(folder)
 }
