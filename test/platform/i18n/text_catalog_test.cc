@@ -96,7 +96,7 @@ TEST(text_catalogs, are_single_lines_with_the_placeholders_of_the_english_text) 
 }
 
 TEST(text_catalogs, speak_of_trains_only_in_rail_variants) {
-  auto const placeholder = std::regex{R"(\{\w+\})"};
+  auto const harmless = std::regex{R"(\{\w+\}|乘车次数)"};  // the latter means "rides"
   auto const rail_word = std::regex{
       R"(\b(trains?|railways?|platforms?|carriages?|tren|trenes|zug(es|s|nummer)?|zügen?|gleis\w*)\b)"
       "|bahnhof|列车|火车|车次|车厢",
@@ -104,7 +104,7 @@ TEST(text_catalogs, speak_of_trains_only_in_rail_variants) {
   ASSERT_TRUE(std::regex_search("Ihr Zug fällt aus", rail_word));
   for_every_text([&](language, key_parts const& key, std::string const& text) {
     EXPECT_TRUE(key.mode == "_rail" ||
-                !std::regex_search(std::regex_replace(text, placeholder, ""), rail_word));
+                !std::regex_search(std::regex_replace(text, harmless, ""), rail_word));
   });
 }
 
