@@ -9,6 +9,7 @@ import ConsolePage from '@/console/ui/ConsolePage.vue'
 import PageSection from '@/console/ui/PageSection.vue'
 import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
+import LanguageChoice from '../wording/LanguageChoice.vue'
 import type { Connections, Section } from './api'
 import BackupList from './BackupList.vue'
 import SectionCard from './SectionCard.vue'
@@ -41,7 +42,9 @@ async function goTo(step: Step): Promise<void> {
 
 function show(next: Connections): void {
   connections.data = next
-  void store.load()
+  // Not loaded again, because a follower would answer with the old settings for a few seconds.
+  const hasMail = next.sections.some(({ name, active }) => name === 'mail' && active)
+  store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: hasMail }
 }
 
 watch(missing, (steps) => {
@@ -69,6 +72,7 @@ watch(missing, (steps) => {
         <SectionForm :section="section" @changed="show" />
         <BackupList v-if="section.name === 'backups' && access.may('listBackups')" :section="section" @finished="connections.reload" />
       </SectionCard>
+      <PageSection v-if="access.may('setLanguages')" :heading="$t('c.wording.languages')"><LanguageChoice /></PageSection>
     </AsyncContent>
   </ConsolePage>
 </template>
