@@ -17,7 +17,7 @@ inline constexpr auto kConnections = std::to_array<refusal_row>({
      "The destination has changed. Enter the key or password again"},
     {"site_required", 409, "支付和单点登录需要网站地址",
      "Payments and single sign-on need the site's address"},
-    {"provider_in_use", 409, "该支付账户还有未完成的付款或退款，请先停止收款，待其完成后再试",
+    {"provider_in_use", 409, "该商户账户还有未完成的付款或退款，请先停止收款，待其完成后再试",
      "This provider account has open payments or refunds. Stop new payments, and try again once "
      "they have ended"},
     {"public_demo", 409, "公开演示站不提供此功能", "This is not available in a public demo"},
