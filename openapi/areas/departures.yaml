@@ -8,7 +8,7 @@ operations:
     route: GET /api/v1/admin/departures/{id}
     summary: Get a departure's operating status
     permission:
-      zh: 查看列车开行情况
+      zh: 查看班次开行情况
       en: View a departure's operating status
       roles: [dispatcher, clerk, gate, support, auditor]
     parameters: [DepartureId]

@@ -66,7 +66,7 @@ TEST_F(change_table, says_which_line_is_wrong) {
   for (auto const* minutes : {"", "x", "-1", "1441", "5.5"}) {
     EXPECT_EQ(complaint(std::string{"from,to,minutes\nSHA,SHA,"} + minutes + "\n"),
               "changes.csv:2: minutes must be a whole number up to 1440, or - where changing "
-            "trains is not possible");
+            "is not possible");
   }
 }
 
