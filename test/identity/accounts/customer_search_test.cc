@@ -95,7 +95,7 @@ TEST_F(customer_lookup, finds_no_anagram_and_no_part_of_a_word) {
   add("王伟");
   add("...");
   for (auto const* const each :
-       {"May Notes", "Ston", "Amy Stone Hill", "amy@stone", "伟王", "", " ", "-", "\xff"}) {
+       {"May Notes", "Ston", "Amy Stone Hill", "stone@", "伟王", "", " ", "-", "\xff"}) {
     EXPECT_EQ(passengers(each), std::vector<passenger_id>{}) << each;
   }
 }

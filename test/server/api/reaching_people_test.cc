@@ -129,7 +129,10 @@ TEST_F(reaching_people, erases_a_corrected_name_with_its_guest) {
   EXPECT_EQ(found("meier"), at(order, "/order_id"));
   staff_post(order_path(order) + "/refunds", {{"reason", "other"}});
   EXPECT_EQ(
-      send("DELETE", "admin/customers/" + at(guests, "/customers/0/account_id"), {}, staff).status,
+      world.connect()
+          .request("DELETE", "/api/v1/admin/customers/" + at(guests, "/customers/0/account_id"), "",
+                   as(staff))
+          .status,
       204);
   EXPECT_EQ(found("meier"), "");
   EXPECT_EQ(text_at(staff_get(order_path(order)), "/tickets/0/passenger/name"), "");
