@@ -214,6 +214,7 @@ actions:
   addTerminal: {en: "{add/added} a terminal", zh: "添加终端"}
   changeTerminal: {en: "{change/changed} terminal {path.0}", zh: "修改终端 {path.0}"}
   inviteTerminal: {en: "{create/created} a registration code for terminal {path.0}", zh: "为终端 {path.0} 生成注册码"}
+  enrolTerminal: {en: "{register/registered} with its code", zh: "凭注册码注册"}
   watchTerminal: {en: "{subscribe/subscribed} to the alerts of terminal {path.0}", zh: "关注终端 {path.0}"}
   unwatchTerminal: {en: "{unsubscribe/unsubscribed} from the alerts of terminal {path.0}", zh: "取消关注终端 {path.0}"}
   createTerminalSecret: {en: "{create/created} a secret for terminal {path.0}", zh: "为终端 {path.0} 生成密钥"}

@@ -42,16 +42,19 @@ std::optional<std::string> counterpart_outcome(sql::connection& db, logbook_entr
   constexpr auto kDistanceMax = 100'000;
   auto const is_first = entry.status == 0;
   auto const is_request = entry.who != account_id{};
+  // Earlier releases gave each entry of an agency change its own time.
+  auto const slack = seconds{entry.what.contains("/agency/") ? 60 : 0};
   auto other = db.prepare(fmt::format(
       "SELECT status, outcome FROM entries WHERE number {} ?1 AND number BETWEEN ?2 AND ?3 "
       "AND what = ?4 AND {} ORDER BY number {} LIMIT 1",
       is_first ? ">" : "<",
-      is_request ? fmt::format("+who = ?5 AND at = ?6 AND status {} 0", is_first ? "<>" : "=")
-                 : "who = ?5 AND ?6 IS NOT NULL",
+      is_request
+          ? fmt::format("+who = ?5 AND at BETWEEN ?6 AND ?7 AND status {} 0", is_first ? "<>" : "=")
+          : "who = ?5 AND ?6 IS NOT NULL AND ?7 IS NOT NULL",
       is_first ? "ASC" : "DESC"));
   auto const number = static_cast<std::int64_t>(entry.number);
   fill(other, number, number - kDistanceMax, number + kDistanceMax, entry.what, entry.who,
-       entry.at);
+       instant{entry.at - slack}, instant{entry.at + slack});
   if (!other.step() || (other.integer(0) == 0) == is_first) return std::nullopt;
   return value_at<std::string>(other, 1);
 }

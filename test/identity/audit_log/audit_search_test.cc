@@ -54,6 +54,19 @@ TEST(audit_search, joins_the_two_entries_of_actions_that_overlap) {
   EXPECT_EQ(found.snapshots.at(5), "command");
 }
 
+TEST(audit_search, joins_old_agency_entries_although_their_times_differ) {
+  auto const folder = temporary_folder{};
+  auto log = logbook{folder.path(), digest256{}};
+  for (auto const status : {0, 200}) {
+    log.write({0, instant{milliseconds{status}}, account_id{1}, "",
+               "POST /api/v1/admin/agency/terminals", "", status, ""});
+  }
+  auto const found = search_audit_log(
+      folder.path(), {.accepts = [](auto const&) { return true; }, .joins_entries = true});
+  ASSERT_EQ(found.entries.size(), 1U);
+  EXPECT_EQ(found.entries[0].status, 200);
+}
+
 TEST(audit_search, and_the_chain_check_read_past_one_batch_of_rows) {
   auto const folder = temporary_folder{};
   auto log = logbook{folder.path(), digest256{}};

@@ -47,7 +47,7 @@ TEST(audit_sentence_table, has_every_audited_operation_and_draft_collection) {
 TEST_F(audit_sentences, name_each_action_once_without_reads_and_quotes) {
   auto const order = buy({ride("G1", 12)}, 2);
   auto const reference = at(order, "/reference");
-  staff_post(booking_path(order) + "/refund-quotes");
+  staff_post(booking_path(order) + "/refund-quotes", {{"ticket_ids", tickets_of(order)}});
   for (auto const& ticket : tickets_of(order)) {
     staff_post(booking_path(order) + "/refunds", {{"ticket_ids", list(1, ticket)}});
   }
@@ -109,9 +109,11 @@ TEST_F(audit_sentences, keep_an_action_that_a_crash_interrupted) {
 }
 
 TEST_F(audit_sentences, mark_a_repeated_request) {
-  auto const path = "/api/v1/admin/" + booking_path(buy({ride("G1")})) + "/refunds";
-  accepted(world.connect().post(path, "{}", as(staff, "same")));
-  accepted(world.connect().post(path, "{}", as(staff, "same")));
+  auto const order = buy({ride("G1")});
+  auto const path = "/api/v1/admin/" + booking_path(order) + "/refunds";
+  auto const body = serialize(object{{"ticket_ids", tickets_of(order)}});
+  accepted(world.connect().post(path, body, as(staff, "same")));
+  accepted(world.connect().post(path, body, as(staff, "same")));
   EXPECT_TRUE(sentences("view=actions&limit=1").ends_with("(a repeat of an earlier request)."));
 }
 

@@ -13,8 +13,9 @@ namespace {
 
 class invitations : public booking_shop {
  protected:
-  static std::string token_in(value const& issued) {
-    auto const link = at(issued, "/link");
+  std::string new_token_of(std::string const& id, std::string const& inviter) {
+    auto const link = text_at(
+        send("POST", "admin/invitations/" + id + "/resend", {{"as_link", true}}, inviter), "/link");
     return link.substr(link.find("#token=") + 7);
   }
   http_response invite_by(std::string const& inviter,
@@ -23,7 +24,9 @@ class invitations : public booking_shop {
     return send("POST", "admin/invitations", {{"email", email}, {"role", role}}, inviter);
   }
   std::string invite(std::string const& email = "new@example.org") {
-    return token_in(accepted(invite_by(staff, "clerk", email)));
+    auto const emailed = accepted(invite_by(staff, "clerk", email));
+    EXPECT_EQ(at(emailed, "/link"), "absent");
+    return new_token_of(at(emailed, "/invitation/invitation_id"), staff);
   }
   http_response accept(std::string const& token,
                        char const* username = "carl",
@@ -65,6 +68,7 @@ TEST_F(invitations, give_the_role_once_also_after_a_restart) {
   EXPECT_EQ(each_of(accepted(send("GET", "admin/logbook?view=actions", {}, staff)), "/entries",
                     "/text_en"),
             "carl accepted an invitation from staff into the role “Counter clerk”. "
+            "staff renewed the invitation of carl into the role “Counter clerk”. "
             "staff invited carl into the role “Counter clerk”.");
 }
 
@@ -81,7 +85,7 @@ TEST_F(invitations, expire_and_are_renewed_replaced_and_revoked) {
   staff = world.sign_in("staff");
   EXPECT_EQ(text_at(accept(first), "/code"), "invitation_expired");
   EXPECT_EQ(each_of(pending(), "/invitations", "/expired"), "true");
-  auto const second = token_in(staff_post("invitations/1/resend"));
+  auto const second = new_token_of("1", staff);
   EXPECT_EQ(at(preview(first), "/code"), "invitation_invalid");
   EXPECT_EQ(at(preview(second), "/invitation/expired"), "false");
   auto const third = invite("NEW@example.org");
@@ -103,7 +107,8 @@ TEST_F(invitations, give_no_more_than_the_inviter_may_grant_then_and_now) {
       world.connect().request("DELETE", "/api/v1/admin/invitations/1", "", as(recruiter)).status,
       403);
 
-  auto const token = token_in(accepted(invite_by(recruiter, "reader")));
+  accepted(invite_by(recruiter, "reader"));
+  auto const token = new_token_of("2", recruiter);
   put_role("reader", {"listJobs", "runJob"});
   EXPECT_EQ(text_at(accept(token), "/code"), "invitation_invalid");
   put_role("reader", {"listJobs"});

@@ -162,6 +162,7 @@ std::string audit_action::sentence(language in) const {
   auto const user = context_.accounts.username_of(entry_.who);
   auto out = user ? *user + " " : pick("A deleted account ", "已删除的账号");
   if (entry_.who == account_id{}) out = pick("The command line ", "命令行");
+  if (name_ == "enrolTerminal") out = pick("A terminal ", "终端");
   auto const is_done = entry_.status > 0 && entry_.status < 400;
   if (!is_done) out += pick("tried to ", "尝试");
   out += phrase(in, is_done);

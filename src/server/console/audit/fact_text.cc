@@ -35,7 +35,7 @@ std::string money_fact(request_context const& c, boost::json::value const& value
 std::string departure_fact(request_context const& c, std::string const& text, language in) {
   auto const id = parse_departure_id(text);
   auto const* const run = id ? c.schedule.find(id->service) : nullptr;
-  if (!id || run == nullptr) return text;
+  if (!id || run == nullptr || run->numbers.empty()) return text;
   auto const date = local_date(id->day, in);
   return in == language::zh ? date + run->numbers.front() : run->numbers.front() + " of " + date;
 }
