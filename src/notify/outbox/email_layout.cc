@@ -41,11 +41,15 @@ std::string html_rows(email_block const& block) {
   auto out = std::string{R"(<table width="100%" style="border-collapse:collapse;font-size:15px">)"};
   for (auto const& row : block.rows) {
     auto const is_result = is_amounts && &row == &block.rows.back();
+    // A word such as "Remboursement" widens its column; only long labels may break anywhere.
+    auto const* const label_style = row.label.size() <= 18
+                                        ? "width:28%;color:#475569;word-break:normal"
+                                        : "width:28%;color:#475569";
     out += fmt::format(
         R"(<tr valign="top"><th scope="row" align="left" style="padding:3px 12px 3px 0;{0}{1}">{2})"
         R"(</th><td style="padding:3px 0;{0}{3}">{4}</td></tr>)",
         is_result ? "font-weight:700;border-top:1px solid #cbd5e1;" : "font-weight:400;",
-        is_amounts ? "" : "width:28%;color:#475569", html_text(row.label),
+        is_amounts ? "" : label_style, html_text(row.label),
         is_amounts ? "text-align:right;white-space:nowrap" : "", html_text(row.value));
   }
   return out + "</table>";

@@ -20,6 +20,17 @@ cairo_status_t append(void* out, unsigned char const* data, unsigned int size) {
   return CAIRO_STATUS_SUCCESS;
 }
 
+// The apostrophe of the Chinese font is as wide as a character, which tears French words apart.
+void narrow_apostrophes(PangoAttrList* attributes, std::string_view text) {
+  constexpr auto kApostrophe = std::string_view{"’"};
+  for (auto at = text.find(kApostrophe); at != std::string_view::npos; at = text.find(kApostrophe, at + 1)) {
+    auto* const family = pango_attr_family_new("Noto Sans");
+    family->start_index = static_cast<guint>(at);
+    family->end_index = static_cast<guint>(at + kApostrophe.size());
+    pango_attr_list_insert(attributes, family);
+  }
+}
+
 }  // namespace
 
 page_pen::layout page_pen::laid_out(std::string_view what, text_style style) {
@@ -68,6 +79,7 @@ text_block page_pen::wrapped(std::string_view what,
   auto const attributes = std::unique_ptr<PangoAttrList, decltype(&pango_attr_list_unref)>{
       pango_attr_list_new(), pango_attr_list_unref};
   pango_attr_list_insert(attributes.get(), pango_attr_insert_hyphens_new(FALSE));
+  narrow_apostrophes(attributes.get(), what);
   pango_layout_set_attributes(laid.get(), attributes.get());
 
   auto ink = PangoRectangle{};

@@ -120,8 +120,9 @@ names keys_in_sources(names const& parts) {
       for (auto at = text.find(part, 1); at != std::string::npos; at = text.find(part, at + 1)) {
         auto const end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.", at);
         auto const key = text.substr(at, end - at);
-        auto const is_file = key.ends_with(".pdf") || key.ends_with(".xml");
-        if (std::string_view{"\"@|"}.contains(text[at - 1]) && key != part && !is_file) {
+        auto const is_other_name =
+            key.ends_with(".pdf") || key.ends_with(".xml") || key == "message.timeout.ms";
+        if (std::string_view{"\"@|"}.contains(text[at - 1]) && key != part && !is_other_name) {
           out.insert(key);
         }
       }

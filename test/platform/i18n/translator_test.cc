@@ -26,8 +26,8 @@ TEST(translation, follows_the_plural_rules_of_the_language) {
   };
   EXPECT_EQ(rides(language::en, "1"), "the ride back on your pass");
   EXPECT_EQ(rides(language::en, "0"), "the rides back on your pass");
-  EXPECT_EQ(rides(language::fr, "0"), "le trajet sur votre abonnement");
-  EXPECT_EQ(rides(language::fr, "1000000"), "les trajets sur votre abonnement");
+  EXPECT_EQ(rides(language::fr, "0"), "le trajet sur votre pass");
+  EXPECT_EQ(rides(language::fr, "1000000"), "les trajets sur votre pass");
   EXPECT_EQ(rides(language::zh, "1"), "乘车次数退回通票");
 }
 

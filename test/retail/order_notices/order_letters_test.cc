@@ -312,6 +312,7 @@ TEST_F(letters_about_orders, give_a_channel_the_offered_train_but_no_name_token_
   EXPECT_FALSE(all[0].content);
   EXPECT_EQ(all[0].facts,
             (decltype(letter::facts){{"journey", "G1 Aton – Bton, 2026-11-22 08:00"},
+                                     {"mode", "rail"},
                                      {"offer", "G2 Bton – Cton, 2026-11-22 10:00"},
                                      {"order", to_text(order_number(1))},
                                      {"reference", to_text(reference_of(order_number(1)))}}));

@@ -11,6 +11,16 @@ constexpr auto kChannels = "/api/v1/me/notification-channels";
 constexpr auto kHook = R"({"name":"my program","kind":"webhook","language":"en",
     "events":["ordered"],"settings":{"url":"https://lina.example/hook?key=K-71","secret":"a secret of 16 bytes"}})";
 
+TEST(notification_channels, keep_their_language) {
+  auto world = shop{};
+  auto const lina = as(world.sign_up("lina"));
+  auto client = world.connect();
+  auto body = boost::json::parse(kHook).as_object();
+  body["language"] = "de";
+  ASSERT_EQ(client.post(kChannels, boost::json::serialize(body), lina).status, 201);
+  EXPECT_EQ(text_at(client.get(kChannels, lina), "/channels/0/language"), "de");
+}
+
 TEST(notification_channels, are_added_tried_and_removed) {
   auto world = shop{};
   auto const lina = as(world.sign_up("lina"));

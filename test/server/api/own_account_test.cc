@@ -58,7 +58,7 @@ TEST_F(own_account, shows_who_one_is) {
   EXPECT_EQ(me.header("cache-control"), "no-store");
   auto const now = ask("PATCH", "/api/v1/me", R"({"language":"en"})", 200, as(token));
   EXPECT_EQ(text_at(now, "/language"), "en");
-  ask("PATCH", "/api/v1/me", R"({"language":"fr"})", 422, as(token));
+  ask("PATCH", "/api/v1/me", R"({"language":"it"})", 422, as(token));
   ask("PATCH", "/api/v1/me", R"({"username":"root"})", 422, as(token));
 }
 

@@ -32,7 +32,7 @@ TEST(ticket_files, are_for_tickets_that_can_be_used) {
   EXPECT_EQ(calendar.header("content-type"), "text/calendar; charset=utf-8");
   EXPECT_NE(calendar.body.find("SUMMARY:G1 Aton - Cton"), std::string::npos) << calendar.body;
   EXPECT_TRUE(client.get(order + "/tickets/1/aztec.svg", as(wei)).body.starts_with("<svg"));
-  EXPECT_EQ(text_at(client.get(order + "/tickets.pdf?lang=fr", as(wei)), "/field"), "lang");
+  EXPECT_EQ(text_at(client.get(order + "/tickets.pdf?lang=it", as(wei)), "/field"), "lang");
   auto const abroad = client.get(order + "/tickets/1/aztec.svg?format=U2", as(wei));
   EXPECT_GT(abroad.body.size(), client.get(order + "/tickets/1/aztec.svg", as(wei)).body.size());
   EXPECT_EQ(client.get(order + "/tickets.pdf?format=U2", as(wei)).status, 200);
