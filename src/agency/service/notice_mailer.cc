@@ -37,7 +37,7 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
   }
   auto const is_chinese = profile->speaks == outbound::language::zh;
   auto out = outbound::letter{.to = profile->email,
-                              .in = profile->speaks,
+                              .in = is_chinese ? language::zh : language::en,
                               .kind = outbound::letter_kind::agency_notice,
                               .facts = {{"title", is_chinese ? words->title_zh : words->title_en},
                                         {"details", is_chinese ? words->text_zh : words->text_en},

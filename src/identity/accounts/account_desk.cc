@@ -10,9 +10,9 @@
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/or_refusal.h"
-#include "platform/i18n/local_format.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "platform/i18n/local_format.h"
 
 namespace chepiao {
 namespace {
@@ -34,7 +34,8 @@ cell place_of_address(account_id account) {
 
 // An account has no time zone.
 std::string time_text(instant at, outbound::language in) {
-  return in == language::zh ? local_time(at, std::chrono::hours{8}, in) + " (UTC+8)" : local_time(at, {}, in) + " (UTC)";
+  return in == language::zh ? local_time(at, std::chrono::hours{8}, in) + " (UTC+8)"
+                            : local_time(at, {}, in) + " (UTC)";
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "identity/accounts/token.h"
 #include "platform/base/bytes.h"
 #include "platform/text/text.h"
+#include "platform/i18n/operator_wording.h"
 
 namespace chepiao {
 namespace {
@@ -101,6 +102,7 @@ void linked_accounts::find(vouched who,
              .username = made.username,
              .email = with_.seals.seal(who.email, {"accounts.email", std::to_underlying(id)}),
              .email_key = email_key(with_.keys, who.email),
+             .speaks = default_language(),
              .password = with_.hasher.of_nothing(),
              .created_at = with_.time.now()});
         if (!who.email.empty()) {

@@ -18,6 +18,4 @@ struct letter_template {
 
 letter_template template_of(letter_kind, language);
 
-
-
 }  // namespace chepiao::outbound

@@ -8,13 +8,13 @@
 #include "notify/push/kind.h"
 #include "notify/push/utf16_length.h"
 #include "platform/crypto/legacy_hash.h"
+#include "platform/i18n/translator.h"
 #include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/form.h"
 #include "platform/text/hex.h"
 #include "platform/text/typed_text.h"
-#include "platform/i18n/translator.h"
 
 // A call that reads a template aloud: https://help.aliyun.com/zh/vms/developer-reference/
 // api-dyvmsapi-2017-05-25-singlecallbytts. Signed as RPC requests are:

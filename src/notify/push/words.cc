@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "platform/text/utf8.h"
 #include "platform/i18n/translator.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::channels {
 namespace {
@@ -26,53 +26,51 @@ struct phrases {
 
 // In the order of `event`.
 constexpr auto kWordings = std::array<phrases, 8>{{
-{"push.title.ordered",
-"push.journey\n"
-"push.people\n"
-"push.reference|push.order\n"
-"push.pay_at|push.pay_by|push.pay_soon\n"},
-{"push.title.waiting",
-"push.journey\n"
-"push.people\n"
-"push.reference|push.order\n"
-"push.deposit_at|push.deposit_by|push.deposit_soon\n"},
-{"push.title.seats_seen",
-"push.journey\n"
-"push.free_seats\n"
-"push.book_at|push.book\n"},
-{"push.title.sign_in",
-"push.signed_out_of|push.signed_out|push.signed_out_unnamed\n"
-"push.scan|push.instruction|push.sign_in\n"
-"push.compare\n"},
-{"push.title.trouble",
-"push.job\n"
-"push.journey\n"
-"push.reason\n"
-"push.retrying\n"},
-{"push.title.over",
-"push.job\n"
-"push.journey\n"
-"push.reason\n"
-"push.new_job\n"},
-{"push.title.test",
-"push.works\n"},
-{"push.title.trip_changed",
-"push.retimed|push.late|push.new_platform|push.not_running|push.running_again|push.missed|push.moved|push.cancelled\n"
-"push.booked\n"
-"push.feeder_delay|push.delay\n"
-"push.expected\n"
-"push.seats\n"
-"push.platform\n"
-"push.arrival_platform\n"
-"push.unreachable\n"
-"push.offer\n"
-"push.reference|push.order\n"
-"push.free\n"
-"push.details\n"},
+    {"push.title.ordered",
+     "push.journey\n"
+     "push.people\n"
+     "push.reference|push.order\n"
+     "push.pay_at|push.pay_by|push.pay_soon\n"},
+    {"push.title.waiting",
+     "push.journey\n"
+     "push.people\n"
+     "push.reference|push.order\n"
+     "push.deposit_at|push.deposit_by|push.deposit_soon\n"},
+    {"push.title.seats_seen",
+     "push.journey\n"
+     "push.free_seats\n"
+     "push.book_at|push.book\n"},
+    {"push.title.sign_in",
+     "push.signed_out_of|push.signed_out|push.signed_out_unnamed\n"
+     "push.scan|push.instruction|push.sign_in\n"
+     "push.compare\n"},
+    {"push.title.trouble",
+     "push.job\n"
+     "push.journey\n"
+     "push.reason\n"
+     "push.retrying\n"},
+    {"push.title.over",
+     "push.job\n"
+     "push.journey\n"
+     "push.reason\n"
+     "push.new_job\n"},
+    {"push.title.test", "push.works\n"},
+    {"push.title.trip_changed",
+     "push.retimed|push.late|push.new_platform|push.not_running|push.running_again|push.missed|"
+     "push.moved|push.cancelled\n"
+     "push.booked\n"
+     "push.feeder_delay|push.delay\n"
+     "push.expected\n"
+     "push.seats\n"
+     "push.platform\n"
+     "push.arrival_platform\n"
+     "push.unreachable\n"
+     "push.offer\n"
+     "push.reference|push.order\n"
+     "push.free\n"
+     "push.details\n"},
 }};
 static_assert(kWordings.size() == std::to_underlying(kLastEvent) + std::size_t{1});
-
-
 
 std::string_view next_part(std::string_view& text, char separator) {
   auto const end = std::min(text.find(separator), text.size());
@@ -98,7 +96,7 @@ std::string lines_of(std::string_view lines, translator const& say, text_map con
 
 // One line each, and not too long: they may come from far away.
 text_map tidied(text_map facts) {
- std::erase_if(facts, [](auto const& each) { return each.second.empty(); });
+  std::erase_if(facts, [](auto const& each) { return each.second.empty(); });
   for (auto& [name, fact] : facts) {
     std::ranges::replace_if(
         fact, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
@@ -111,13 +109,14 @@ text_map tidied(text_map facts) {
 
 words words_of(notice const& about, outbound::language in, bool with_picture) {
   auto const& said = kWordings.at(std::to_underlying(about.what));
- auto facts = tidied({about.facts.begin(), about.facts.end()});
- auto const say = translator{in, transport_mode_named(facts[outbound::kModeFact])};
+  auto facts = tidied({about.facts.begin(), about.facts.end()});
+  auto const say = translator{in, transport_mode_named(facts[outbound::kModeFact])};
   facts.erase(kPicture);
   if (with_picture) {
     facts[kPicture] = say("push.picture");
   }
-  return {.title = shortened(say(said.title), kTitleShownMax), .text = lines_of(said.lines, say, facts)};
+  return {.title = shortened(say(said.title), kTitleShownMax),
+          .text = lines_of(said.lines, say, facts)};
 }
 
 }  // namespace chepiao::channels

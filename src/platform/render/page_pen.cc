@@ -23,7 +23,8 @@ cairo_status_t append(void* out, unsigned char const* data, unsigned int size) {
 // The apostrophe of the Chinese font is as wide as a character, which tears French words apart.
 void narrow_apostrophes(PangoAttrList* attributes, std::string_view text) {
   constexpr auto kApostrophe = std::string_view{"’"};
-  for (auto at = text.find(kApostrophe); at != std::string_view::npos; at = text.find(kApostrophe, at + 1)) {
+  for (auto at = text.find(kApostrophe); at != std::string_view::npos;
+       at = text.find(kApostrophe, at + 1)) {
     auto* const family = pango_attr_family_new("Noto Sans");
     family->start_index = static_cast<guint>(at);
     family->end_index = static_cast<guint>(at + kApostrophe.size());

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "platform/text/utf8.h"
 #include "platform/i18n/translator.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -76,8 +76,10 @@ std::string calendar_of(calendar_header const& header,
     line(out, "DTSTART", stamp(first.departs_at));
     line(out, "DTEND", stamp(first.arrives_at));
     auto const journey = fmt::format("{} {} - {}", first.service, first.from, first.to);
-// Some calendars ignore STATUS in an imported file.
-line(out, "SUMMARY", ics_text(each.is_cancelled ? say("ticket.calendar_cancelled", {{"journey", journey}}) : journey));
+    // Some calendars ignore STATUS in an imported file.
+    line(out, "SUMMARY",
+         ics_text(each.is_cancelled ? say("ticket.calendar_cancelled", {{"journey", journey}})
+                                    : journey));
     line(out, "LOCATION", ics_text(first.from));
     line(out, "DESCRIPTION",
          ics_text(fmt::format("{}{} {}", each.is_cancelled ? "" : seats_and_changes(each),

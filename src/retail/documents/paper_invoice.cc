@@ -66,7 +66,7 @@ std::vector<tax_subtotal> paper_invoice::subtotals() const {
 }
 
 std::string invoice_text(std::string_view key, language in) {
- return translator{in}(key) + (in == language::zh ? " " + translator{language::en}(key) : "");
+  return translator{in}(key) + (in == language::zh ? " " + translator{language::en}(key) : "");
 }
 
 void take_tax_out(paper_invoice& of) {
@@ -81,7 +81,12 @@ void take_tax_out(paper_invoice& of) {
 
 std::vector<std::byte> to_bytes(paper_invoice const& i) {
   auto out = byte_writer{};
-  if (i.in == language::zh) { out.put(kVersion); } else { out.put(kVersionWithLanguage); out.put(i.in); }
+  if (i.in == language::zh) {
+    out.put(kVersion);
+  } else {
+    out.put(kVersionWithLanguage);
+    out.put(i.in);
+  }
   out.put(i.what);
   for (auto const* text : {&i.corrects, &i.date, &i.order}) {
     out.put_text(*text);
@@ -115,8 +120,10 @@ paper_invoice invoice_in(std::span<std::byte const> bytes) {
   auto in = byte_reader{bytes};
   auto out = paper_invoice{};
   auto const version = in.get<std::uint8_t>();
-if (version == kVersionWithLanguage) { out.in = in.get<language>(); }
-if ((version != kVersion && version != kVersionWithLanguage) || out.in > kLanguages.back()) {
+  if (version == kVersionWithLanguage) {
+    out.in = in.get<language>();
+  }
+  if ((version != kVersion && version != kVersionWithLanguage) || out.in > kLanguages.back()) {
     throw corrupt_bytes{"an invoice of another release"};
   }
   out.what = in.get<paper_invoice::kind>();

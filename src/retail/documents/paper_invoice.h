@@ -5,11 +5,11 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <vector>
 #include <string_view>
+#include <vector>
 
-#include "platform/base/money.h"
 #include "platform/base/language.h"
+#include "platform/base/money.h"
 
 namespace chepiao {
 

@@ -89,7 +89,7 @@ std::string text_of(channel_settings const& s) {
   return json::serialize(json::object{{"name", s.name},
                                       {"kind", s.kind},
                                       {"english", s.speaks != language::zh},  // for older releases
-{"language", language_code(s.speaks)},
+                                      {"language", language_code(s.speaks)},
                                       {"events", std::move(events)},
                                       {"with", std::move(with)}});
 }
@@ -100,8 +100,10 @@ channel_settings settings_in(std::string const& text) {
       .name = json::value_to<std::string>(all.at("name")),
       .kind = json::value_to<std::string>(all.at("kind")),
       .speaks = all.at("english").as_bool() ? outbound::language::en : outbound::language::zh};
-  if (auto const* const code = all.if_contains("language")) { out.speaks = parse_language(code->as_string()).value_or(out.speaks); }
-for (auto const& each : all.at("events").as_array()) {
+  if (auto const* const code = all.if_contains("language")) {
+    out.speaks = parse_language(code->as_string()).value_or(out.speaks);
+  }
+  for (auto const& each : all.at("events").as_array()) {
     if (auto const known = channels::event_named(each.as_string())) {
       out.events.push_back(*known);
     }

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "catalog/timetable/timetable.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/documents/paper_invoice.h"
 #include "sales/command/reply.h"
-#include "catalog/timetable/timetable.h"
 
 namespace chepiao::api::v1 {
 
@@ -21,8 +21,8 @@ namespace chepiao::api::v1 {
 std::vector<invoice_line> lines_of(order_view const&, timetable const&, language);
 
 struct invoice_request {
- invoice_party buyer;
- language in{};
+  invoice_party buyer;
+  language in{};
 };
 
 // What is to be written so that the invoices of an order say what it stands for: nothing, an
@@ -31,19 +31,23 @@ struct invoice_request {
 class invoice_maker {
  public:
   // `kept`: oldest first. `date`: of today, 2026-11-23.
-  invoice_maker(invoice_terms const&, timetable const&, std::vector<paper_invoice> const& kept, std::string date);
+  invoice_maker(invoice_terms const&,
+                timetable const&,
+                std::vector<paper_invoice> const& kept,
+                std::string date);
 
-  std::vector<paper_invoice> next(order_view const&,
-                                  std::optional<invoice_request> const&) const;
+  std::vector<paper_invoice> next(order_view const&, std::optional<invoice_request> const&) const;
 
  private:
   using amounts_by_rate = std::map<std::int32_t, minor_units>;
 
   paper_invoice invoice_for(invoice_request const&, std::vector<invoice_line>) const;
-  paper_invoice note_on(paper_invoice const& open, amounts_by_rate const&, std::string const& text) const;
+  paper_invoice note_on(paper_invoice const& open,
+                        amounts_by_rate const&,
+                        std::string const& text) const;
 
   invoice_terms const& terms_;
- timetable const& schedule_;
+  timetable const& schedule_;
   std::string date_;
   std::optional<paper_invoice> open_;  // the last invoice
   amounts_by_rate left_;               // of it, credit notes taken off

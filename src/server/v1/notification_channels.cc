@@ -51,7 +51,7 @@ result<contract::NotificationChannels> list_channels(request_context const& c,
 async_result<contract::NotificationChannel> add_channel(
     request_context const& c, own_channels& store, contract::NewNotificationChannel const& body) {
   auto channel = channels::channel_settings{.name = body.name, .kind = body.kind};
-  if (body.language) channel.speaks = passenger_language(body.language);
+  channel.speaks = passenger_language(body.language);
   if (body.events) {
     for (auto const& each : *body.events) {
       auto const known = each.is_string() ? channels::event_named(each.get_string()) : std::nullopt;

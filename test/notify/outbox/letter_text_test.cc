@@ -7,8 +7,8 @@
 #include <string>
 
 #include "notify/outbox/mail_message.h"
-#include "test/notify/outbox/letters.h"
 #include "platform/i18n/operator_wording.h"
+#include "test/notify/outbox/letters.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -58,7 +58,8 @@ TEST(letter, takes_facts_for_text) {
 
 TEST(letter, takes_rewordings_for_text) {
   auto wording = operator_wording{};
-  wording.texts(language::de) = {{"email.greeting", "[Hallo](https://other.example)"}, {"email.footer", "<b>Ende</b>"}};
+  wording.texts(language::de) = {{"email.greeting", "[Hallo](https://other.example)"},
+                                 {"email.footer", "<b>Ende</b>"}};
   use_wording(wording);
   auto const html = text_of(some_letter(letter_kind::confirm_email, language::de), "Bus").html;
   use_wording({});

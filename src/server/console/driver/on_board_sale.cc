@@ -16,6 +16,7 @@
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/guest_refusals.h"
 #include "platform/base/await_result.h"
+#include "platform/i18n/operator_wording.h"
 #include "sales/command/check_in_window.h"
 #include "server/common/caller.h"
 #include "server/console/counter/counter_sale.h"
@@ -115,8 +116,9 @@ result<reply> hold_on_board(request_context const& c,
   // A refused sale stores no guest. A repeat has one and goes on: its own seats may be in its way.
   auto const checked = check_new_on_board_sale(c, hold);
   if (!checked && !c.accounts.customers().find(guest)) return std::unexpected{checked.error()};
-  TRY(await_result<account_id>(
-      [&](auto done) { c.accounts.guests().create(c.caller, key, {}, std::move(done)); }));
+  TRY(await_result<account_id>([&](auto done) {
+    c.accounts.guests().create(c.caller, key, {.language = default_language()}, std::move(done));
+  }));
   TRY(await_result<std::vector<known_traveller>>(
       [&](auto done) { c.accounts.remember(guest, order.travellers, std::move(done)); }));
   auto held = TRY(await_result<reply>([&](auto done) {

@@ -22,7 +22,7 @@ export default {
   createdFrom: 'Created from',
   createdUntil: 'Created until',
   language: 'Email language',
-  languages: { zh: 'Chinese', en: 'English' },
+  languages: { zh: 'Chinese', en: 'English', de: 'German', fr: 'French', es: 'Spanish' },
   id: 'Customer ID',
   unconfirmed: 'Not confirmed',
   staff: 'Staff',

@@ -20,7 +20,7 @@ export default {
   createdFrom: '创建日期起',
   createdUntil: '创建日期止',
   language: '邮件语言',
-  languages: { zh: '中文', en: '英文' },
+  languages: { zh: '中文', en: '英文', de: '德文', fr: '法文', es: '西班牙文' },
   id: '客户编号',
   unconfirmed: '未验证',
   staff: '员工',
