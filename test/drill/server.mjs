@@ -59,6 +59,7 @@ const anybody = ['--documents', 'any', '--cancellations-per-day', '0', '--unguar
 const onlyNode = ['--allow-no-standby', '--lease-seconds', '60', '--clock-skew-seconds', '0']
 
 export class Server {
+  program = program
   #stdout
   #stderr
 
@@ -119,7 +120,7 @@ export class Server {
     this.started = performance.now()
     const streams = [new CapturedStream(), new CapturedStream()]
     ;[this.#stdout, this.#stderr] = streams
-    this.process = spawn(program, [...this.arguments(), ...(this.database ? [...this.clusterFlags, ...onlyNode] : [])], {
+    this.process = spawn(this.program, [...this.arguments(), ...(this.database ? [...this.clusterFlags, ...onlyNode] : [])], {
       stdio: ['ignore', ...streams.map(({ fd }) => fd)],
       env: { ...process.env, ...this.env },
     })

@@ -1,6 +1,7 @@
 // stripe-mock on a free port. It validates each request against Stripe's OpenAPI specification, and accepts any key
-// of the form sk_test_LETTERS.
+// of the form sk_test_LETTERS or sk_live_LETTERS.
 import { execFileSync, spawn } from 'node:child_process'
+import { createHmac } from 'node:crypto'
 import { once } from 'node:events'
 import http from 'node:http'
 import { fileURLToPath } from 'node:url'
@@ -28,7 +29,9 @@ export async function startStripeMock() {
   const proxy = http.createServer(async (request, response) => {
     let form = ''
     for await (const part of request) form += part
-    const { authorization, 'content-type': type } = request.headers
+    // stripe-mock knows only test keys, with which the server would issue test tickets.
+    const authorization = request.headers.authorization.replace('sk_live_', 'sk_test_')
+    const type = request.headers['content-type']
     const reply = await fetch(mock + request.url, {
       method: request.method, headers: { authorization, ...(type && { 'content-type': type }) }, body: request.method === 'POST' ? form : undefined,
     })
@@ -41,6 +44,22 @@ export async function startStripeMock() {
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   return {
     address: `http://127.0.0.1:${proxy.address().port}`, calls, intents,
+    // Does what Stripe does when the buyer pays, and returns the address that it sends them to.
+    async payLastSession(webhook, secret) {
+      const { form } = calls.findLast(({ route }) => route === 'POST /v1/checkout/sessions')
+      const amount = Number(form.get('line_items[0][price_data][unit_amount]'))
+      const object = {
+        id: `pi_${intents.length + 1}`, object: 'payment_intent', status: 'succeeded', amount, amount_received: amount,
+        currency: form.get('line_items[0][price_data][currency]'), metadata: { payment: form.get('payment_intent_data[metadata][payment]') },
+      }
+      intents.push(object)
+      const created = Math.floor(Date.now() / 1000)
+      const body = JSON.stringify({ id: `evt_${object.id}`, object: 'event', created, type: 'payment_intent.succeeded', data: { object } })
+      const signature = `t=${created},v1=${createHmac('sha256', secret).update(`${created}.${body}`).digest('hex')}`
+      const response = await fetch(webhook, { method: 'POST', headers: { 'content-type': 'application/json', 'stripe-signature': signature }, body })
+      if (!response.ok) throw new Error(`the webhook was refused: ${await response.text()}`)
+      return form.get('success_url')
+    },
     stop() {
       proxy.close()
       proxy.closeAllConnections()
