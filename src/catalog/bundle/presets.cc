@@ -37,6 +37,7 @@ constexpr auto kNeutralSettings = std::string_view{R"toml(presale-days = 180
 passengers-per-order = 64
 identity-documents = "optional"
 counter-names = "optional"
+guest-checkout = "on"
 documents = "any"
 children = "alone"
 child-age-limit = 16
