@@ -21,10 +21,10 @@ export function storeRequest(name: string, request: StoredRequest<unknown>) {
 
 export const forgetRequest = (name: string) => sessionStorage.removeItem(storageKey(name))
 
-// A request is kept as long as a hold. After that its passenger has left the counter.
-export function findRequest<Body>(name: string): StoredRequest<Body> | undefined {
+// By default a request is kept as long as a hold. After that its passenger has left the counter.
+export function findRequest<Body>(name: string, keptMs = (useSettingsStore().settings?.hold_seconds ?? Infinity) * 1000): StoredRequest<Body> | undefined {
   const found = JSON.parse(sessionStorage.getItem(storageKey(name)) ?? 'null') as StoredRequest<Body> | null
-  if (found && Date.now() - found.sentAt < (useSettingsStore().settings?.hold_seconds ?? Infinity) * 1000) return found
+  if (found && Date.now() - found.sentAt < keptMs) return found
   forgetRequest(name)
   return undefined
 }

@@ -11,11 +11,16 @@ export function isRefusal(error: unknown): boolean {
   return status >= 400 && status < 500 && ![401, 408, 429].includes(status)
 }
 
+interface DurableOptions {
+  isHarmless?: boolean
+  keptMs?: number
+}
+
 // A request that is stored with its idempotency key before it is sent, and until `finish`. After a lost
 // response or a reload it can be sent again unchanged, so it takes effect once and its result is not lost.
 // One that was never answered waits for `retry`, unless it `isHarmless`.
-export function useDurableRequest<Body, Result>(name: string, call: (body: Body, key: string) => Promise<Result>, { isHarmless = false } = {}) {
-  const found = findRequest<Body>(name)
+export function useDurableRequest<Body, Result>(name: string, call: (body: Body, key: string) => Promise<Result>, { isHarmless = false, keptMs }: DurableOptions = {}) {
+  const found = findRequest<Body>(name, keptMs)
   const stored = shallowRef(found)
   const result = shallowRef<Result>()
 

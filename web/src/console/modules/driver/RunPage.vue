@@ -10,13 +10,13 @@ import UiProblem from '@/ui/UiProblem.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import LoadingRows from '../../ui/LoadingRows.vue'
 import StatusTag from '../../ui/StatusTag.vue'
-import { findRequest } from '../counter/storedRequests'
 import MergePanel from '../gate/MergePanel.vue'
 import { useOfflineStore } from '../gate/offlineStore'
 import { useGateText } from '../gate/useGateText'
 import DelayDialog from './DelayDialog.vue'
 import RecentSales from './RecentSales.vue'
 import SaleDialog from './SaleDialog.vue'
+import { hasUnfinishedSale } from './saleRequest'
 import ScanDialog from './ScanDialog.vue'
 import StopPassengers from './StopPassengers.vue'
 import { useRun } from './useRun'
@@ -28,8 +28,8 @@ const access = useAccessStore()
 const offline = useOfflineStore()
 const { list, passengers, download } = useRun(id)
 const run = computed(() => list.value?.run)
-const saleRequest = `on-board/${id}`
-const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(findRequest(saleRequest) && 'sale')
+const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(hasUnfinishedSale(id) ? 'sale' : undefined)
+watch(() => offline.isOnline, (isOnline) => isOnline && hasUnfinishedSale(id) && (dialog.value ??= 'sale'))
 
 // It starts at the stop that is nearest in time, and then moves only by hand: the vehicle may be late.
 const stopIndex = ref(-1)
@@ -64,7 +64,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
       <StopPassengers v-model="stopIndex" :stops="run.stops" :passengers="passengers" />
       <RecentSales v-if="run.voidable_sales.length && offline.isOnline && access.may('voidOnBoardSale')" :run="run" @voided="download.reload" />
       <ScanDialog v-if="dialog === 'scan'" :run="run" @close="dialog = undefined" />
-      <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" :request-name="saleRequest" @changed="download.reload" @close="dialog = undefined" />
+      <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" @changed="download.reload" @close="dialog = undefined" />
       <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="lateMinutes" @changed="download.reload" @close="dialog = undefined" />
     </template>
     <UiNotice v-else-if="run" tone="danger">{{ $t('c.driver.cancelled') }}</UiNotice>

@@ -10,22 +10,25 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import OpenShiftForm from '../counter/OpenShiftForm.vue'
-import { useDurableRequest } from '../counter/useDurableRequest'
 import { useOwnShift } from '../counter/useOwnShift'
 import type { DriverDeparture } from '../gate/api'
-import { driverApi, type Sale } from './api'
 import { confirmVoid } from './confirmVoid'
 import SaleForm from './SaleForm.vue'
+import { useSaleRequest } from './saleRequest'
 
-const { run, requestName } = defineProps<{ run: DriverDeparture; stopIndex: number; requestName: string }>()
+const { run } = defineProps<{ run: DriverDeparture; stopIndex: number }>()
 const emit = defineEmits<{ changed: []; close: [] }>()
 
 const placeText = usePlaceText()
 const access = useAccessStore()
 const shift = useOwnShift()
-const { send, retry, finish, result: sold, pending, problem, isResumed, isUncertain } = useDurableRequest(requestName, (sale: Sale, key) => driverApi.sell(run.departure_id, sale, key))
+const { send, retry, finish, result: sold, pending, problem, isResumed, isUncertain } = useSaleRequest(run.departure_id)
 
-watch(sold, () => emit('changed'))
+watch(sold, (order) => {
+  emit('changed')
+  // A repeat may find that the sale was voided meanwhile.
+  if (order?.status !== 'TICKETED') emit('close')
+})
 watch(problem, (now) => now?.code === 'driver_shift_required' && shift.reload())
 onBeforeUnmount(() => sold.value && finish())
 

@@ -1,12 +1,16 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { ApiError, networkProblem } from '@/api/problem'
+import type { Order } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
 import { sampleBoarding } from '@/test-samples'
+import { storeRequest } from '../counter/storedRequests'
 import { gateApi, type DriverDeparture } from '../gate/api'
 import { gateStorage, type BoardingList, type StoredScan } from '../gate/gateStorage'
 import { useOfflineStore } from '../gate/offlineStore'
+import { driverApi } from './api'
 import DriverPage from './DriverPage.vue'
 
 const at = (time: string) => `2026-12-31T${time}:00+08:00`
@@ -107,6 +111,21 @@ it('keeps the marks of another driver for that driver', async () => {
   const { sent } = await opened()
   expect(sent()).toEqual([])
   expect(useOfflineStore().unsent).toHaveLength(1)
+})
+
+it('returns to an unanswered sale after a long dead zone, and does not show a voided one as sold', async () => {
+  const { view, press } = await opened()
+  useSettingsStore().settings = { ...useSettingsStore().settings!, hold_seconds: 600 }
+  const sell = vi.spyOn(driverApi, 'sell').mockResolvedValue({ status: 'REFUNDED', total: { amount: 900, currency: 'EUR' }, tickets: [] as Order['tickets'] } as Order)
+  storeRequest(`on-board/${run.departure_id}`, { key: 'first', body: { total: 900 }, sentAt: Date.parse(at('08:00')) })
+  for (const isOnline of [false, true]) {
+    useOfflineStore().isOnline = isOnline
+    await flushPromises()
+  }
+  await press('Try again')
+  expect(sell.mock.calls).toEqual([[run.departure_id, { total: 900 }, 'first']])
+  expect(view.find('dialog').exists()).toBe(false)
+  expect(sessionStorage).toHaveLength(0)
 })
 
 it.each([
