@@ -134,9 +134,14 @@ TEST_F(counter_sales, goodwill_returns_a_fee_once_and_no_lost_discount) {
   EXPECT_EQ(count(order(1).returnable_fees), 100);
   EXPECT_EQ(goodwill(1, 100), "ok");
   EXPECT_EQ(goodwill(1, 1), "fee_not_returnable");
-  EXPECT_EQ(refund(1), 820);
+  // Its idempotency key keeps the ended order in the engine.
+  ASSERT_TRUE(sales.ask(refund_tickets{id(1), kBuyer, {}}, key(1)));
   EXPECT_EQ(goodwill(1, 180), "ok");
   EXPECT_EQ(due(""), 1800);
+
+  auto twice = sales.history;
+  twice.push_back(twice.back());
+  EXPECT_EQ(audit_of(twice).findings.at(0).code, "more_returned_than_kept");
 }
 
 TEST_F(counter_sales, goodwill_returns_a_change_fee_only_once_it_is_paid) {
@@ -147,6 +152,7 @@ TEST_F(counter_sales, goodwill_returns_a_change_fee_only_once_it_is_paid) {
   EXPECT_EQ(goodwill(2, 100), "ok");
   EXPECT_EQ(refund(2), 800);
   EXPECT_EQ(due(""), 900);
+  EXPECT_EQ(goodwill(2, 200), "fee_not_returnable") << "the order is leaving the engine";
 }
 
 }  // namespace

@@ -34,7 +34,9 @@ std::string object_difference(json::object const& contract,
   if (properties == nullptr) {
     return {};
   }
-  for (auto const& name : schema.at("required").as_array()) {
+  auto const required =
+      schema.contains("required") ? schema.at("required").as_array() : json::array{};
+  for (auto const& name : required) {
     if (!value.contains(name.as_string())) {
       return fmt::format("{} lacks {}", path, std::string_view{name.as_string()});
     }

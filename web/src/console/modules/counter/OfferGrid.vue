@@ -59,7 +59,8 @@ defineExpose({ focus })
         <p class="flex items-baseline gap-3">
           <span class="min-w-14 font-semibold wrap-anywhere">{{ leg.service }}</span>
           <span class="whitespace-nowrap tabular-nums">
-            {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.arrives_at)">+{{ dayShift(legs[0]!.departs_at, leg.arrives_at) }}</sup>
+            {{ clockTime(leg.departs_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.departs_at)">+{{ dayShift(legs[0]!.departs_at, leg.departs_at) }}</sup>
+            – {{ clockTime(leg.arrives_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.arrives_at)">+{{ dayShift(legs[0]!.departs_at, leg.arrives_at) }}</sup>
           </span>
         </p>
         <p class="truncate text-sm text-muted">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</p>

@@ -196,6 +196,6 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
     </div>
     <UiNotice v-if="tried && lacksTrain && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>
     <RequestProblem v-if="!isShownAtField" :problem="hold.problem.value" :is-uncertain="hold.isUncertain.value" @retry="hold.retry" @discard="hold.finish" />
-    <SeatDialog v-if="choosesSeats" v-model="seats" :rides="rides" :wanted="seated" @close="choosesSeats = false" />
+    <SeatDialog v-if="choosesSeats" v-model="seats" :rides="rides" :wanted="seated" :has-fee="products.some(({ category }) => category === 'seat_choice')" @close="choosesSeats = false" />
   </form>
 </template>

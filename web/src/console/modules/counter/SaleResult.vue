@@ -23,7 +23,7 @@ const rest = computed(() => ({ ...props.order.total, amount: props.order.total.a
 const next = useTemplateRef<ComponentPublicInstance>('next')
 const printer = useTemplateRef('printer')
 const access = useAccessStore()
-const { terms } = useTenders()
+const { terms } = useTenders({ cached: true })
 const canVoid = computed(() => props.order.status === 'TICKETED' && access.may('voidSale') && terms.value?.void_minutes !== 0)
 const isVoiding = ref(false)
 

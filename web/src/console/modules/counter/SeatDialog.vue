@@ -11,7 +11,7 @@ import KeyHint from './KeyHint.vue'
 import type { Ride } from './offer'
 import { ignoreHeldEnter } from './useShortcuts'
 
-const { wanted } = defineProps<{ rides: readonly Ride[]; wanted: number }>()
+const { wanted } = defineProps<{ rides: readonly Ride[]; wanted: number; hasFee: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 // By the ride's id. A ride without any gets its seats assigned.
 const seats = defineModel<Record<string, SeatChoice[]>>({ required: true })
@@ -38,6 +38,7 @@ function clear() {
 
 <template>
   <UiDialog :heading="$t('c.counter.seats.choose')" wide @close="emit('close')">
+    <p v-if="hasFee" class="mb-3 text-muted">{{ $t('c.counter.seats.fee') }}</p>
     <div ref="root" class="space-y-4" @keydown="ignoreHeldEnter">
       <section v-for="(ride, index) in rides" :key="ride.id">
         <h3 class="mb-2 font-semibold">{{ ride.leg.service }} · {{ placeName(ride.leg.from) }} → {{ placeName(ride.leg.to) }}</h3>

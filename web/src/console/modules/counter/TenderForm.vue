@@ -30,7 +30,7 @@ const typed = ref<number>()
 const isBlank = ref(true)
 const tried = ref<'pay' | 'split'>()
 const due = computed(() => props.order.due ?? props.order.total)
-const { tenders, request } = useTenders()
+const { tenders, request } = useTenders({ cached: true })
 // The earlier parts of a split payment. They are sent with the last one.
 const parts = ref<{ tender: Tender; amount: number }[]>([])
 const unused = computed(() => tenders.value.filter(({ code }) => !parts.value.some(({ tender }) => tender.code === code)))

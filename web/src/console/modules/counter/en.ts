@@ -67,7 +67,7 @@ export default {
 
   noName: 'No name',
   nameOptional: 'Optional',
-  seats: { choose: 'Choose seats', chosen: 'Seats: {seats}', any: 'Any seats' },
+  seats: { choose: 'Choose seats', chosen: 'Seats: {seats}', any: 'Any seats', fee: 'Chosen seats may cost extra. The payment step shows how much.' },
   tender: {
     label: 'Tender',
     amount: '{tender} amount',

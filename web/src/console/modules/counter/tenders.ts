@@ -19,9 +19,12 @@ export const amountsText = (cash: Money, others: readonly TenderAmount[]): strin
 // Shared, so that a form has them before the clerk's next key.
 const terms = shallowRef<Schemas['CounterTerms']>()
 
-// The counter's tenders and settings, read again for each form. Without the permission there is only cash.
-export function useTenders() {
+// The counter's tenders and settings. Each read is audited, so the later steps of a sale take the `cached` ones.
+// Without the permission there is only cash.
+export function useTenders({ cached = false } = {}) {
   const access = useAccessStore()
-  const request = useResource(async (signal) => (terms.value = access.may('listTenders') ? await counterApi.terms(signal) : undefined))
+  const request = useResource(async (signal) => {
+    if (!cached || !terms.value) terms.value = access.may('listTenders') ? await counterApi.terms(signal) : undefined
+  })
   return { tenders: computed(() => terms.value?.tenders ?? [cashTender]), terms, request }
 }

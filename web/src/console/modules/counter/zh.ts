@@ -65,7 +65,7 @@ export default {
 
   noName: '无姓名',
   nameOptional: '选填',
-  seats: { choose: '选座', chosen: '已选座位：{seats}', any: '自动分配' },
+  seats: { choose: '选座', chosen: '已选座位：{seats}', any: '自动分配', fee: '选座可能另收费用，金额在收款时显示。' },
   tender: {
     label: '收款方式',
     amount: '{tender}金额',

@@ -4,7 +4,7 @@ export default {
   title: 'Reports',
   names: {
     'sales': 'Sales', 'revenue': 'Revenue', 'refunds': 'Refunds', 'channels': 'Channels', 'origin-destination': 'Origin and destination',
-    'segment-load': 'Load', 'unmet-demand': 'Unmet demand', 'tax': 'Tax', 'products': 'Product sales', 'vouchers': 'Voucher balances', 'tenders': 'Payments by tender',
+    'segment-load': 'Load', 'unmet-demand': 'Unmet demand', 'tax': 'Tax', 'products': 'Product sales', 'vouchers': 'Voucher balances', 'tenders': 'Tenders',
   },
   about: {
     'sales': 'Net tickets = tickets sold − tickets refunded + net from changes. Net from changes is the tickets that changes issued less those they took back, as when one leg becomes two, or a cancelled and refunded leg is rebooked. Revenue matches the ledger, and excludes fees. Refunds and changes count on the day they are made.',
