@@ -18,6 +18,7 @@ const cluster = await startTrialCluster()
 const key = join(cluster.folder, 'cluster.key')
 importLine(cluster.folder, { seats: 1000, code: (i) => 'ABCDE'[i].repeat(3) })
 assert.equal(run('migrate', '--data', join(cluster.folder, 'data'), '--to', cluster.url, '--key-file', key).code, 0)
+assert.equal(run('keys', 'add', key).code, 0) // every node must have it before a rotation
 
 // The second node reaches the database through a link that counts bytes.
 const link = await Proxy.open(Number(new URL(cluster.url).port))

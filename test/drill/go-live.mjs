@@ -45,6 +45,7 @@ class Scene {
   async beginPayment(method) {
     const { id } = await departureOn(this.client, 'S0', 'S4', day(5))
     const held = await this.client.hold(this.token, order(id, 'S0', 'S2', ++this.orders))
+    if (held.status !== 201) throw new Error(held.text)
     return this.call('POST', `orders/${held.body.order_id}/payments`, { method })
   }
 }
@@ -92,7 +93,7 @@ async function checkMail({ check, accepts, refuses, save, test, section, setting
 
 async function checkProviders(scene, { alipay, wechat, stripe }, other) {
   const { check, accepts, refuses, save, test, settings, methods } = scene
-  refuses("a wrong key gets Stripe's reason", await save('stripe', { ...stripe, secret_key: 'sk_live_mistyped' }), 'connection_test_failed', /API Key/i)
+  refuses("a wrong key gets Stripe's reason", await save('stripe', { ...stripe, secret_key: 'sk_live_mistyped' }), 'connection_test_failed', /401 api_key_invalid/)
   check('and changes nothing', (await methods()) === 'sandbox')
   refuses("the file's parser names the field", await save('alipay', { ...alipay, private_key: 'mistyped' }), 'connection_invalid', /"field":"private_key"/)
   for (const [name, values] of Object.entries({ stripe, alipay, wechat_pay: wechat })) accepts(`${name} is saved`, await save(name, values))
@@ -122,6 +123,7 @@ async function checkMoneyInFlight(scene, { url, link, stripe }, other) {
     link.block(['responses'])
   }
   accepts('the payment became tickets, which are refunded', await call('POST', `orders/${id}/refunds`, {}))
+  await scene.admin('POST', `payouts/${payment}-1/retry`) // else it is sent up to 20 s later
   await until('the refund reaches Stripe', () => isWithheld)
   accepts('new payments stop while Stripe does not answer', await save('stripe', { only_refunds: 'true' }))
   check('so it is not offered', !(await methods()).includes('stripe'))
@@ -190,7 +192,7 @@ export async function drill(check) {
   importLine(scene.folder, { seats: 100 })
   const [smtp, other] = await Promise.all([startSmtpServer(), mockPayments(scene.folder)])
   try {
-    await scene.start('data')
+    await scene.start('data', '--unpaid-orders-per-account', '2')
     run('staff', 'appoint', 'chief', '--data', scene.server.data)
     await scene.admin('PATCH', 'catalog/settings', { values: { 'guest-checkout': 'on' } })
     const providers = await startEmulators(scene)
