@@ -18,6 +18,8 @@ export default async function ({ open, step, t }) {
       await page.locator('[data-step=mail][data-done=false]').waitFor()
       await owner.inspect('start')
       await saveSite(owner)
+      await button(t('c.ui.save'), await fillSection(owner, 'site', { address: 'localhost' })).click()
+      await page.getByText(t('c.goLive.invalid.address')).waitFor()
     })
     await step("a wrong password shows the server's reason, and the saved one still works", async () => {
       await connectMail(owner, smtp)

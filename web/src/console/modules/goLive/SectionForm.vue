@@ -18,7 +18,7 @@ type Values = Record<string, string | undefined>
 const { section } = defineProps<{ section: Section }>()
 const emit = defineEmits<{ changed: [Connections] }>()
 
-const { t } = useI18n()
+const { t, te } = useI18n()
 const access = useAccessStore()
 const problemText = useProblemText()
 const form = useTemplateRef<HTMLFormElement>('form')
@@ -58,7 +58,9 @@ const reason = computed(() => problem.value?.details?.['reason'] as string | und
 function errorAt(name: string): string | undefined {
   if (attempted.value && emptyFields.value.includes(name)) return t('c.ui.required')
   if (problem.value?.field !== name) return undefined
-  return t(problem.value.code === 'secret_required' ? 'c.goLive.enterAgain' : 'c.goLive.checkField')
+  if (problem.value.code === 'secret_required') return t('c.goLive.enterAgain')
+  const key = `c.goLive.invalid.${section.fields.some((each) => each.name === name && each.type === 'url') ? 'url' : name}`
+  return t(te(key) ? key : 'c.goLive.checkField')
 }
 
 async function submit(action: Action): Promise<void> {
