@@ -1,6 +1,8 @@
 // What a takeover reads, whom it elects, and what the new leader knows of its predecessor's signed calls and settings.
 import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { runCases } from '../dev/cases.mjs'
 import { Caller, newId, signedHeaders } from '../drill/agency-caller.mjs'
 import { Agency, agencySettings, office } from '../drill/agency-office.mjs'
@@ -8,7 +10,7 @@ import { downloadNewBackup } from '../drill/backup-download.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
 import { mockPayments, mockSignOn } from '../drill/mock-services.mjs'
 import { withStoreLocked } from '../drill/postgres.mjs'
-import { importLine, run, Server } from '../drill/server.mjs'
+import { importLine, program, run, Server } from '../drill/server.mjs'
 import { startSmtpServer } from '../support/smtp_server.mjs'
 import { Proxy } from './proxy.mjs'
 import { startTrialCluster } from './trial-cluster.mjs'
@@ -163,7 +165,7 @@ await runCases({
         assert.equal(saved.status, 200, saved.text)
       }
       await until('the follower shows them', () => showsThem(follower))
-      assert.equal(run('keys', 'rotate', '--data', leader.data).code, 0)
+      await promisify(execFile)(program, ['keys', 'rotate', '--data', leader.data]) // run() would block the link
       await leader.stop()
       await swapRoles()
       await untilCaughtUp()

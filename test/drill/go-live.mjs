@@ -1,6 +1,6 @@
 // The site, mail, payments, sign-on and backups are set through the API of a running server.
 import { spawn, spawnSync } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
+import { createHmac, randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { reservePorts } from '../cluster/ports.mjs'
@@ -134,6 +134,28 @@ async function checkMoneyInFlight(scene, { url, link, stripe }, other) {
   check('the refund in flight was paid once', refunds.data.length === 1)
 }
 
+async function checkTestKeys(scene, other) {
+  const { accepts, refuses, check, admin, call, save } = scene
+  await save('stripe', { address: other.address, secret_key: 'sk_test_first', webhook_secrets: 'whsec_test' })
+  check('test keys keep test mode', (await scene.settings()).test_mode)
+  const { payment_id: payment, order_id: id } = (await scene.beginPayment('stripe')).body
+  const { amount } = (await call('GET', `orders/${id}`)).body.total
+  const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object: { id: 'pi_1', amount_received: amount, currency: 'cny', metadata: { payment } } } })
+  const now = Math.floor(Date.now() / 1000)
+  const signature = createHmac('sha256', 'whsec_test').update(`${now}.${body}`).digest('hex')
+  accepts('a test order is paid', await scene.client.call('POST', '/api/v1/payment-notices/stripe', { body, headers: { 'stripe-signature': `t=${now},v1=${signature}` } }))
+  refuses('a live key needs its own webhook secret', await save('stripe', { secret_key: 'sk_live_next' }), 'secret_required', /webhook_secrets/)
+  accepts('and is saved with it', await save('stripe', { secret_key: 'sk_live_next', webhook_secrets: 'whsec_live' }))
+  const message = "No such payment_intent: 'pi_1'; a similar object exists in test mode, but a live mode key was used to make this request."
+  other.stripeError = [400, { error: { code: 'resource_missing', message } }]
+  accepts('the test order is refunded', await call('POST', `orders/${id}/refunds`, {}))
+  await admin('POST', `payouts/${payment}-1/retry`)
+  await until('the refund ends', async () => (await admin('GET', 'payouts')).body.payouts.length === 0)
+  other.stripeError = undefined
+  accepts('and leaves nothing open', await scene.remove('stripe'))
+  await save('sandbox', { enabled: 'true' })
+}
+
 async function checkSignOn({ check, accepts, refuses, call, save, settings, folder }) {
   const provider = await mockSignOn(folder)
   const values = { issuer: provider.issuer, client_id: 'chepiao', client_secret: 'sign-on-secret', title_en: 'The "Firm"', title_zh: '公司', roles: 'cn=office = clerk', may_sign_up: 'true' }
@@ -198,6 +220,7 @@ export async function drill(check) {
     const providers = await startEmulators(scene)
     await checkSite(scene, other)
     await checkMail(scene, smtp)
+    await checkTestKeys(scene, other)
     await checkProviders(scene, providers, other)
     await checkMoneyInFlight(scene, providers, other)
     await checkSignOn(scene)

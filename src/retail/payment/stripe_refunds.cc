@@ -37,6 +37,14 @@ std::expected<payout_standing, trouble> refund_standing(boost::json::object cons
                          .covered = p.amount - std::min(sent->amount, p.amount)};
 }
 
+// The payment was made with test keys, which live ones have replaced. No money moved, so none is
+// owed. Only the message tells this from a payment of another account.
+bool is_left_from_test_mode(stripe_reply const& reply) {
+  auto const& error = object_at(reply.body, "error");
+  return string_at(error, "code") == "resource_missing" &&
+         string_at(error, "message").contains("a similar object exists in test mode");
+}
+
 }  // namespace
 
 struct stripe::refund_attempt {
@@ -89,6 +97,8 @@ void stripe::continue_refund(refund_attempt attempt, told<payout_standing> tell)
   get(target, [this, attempt = std::move(attempt),
                tell = std::move(tell)](std::expected<stripe_reply, trouble> got) mutable {
     if (!got) return tell(std::unexpected{std::move(got).error()});
+    if (is_left_from_test_mode(*got))
+      return tell(payout_standing{.is_done = true, .reference = {}});
     if (!got->is_good()) return tell(failed_lookup(got->error()));
     auto const& p = attempt.what;
     auto const* live = static_cast<boost::json::object const*>(nullptr);
@@ -148,6 +158,8 @@ void stripe::make_refund(refund_attempt attempt, told<payout_standing> tell) {
         tell = std::move(tell)](std::expected<stripe_reply, trouble> got) mutable {
          if (!got) return tell(std::unexpected{std::move(got).error()});
          if (got->is_good()) return tell(refund_standing(got->body, attempt.what, attempt.scale));
+         if (is_left_from_test_mode(*got))
+           return tell(payout_standing{.is_done = true, .reference = {}});
          if (attempt.may_replace(*got) && ++attempt.keys_skipped < kRefundKeysMax) {
            return make_refund(std::move(attempt), std::move(tell));
          }

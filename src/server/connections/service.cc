@@ -85,9 +85,15 @@ checked<std::vector<std::string_view>> service::save(section const& of,
   auto const options =
       test_options{.calls_service = of.id != section_id::site && !only_stops, .send_to = send_to};
   TRY(test_section(of, values, options, deps_.client, deps_.with));
-  if (of.brand() && (differs_in(kMerchant, of, before, values) ||
-                     read_provider(of, values, deps_.client, deps_.with)->is_in_test_mode())) {
-    TRY(require_settled(of));
+  if (auto const old = of.brand() ? deps_.payments.find(*of.brand()) : nullptr) {
+    auto const changes_mode =
+        read_provider(of, values, deps_.client, deps_.with)->is_in_test_mode() !=
+        old->is_in_test_mode();
+    // Each mode has its own webhook secret, and the test cannot notice an old one.
+    if (changes_mode && of.id == section_id::stripe && !changes.contains("webhook_secrets")) {
+      return refuse(refusal_code::secret_required, "webhook_secrets");
+    }
+    if (changes_mode || differs_in(kMerchant, of, before, values)) TRY(require_settled(of));
   }
   commit(of, values);
   return names;
