@@ -37,9 +37,14 @@ struct leg_tickets {
 };
 
 // Tickets that are gone count only if the leg has no others, since they miss later changes.
+// Of those, the ones that saw a cancellation come first.
 std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t leg) {
   auto out = std::optional<leg_tickets>{};
-  for (auto const skipped : {order.refunded, std::uint64_t{0}}) {
+  auto not_cancelled = std::uint64_t{0};
+  for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
+    if (!order.routes[i].status.cancelled) not_cancelled |= std::uint64_t{1} << i;
+  }
+  for (auto const skipped : {order.refunded, not_cancelled, std::uint64_t{0}}) {
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       if (order.tickets[i].leg != leg || (skipped >> i & 1U) != 0) {
         continue;

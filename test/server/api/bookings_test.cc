@@ -40,6 +40,15 @@ TEST_F(bookings, keep_their_reference_through_changes_restarts_and_time) {
       "not_refundable");
 }
 
+TEST_F(bookings, show_a_cancellation_after_the_first_passenger_changed_away) {
+  auto const order = buy({ride("G1")}, 2);
+  auto first = tickets_of(order);
+  first.pop_back();
+  change(order, change_of(first, {ride("G2")}));
+  cancel("G1");
+  EXPECT_EQ(at(get(booking_path(order)), "/orders/0/legs/0/status"), "cancelled");
+}
+
 TEST_F(bookings, are_listed_once_as_upcoming_or_past) {
   auto const changed = buy({ride("G1"), ride("G31", 3)});
   change(changed, change_of(tickets_of(changed, "G1"), {ride("G2")}));
