@@ -23,7 +23,7 @@ const looks: Record<Variant, string> = {
     :type="type"
     :disabled="disabled || pending"
     :aria-busy="pending || undefined"
-    class="inline-flex min-h-11 items-center justify-center gap-2 rounded-[9px] border px-4 font-medium whitespace-nowrap transition-colors"
+    class="ui-button inline-flex min-h-11 items-center justify-center gap-2 rounded-[9px] border px-4 font-medium whitespace-nowrap transition-colors"
     :class="looks[variant]"
   >
     <UiSpinner v-if="pending" />

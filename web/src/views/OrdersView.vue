@@ -18,7 +18,7 @@ const tab = computed(() => tabs.find((name) => name === route.query['show']) ?? 
         <a
           :href="href"
           :aria-current="name === tab ? 'page' : undefined"
-          class="-mb-px flex min-h-11 items-center border-b-2 px-4 font-medium"
+          class="-mb-px flex min-h-11 items-center border-b-2 px-2 font-medium sm:px-4"
           :class="name === tab ? 'border-rail text-rail' : 'border-transparent text-muted hover:text-ink'"
           @click="navigate"
         >

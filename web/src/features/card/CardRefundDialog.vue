@@ -41,7 +41,7 @@ async function confirm(): Promise<void> {
       <CreditChoice v-if="card.kind === 'pass' && store.settings?.vouchers" v-model="asCredit" />
     </template>
     <UiProblem :problem="problem ?? noQuote" class="my-4" />
-    <div class="mt-4 flex justify-end gap-3">
+    <div class="mt-4 flex flex-wrap justify-end gap-3">
       <UiButton @click="$emit('close')">{{ $t('common.back') }}</UiButton>
       <UiButton variant="danger" :disabled="!quote || !!noQuote || quoting" :pending="pending" @click="confirm">{{ $t('ticket.refundConfirm') }}</UiButton>
     </div>

@@ -27,7 +27,7 @@ const { run: draw, pending, problem } = useAsyncAction(async () => {
     <form v-if="picture" class="mt-5 space-y-4" @submit.prevent="store.end(`${picture.token} ${letters.trim()}`)">
       <img :src="picture.image" :alt="$t('challenge.picture')" class="w-full max-w-72 rounded border border-line bg-white" />
       <UiTextField v-model="letters" :label="$t('challenge.letters')" :maxlength="8" autocomplete="off" />
-      <div class="flex justify-end gap-3">
+      <div class="flex flex-wrap justify-end gap-3">
         <UiButton :pending="pending" @click="draw()">{{ $t('challenge.other') }}</UiButton>
         <UiButton type="submit" variant="primary" :disabled="!letters.trim()">{{ $t('challenge.send') }}</UiButton>
       </div>

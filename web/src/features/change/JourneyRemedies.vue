@@ -5,7 +5,7 @@ import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { ticketsOf } from '@/features/itinerary/bookingTickets'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
-import { clockTime, dayOf, dayText, money } from '@/i18n/format'
+import { clockTime, dayOf, dayText, listText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import AlternativeRoutes from './AlternativeRoutes.vue'
@@ -14,6 +14,9 @@ import { laterJourneys } from './changeScope'
 const { booking, journey } = defineProps<{ booking: Booking; journey: BookingJourney }>()
 
 const canTravel = computed(() => journey.status === 'disrupted')
+const namesOn = ({ passengers }: BookingJourney): string => listText(passengers.map(({ name }) => name))
+const names = computed(() => namesOn(journey))
+const isPartOfParty = computed(() => booking.journeys.some((other) => namesOn(other) !== names.value))
 // Those who can still travel need their tickets first.
 const wantsOptions = ref(false)
 const refunding = shallowRef<Ticket[]>()
@@ -32,6 +35,7 @@ const refunds = computed(() => {
       <h2 class="text-lg font-semibold" :class="canTravel ? 'text-warn' : 'text-danger'">
         {{ $t(canTravel ? 'remedy.disrupted' : 'remedy.broken', { to: placeName(journey.to) }) }}
       </h2>
+      <p v-if="isPartOfParty" class="font-medium wrap-anywhere">{{ names }}</p>
       <DisruptionCauses :booking="booking" :journey="journey" />
       <p v-if="canTravel">{{ $t('remedy.stillValid') }}</p>
       <UiButton v-if="canTravel" class="mt-2" :aria-expanded="wantsOptions" @click="wantsOptions = !wantsOptions">{{ $t('remedy.options') }}</UiButton>
@@ -39,7 +43,7 @@ const refunds = computed(() => {
     <div v-if="!canTravel || wantsOptions" class="space-y-3 p-4 sm:px-5">
       <div>
         <h3 class="font-semibold">{{ $t('remedy.routes') }}</h3>
-        <p class="text-sm wrap-anywhere text-muted">{{ $t('remedy.party', { names: journey.passengers.map(({ name }) => name).join(' · ') }) }}</p>
+        <p class="text-sm wrap-anywhere text-muted">{{ $t('remedy.party', { names }) }}</p>
         <p v-if="journey.legs.some(({ state }) => state === 'lost')" class="text-sm text-muted">{{ $t('remedy.payAgain') }}</p>
       </div>
       <AlternativeRoutes v-slot="{ refusal }" :booking-id="booking.booking_id" :journey="journey">

@@ -84,7 +84,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <UiDialog v-if="asking" :heading="$t(`${subject}.cancelHeading`)" @close="asking = false">
       <p class="mb-5">{{ $t(`${subject}.cancelConfirm`) }}</p>
       <UiProblem :problem="cancel.problem.value" class="mb-4" />
-      <div class="flex justify-end gap-3">
+      <div class="flex flex-wrap justify-end gap-3">
         <UiButton @click="asking = false">{{ $t(`${subject}.keep`) }}</UiButton>
         <UiButton variant="danger" :pending="cancel.pending.value" @click="cancelNow">{{ $t(`${subject}.cancel`) }}</UiButton>
       </div>

@@ -49,7 +49,7 @@ async function confirm(): Promise<void> {
     </div>
     <CreditChoice v-if="store.settings?.vouchers && (asCredit || (quote?.to_return.amount && !noQuote))" v-model="asCredit" />
     <UiProblem :problem="problem ?? noQuote" class="my-4" />
-    <div class="mt-4 flex justify-end gap-3">
+    <div class="mt-4 flex flex-wrap justify-end gap-3">
       <UiButton @click="$emit('close')">{{ $t('common.back') }}</UiButton>
       <UiButton
         variant="danger"
