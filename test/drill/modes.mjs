@@ -17,6 +17,7 @@ const expected = { B1: 'bus', B2: 'bus', F1: 'ferry', R1: 'rail' }
 /** @param {Record<string, string>} modes by service; all are of one kind, and so of one GTFS route */
 const network = (modes) => Object.entries({
   'network.toml': 'name = "Lakeside"\ncurrency = "EUR"\nzone = "Asia/Shanghai"\nurl = "https://lakeside.example"\n',
+  'preset.toml': 'preset = "rail"\n',
   'stations.csv': 'code,name,lat,lon\nA,Ashford,50,8\nB,Birchwood,51,8\n',
   'services.csv': `key,numbers,kind,days,mode,formation\n${Object.entries(modes).map(([key, mode]) => `${key},${key},Express,daily,${mode},${mode ? '' : 'standard'}\n`).join('')}`,
   'stops.csv': `key,sequence,station,arrive,depart,km\n${Object.keys(modes).map((key, i) => `${key},1,A,,${10 + i}:00,0\n${key},2,B,${10 + i}:50,,100\n`).join('')}`,

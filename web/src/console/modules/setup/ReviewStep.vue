@@ -32,7 +32,7 @@ const summary = useResource(async (signal) => {
   const nameOf = (code?: string) => stations.items.find(({ key }) => key === code)?.name ?? code
   const rows = fares.items.map(({ from, to, amount }) => ({ trip: `${nameOf(from)} → ${nameOf(to)}`, amount: money({ amount, ...currency }) }))
   const runs = services.items.map(({ numbers, stops }) => `${numbers.join('/')} ${nameOf(stops[0]?.station)} ${shownTime(stops[0]?.depart)} → ${nameOf(stops.at(-1)?.station)}`)
-  return { network, stations: stations.total, services: services.total > runs.length ? String(services.total) : runs.join('; '), fares: draft.current?.feed ? [] : rows, moreFares: fares.total - rows.length }
+  return { network, stations: stations.total, services: services.total > runs.length ? String(services.total) : runs.join('\n'), fares: draft.current?.feed ? [] : rows, moreFares: fares.total - rows.length }
 })
 
 const activation = useAsyncAction(async () => {
@@ -58,13 +58,14 @@ const redo = useAsyncAction(async () => {
             { label: $t('c.setup.operator.zone'), value: data.network.zone },
             ...(data.network.preset ? [{ label: $t('c.setup.preset.label'), value: $t(`c.setup.preset.names.${data.network.preset}`) }] : []),
             { label: $t('c.setup.review.stations'), value: data.stations },
-            { label: $t('c.setup.review.services'), value: data.services },
+            { id: 'services', label: $t('c.setup.review.services') },
           ]"
         >
           <template #name>
             {{ data.network.name }}
             <button type="button" class="link ms-2" @click="emit('back', 'operator')">{{ $t('c.setup.review.change') }}</button>
           </template>
+          <template #services><span class="whitespace-pre-line">{{ data.services }}</span></template>
         </DetailList>
         <div v-if="data.fares.length > 0" class="max-w-xl">
           <DataTable
