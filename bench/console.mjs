@@ -75,9 +75,9 @@ class Site {
   async fill(orders) {
     let made = 0
     while (made < orders) {
-      const seconds = Math.max(0.1, (1.01 * (orders - made)) / salesPerSecond)
+      const seconds = 10 + (orders - made) / salesPerSecond
       const { operations } = await this.load(...network, '--accounts', 64, '--fresh-travellers', 0.5, '--names', namesFile, '--scenario', 'purchase=19', '--scenario', 'purchase-refund=1',
-        '--connections', 256, '--rate', salesPerSecond, '--fixed-rate', '--seconds', seconds, '--seed', orders + made)
+        '--connections', 256, '--rate', salesPerSecond, '--fixed-rate', '--seconds', seconds, '--count', orders - made, '--seed', orders + made)
       const paid = Object.entries(operations.pay?.status ?? {}).reduce((sum, [status, count]) => sum + (status < 300 ? count : 0), 0)
       assert(paid > 0, `nothing was sold: ${JSON.stringify(operations)}`)
       made += paid
