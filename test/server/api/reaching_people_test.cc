@@ -200,6 +200,9 @@ TEST_F(reaching_people, exports_the_filtered_orders_and_tickets_as_text) {
               orders.contains('@'))
       << orders;
   EXPECT_TRUE(staff_get("order-export?format=xlsx").body.starts_with("PK"));
+  auto const log = staff_get("logbook").body;
+  EXPECT_TRUE(log.contains("order-export") && log.contains("TICKETED") && !log.contains("Lane"))
+      << log;
 
   staff = world.hire("accountant", {.username = {}, .role = "finance"});
   auto const tickets = staff_get(path + "&rows=tickets").body;

@@ -38,13 +38,12 @@ class order_sheet {
         is_english_{query.lang == "en"},
         has_tickets_{query.rows == "tickets"},
         has_names_{caller_may(c, "getPassengers")},
-        has_emails_{caller_may(c, "getCustomer")},
-        offset_{c.schedule.operator_offset(c.time.now())} {}
+        has_emails_{caller_may(c, "getCustomer")} {}
 
   sheets::table empty_table() const {
     auto out = sheets::table{.title = has_tickets_ ? say("车票", "Tickets") : say("订单", "Orders"),
                              .period = say("均为当地时间，当前时区", "Local times, currently"),
-                             .utc_offset = offset_,
+                             .utc_offset = c_.schedule.operator_offset(c_.time.now()),
                              .speaks = is_english_ ? sheets::language::en : sheets::language::zh};
     auto const add = [&](char const* zh, char const* en, sheets::kind is = sheets::kind::text) {
       auto const decimals = is == sheets::kind::money ? minor_digits(c_.schedule.money) : 0;
@@ -53,7 +52,7 @@ class order_sheet {
     };
     add("预订号", "Booking");
     add("订单编号", "Order ID");
-    add("下单时间", "Created", sheets::kind::time);
+    add("下单时间", "Created");
     add("渠道", "Channel");
     add("客户编号", "Customer ID");
     add("邮箱", "Email");
@@ -67,7 +66,7 @@ class order_sheet {
       add("班次", "Service");
       add("出发站", "From");
       add("到达站", "To");
-      add("出发时间", "Departs", sheets::kind::time);
+      add("出发时间", "Departs");
       add("席别", "Class");
       add("车厢", "Coach");
       add("座位", "Seat");
@@ -76,7 +75,7 @@ class order_sheet {
     } else {
       add("乘客", "Passengers");
       add("行程或产品", "Journey or product");
-      add("出发时间", "Departs", sheets::kind::time);
+      add("出发时间", "Departs");
       add("票数", "Tickets", sheets::kind::count);
       add("总额", "Total", sheets::kind::money);
       add("已退金额", "Refunded", sheets::kind::money);
@@ -165,9 +164,11 @@ class order_sheet {
     return is_english_ && !named.name_en.empty() ? named.name_en : named.name;
   }
 
-  // A table has one offset, but its times may lie on both sides of a change to summer time.
-  instant wall_time(instant at, seconds offset) const { return at + offset - offset_; }
-  sheets::cell departure_time(leg_facts const& leg) const {
+  // As text: a column of times has one offset, but these differ by station and by season.
+  static std::string wall_time(instant at, seconds offset) {
+    return to_rfc3339(at, offset).substr(0, 19).replace(10, 1, " ");
+  }
+  static sheets::cell departure_time(leg_facts const& leg) {
     return leg.numbers.empty() ? sheets::cell{} : wall_time(leg.from.at, leg.from.utc_offset);
   }
 
@@ -198,7 +199,6 @@ class order_sheet {
   bool has_tickets_;
   bool has_names_;
   bool has_emails_;
-  seconds offset_;
 };
 
 result<http::response> export_orders(request_context const& c,
