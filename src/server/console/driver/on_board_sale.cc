@@ -117,7 +117,8 @@ result<reply> hold_on_board(request_context const& c,
   auto const checked = check_new_on_board_sale(c, hold);
   if (!checked && !c.accounts.customers().find(guest)) return std::unexpected{checked.error()};
   TRY(await_result<account_id>([&](auto done) {
-    c.accounts.guests().create(c.caller, key, {.language = default_language()}, std::move(done));
+    c.accounts.guests().create(
+        c.caller, key, {.email = {}, .phone = {}, .language = default_language()}, std::move(done));
   }));
   TRY(await_result<std::vector<known_traveller>>(
       [&](auto done) { c.accounts.remember(guest, order.travellers, std::move(done)); }));
