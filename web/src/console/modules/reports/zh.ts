@@ -31,7 +31,7 @@ export default {
   },
   groupBy: '分组',
   givenBack: '退还 {amount}',
-  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', pair: '起讫站', departure: '班次', product: '产品', passenger_type: '票种', tender: '收款方式' },
+  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', pair: '起讫站', departure: '每日班次', product: '产品', passenger_type: '票种', tender: '收款方式' },
   period: '周期',
   periods: { day: '按日', week: '按周', month: '按月' },
   currency: '币种',
