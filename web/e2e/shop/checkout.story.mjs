@@ -34,7 +34,7 @@ export default async function ({ open, step, server, t, language }) {
     await page.getByRole('combobox', { name: t('search.from'), exact: true }).focus()
     const devtools = await buyer.context.newCDPSession(page)
     await devtools.send('Input.imeSetComposition', { text: "qu'fu", selectionStart: 5, selectionEnd: 5 })
-    await page.getByRole('option').first().filter({ hasText: '曲阜' }).click()
+    await page.getByRole('listbox').getByRole('option').first().filter({ hasText: '曲阜' }).click()
     await chooseStations(buyer, { from: '北京南', to: '上海虹桥' })
     await chooseDate(buyer, date)
     await chooseParty(buyer, { childAges: [8], infants: 1 })

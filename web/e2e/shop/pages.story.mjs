@@ -25,7 +25,7 @@ export default async function ({ open, step, t, language, device, server }) {
     page.on('response', collect)
     // The program's own build, also when the other steps use a development server.
     await page.goto(`http://127.0.0.1:${server.program.port}/`, { waitUntil: 'networkidle' })
-    await visible(page.getByRole('combobox'))
+    await visible(page.getByRole('search').getByRole('combobox'))
     page.off('response', collect)
     const bytes = await compressed(scripts)
     console.log(`      ${scripts.length} scripts, ${bytes} bytes compressed; texts, ${await compressed(catalogs)} bytes`)
