@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "sales/booking/check_children.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/wanted_tickets.h"
@@ -42,11 +43,15 @@ event refund_of_void(book const& b, order_row const& o, account_id staff) {
 
 }  // namespace
 
-result<outcome> decide(book const& b, sale const&, void_sale const& asked, instant now) {
+result<outcome> decide(book const& b, sale const& s, void_sale const& asked, instant now) {
   auto const slot = TRY(any_order(b, asked.order));
   auto const& o = b.order(slot);
   if (now >= asked.until) return refuse(refusal_code::void_too_late);
   if (!is_untouched_sale(b, slot)) return refuse(refusal_code::not_voidable);
+  if (o.tickets > 0) {
+    auto const tickets = ticket_set{{o.id, all_tickets(o)}};
+    TRY(check_children_left(b, s.rules, {tickets}));
+  }
 
   auto const promo = b.promos().use_of(slot);
   auto out = outcome{.events = {},

@@ -115,6 +115,17 @@ TEST_F(counter_sales, nothing_unpaid_changed_refunded_or_used_is_voided) {
   EXPECT_EQ(undo(4), "not_voidable");
 }
 
+TEST_F(counter_sales, a_void_leaves_no_child_alone) {
+  buy(sale(1));
+  auto child = sale(2);
+  child.passengers.front().type = passenger_type::child;
+  child.accompanies = id(1);
+  buy(child);
+  EXPECT_EQ(undo(1), "child_alone");
+  EXPECT_EQ(undo(2), "ok");
+  EXPECT_EQ(undo(1), "ok");
+}
+
 TEST_F(counter_sales, a_void_returns_all_of_a_pass_that_has_begun) {
   ASSERT_EQ(
       ask(order_card{id(1), kBuyer, "week", passenger_ref{passenger_id{1}, document_hash{1}}}),

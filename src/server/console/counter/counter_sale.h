@@ -20,7 +20,7 @@ result<reply> take_counter_payment(request_context const&,
 // void_too_late, cash_not_up_to_date.
 result<instant> void_deadline(request_context const&, order_view const&);
 
-// Refusals: those of void_deadline(), and not_voidable.
+// Refusals: those of void_deadline(), not_voidable and child_alone.
 result<reply> void_counter_sale(request_context const&, order_view const&);
 
 }  // namespace chepiao::api::console

@@ -8,12 +8,14 @@ import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { clockTime, money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
+import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { confirmAction } from '../../composables/confirm'
 import { useFormat } from '../../composables/useFormat'
 import { useResource } from '../../composables/useResource'
 import PageSection from '../../ui/PageSection.vue'
+import IssueVoucher from '../vouchers/IssueVoucher.vue'
 import { counterApi, type CounterResult } from './api'
 import FeeReturnDialog from './FeeReturnDialog.vue'
 import { amountsText, tenderName } from './tenders'
@@ -33,6 +35,9 @@ const cash = useResource(async (signal) => (access.may('getOrderCash') ? counter
 const due = computed(() => cash.data && amountsText(cash.data.due, cash.data.tenders_due))
 const fees = computed(() => (!props.onlyDue && access.may('returnFee') && cash.data?.returnable_fees) || [])
 const voidableUntil = computed(() => !props.onlyDue && cash.data?.voidable_until)
+// The fees of a pass, or of a booking that has left the engine, cannot go back the way they were paid.
+const offersVoucher = computed(() => !props.onlyDue && access.may('issueVoucher') && cash.data?.returnable_fees.length === 0 && props.booking.money.fees.amount > 0)
+const issuesVoucher = ref(false)
 const isVoiding = ref(false)
 const feeToReturn = shallowRef<{ order_id: string; amount: Money }>()
 
@@ -54,7 +59,7 @@ defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)) 
 </script>
 
 <template>
-  <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || voidableUntil" :heading="$t('c.counter.cash')">
+  <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || offersVoucher || voidableUntil" :heading="$t('c.counter.cash')">
     <UiProblem :problem="cash.problem" :retry="cash.reload" />
     <div v-if="cash.data" class="space-y-3">
       <ul v-if="!onlyDue" class="space-y-1">
@@ -76,12 +81,20 @@ defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)) 
         {{ $t('c.counter.goodwill.kept', { amount: money(fee.amount) }) }}
         <UiButton @click="feeToReturn = fee">{{ $t('c.counter.goodwill.action') }}</UiButton>
       </p>
+      <p v-if="offersVoucher" class="flex flex-wrap items-center justify-between gap-2">
+        {{ $t('c.counter.goodwill.kept', { amount: money(booking.money.fees) }) }}
+        <UiButton @click="issuesVoucher = true">{{ $t('c.counter.goodwill.asVoucher') }}</UiButton>
+      </p>
       <p v-if="voidableUntil" class="flex flex-wrap items-center justify-between gap-2">
         {{ $t('c.counter.void.until', { time: clockTime(voidableUntil) }) }}
         <UiButton @click="isVoiding = true">{{ $t('c.counter.void.action') }}</UiButton>
       </p>
     </div>
     <FeeReturnDialog v-if="feeToReturn" :order-id="feeToReturn.order_id" :kept="feeToReturn.amount" @returned="emit('corrected')" @close="feeToReturn = undefined" />
+    <UiDialog v-if="issuesVoucher" :heading="$t('c.counter.goodwill.asVoucher')" @close="issuesVoucher = false">
+      <p class="mb-3 text-muted">{{ $t('c.counter.goodwill.voucherText') }}</p>
+      <IssueVoucher :start="{ amount: booking.money.fees.amount, reason: $t('c.counter.goodwill.voucherReason', { reference: booking.reference }) }" />
+    </UiDialog>
     <VoidDialog v-if="isVoiding" :order="booking.orders[0]!" @voided="emit('corrected')" @close="isVoiding = false" />
   </PageSection>
 </template>

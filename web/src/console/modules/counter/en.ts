@@ -102,7 +102,11 @@ export default {
     until: 'You can void it until {time}',
     count: 'Voided sales',
   },
-  goodwill: { action: 'Give fee back', kept: 'Fees kept: {amount}', done: 'Fee given back' },
+  goodwill: {
+    action: 'Give fee back', kept: 'Fees kept: {amount}', done: 'Fee given back',
+    asVoucher: 'Give a voucher', voucherReason: 'Fees of booking {reference}',
+    voucherText: 'These fees cannot go back the way they were paid. The booking does not record a voucher, so check its notes first and add one.',
+  },
 
   ticket: 'Ticket',
   tickets: 'Tickets',

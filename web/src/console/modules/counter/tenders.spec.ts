@@ -3,9 +3,11 @@ import { h } from 'vue'
 import type { ClassOffer, Journey } from '@/api/types'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
-import { sampleLeg, sampleOrder, yuan } from '@/test-samples'
+import { sampleBooking, sampleLeg, sampleOrder, yuan } from '@/test-samples'
+import { voucherApi } from '../vouchers/api'
 import { counterApi } from './api'
 import { legOf, trainsOf } from './offer'
+import OrderCash from './OrderCash.vue'
 import TenderForm from './TenderForm.vue'
 import { cashTender } from './tenders'
 
@@ -35,4 +37,15 @@ it('offers a journey whose legs have no class in common', () => {
   const offer = trainsOf([journey])[0]!.offers[0]!
   expect(offer.place).toMatchObject({ name_en: 'seat + deck', price: yuan(10) })
   expect(offer.rides.map((ride) => legOf(ride).class)).toEqual(['seat', 'deck'])
+})
+
+it('offers a voucher for fees that can no longer go back', async () => {
+  await signInWith('getOrderCash', 'issueVoucher')
+  vi.spyOn(counterApi, 'cash').mockResolvedValue({ taken: yuan(0), paid_out: yuan(0), due: yuan(0), tenders_due: [], returnable_fees: [], voidable_until: null, movements: [], up_to_date: true })
+  const issue = vi.spyOn(voucherApi, 'issue').mockResolvedValue({ code: '7K3M-Q9TD', balance: yuan(20) })
+  const booking = sampleBooking({ money: { ...sampleBooking().money, fees: yuan(20) } })
+  const { press, submit } = await mountPage({ render: () => h(OrderCash, { booking }) })
+  await press('Give a voucher')
+  await submit()
+  expect(issue.mock.lastCall?.[0]).toEqual({ amount: 2_000, reason: `Fees of booking ${booking.reference}` })
 })

@@ -100,7 +100,11 @@ export default {
     until: '{time} 前可作废',
     count: '作废笔数',
   },
-  goodwill: { action: '退还手续费', kept: '已收手续费：{amount}', done: '手续费已退还' },
+  goodwill: {
+    action: '退还手续费', kept: '已收手续费：{amount}', done: '手续费已退还',
+    asVoucher: '以代金券补偿', voucherReason: '预订 {reference} 的手续费',
+    voucherText: '这笔费用无法原路退回。代金券不会记入该预订，请先查看订单备注，发放后再添加备注。',
+  },
 
   ticket: '车票',
   tickets: '车票',

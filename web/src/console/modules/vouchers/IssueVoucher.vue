@@ -15,12 +15,15 @@ import PageSection from '../../ui/PageSection.vue'
 import { voucherApi } from './api'
 import VoucherCode from './VoucherCode.vue'
 
+// `start` fills in the form, for a single voucher.
+const { start } = defineProps<{ start?: { amount: number; reason: string } }>()
+
 const { t } = useI18n()
 const store = useSettingsStore()
 const key = useIdempotencyKey()
 const issued = shallowRef<Voucher>()
 
-const form = useForm<{ amount: number | undefined; reason: string }>({ amount: undefined, reason: '' }, {
+const form = useForm<{ amount: number | undefined; reason: string }>(start ?? { amount: undefined, reason: '' }, {
   validate: ({ amount, reason }) => ({ amount: !amount && t('c.vouchers.amountMissing'), reason: !reason.trim() && t('c.vouchers.reasonMissing') }),
   async submit({ amount = 0, reason }) {
     const body = { amount, reason: reason.trim() }
@@ -42,7 +45,7 @@ function next() {
       <template v-if="issued">
         <VoucherCode :voucher="issued" />
         <p class="font-medium">{{ $t('c.vouchers.once') }}</p>
-        <UiButton @click="next">{{ $t('c.vouchers.another') }}</UiButton>
+        <UiButton v-if="!start" @click="next">{{ $t('c.vouchers.another') }}</UiButton>
       </template>
       <form v-else class="space-y-3" novalidate @submit.prevent="form.submit()">
         <MoneyField v-model="form.values.amount" :label="$t('c.vouchers.amount')" :error="form.errors.amount" />
