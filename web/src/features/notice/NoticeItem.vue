@@ -3,7 +3,6 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Notice } from '@/api/types'
 import { orderLegs } from '@/features/order/orderLegs'
-import { commonMode } from '@/i18n/catalog'
 import { duration, instantText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useOrderStore } from '@/stores/orders'
@@ -15,13 +14,12 @@ const { t } = useI18n()
 const orders = useOrderStore()
 const store = useSettingsStore()
 
-const legs = computed(() => {
-  const known = orders.byId.get(notice.order_id)
-  return known ? orderLegs(known) : []
-})
-const mode = computed(() => commonMode(legs.value.map((leg) => leg.mode)))
 // An order that is known is called by where it goes.
-const order = computed(() => legs.value.map(({ service, from, to }) => `${service} ${placeName(from)} → ${placeName(to)}`).join(' · ') || t('notice.order'))
+const order = computed(() => {
+  const known = orders.byId.get(notice.order_id)
+  const legs = known ? orderLegs(known) : []
+  return legs.map(({ service, from, to }) => `${service} ${placeName(from)} → ${placeName(to)}`).join(' · ') || t('notice.order')
+})
 const details = computed(() => {
   const delay = notice.delay_minutes ? t('notice.late', { delay: duration(notice.delay_minutes) }) : t('notice.onTime')
   return [notice.kind === 'delayed' && delay, notice.fee_free && t('leg.feeFree')].filter(Boolean).join(' ')
@@ -32,7 +30,7 @@ const details = computed(() => {
   <li class="pt-3">
     <p>
       <span v-if="fresh" class="me-1 rounded-full bg-stripe px-2 py-0.5 text-sm font-medium text-on-stripe">{{ $t('notice.fresh') }}</span>
-      {{ $t(`notice.kinds.${notice.kind}`, { mode }) }}
+      {{ $t(`notice.kinds.${notice.kind}`) }}
       {{ details }}
       {{ notice.returned.amount ? $t('notice.returned', { amount: money(notice.returned) }) : '' }}
       <span class="text-sm whitespace-nowrap text-muted">{{ instantText(notice.at, store.settings?.zone) }}</span>

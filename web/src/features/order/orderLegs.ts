@@ -11,4 +11,4 @@ export function delayMinutes(leg: OrderLeg): number {
 }
 
 // The legs an order goes over, as they run now, or the wishes while it waits for seats.
-export const orderLegs = ({ legs, waits_for }: Order) => (legs.length ? legs.map((leg) => ({ ...asItRuns(leg), mode: leg.mode })) : (waits_for?.wishes ?? []))
+export const orderLegs = ({ legs, waits_for }: Order) => (legs.length ? legs.map(asItRuns) : (waits_for?.wishes ?? []))
