@@ -78,6 +78,7 @@ export async function openPerson({ application, browser, url, name, language, de
       await checkAccessibility(page, isForPassengers)
     },
   }
+  if (application !== 'watch') await t.followModes(url)
   if (username) {
     const { session, api } = await signInToApi(url, username, password)
     person.api = api

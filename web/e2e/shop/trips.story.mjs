@@ -56,7 +56,7 @@ export default async function ({ server, t, step, open }) {
     await inspect('unpaid-and-waitlisted')
     await seeLive('payment', () => pay(api, soon), statusOn(soon, 'TICKETED'))
     await seeLive('delay', () => staff('POST', `${run}/delay`, { minutes: 25 }), card(soon).getByText(new RegExp(t('trip.late', { delay: '25.*' }))))
-    await seeLive('platform', () => staff('POST', `${run}/platform`, { station: 'VNP', platform: '12' }), card(soon).getByText(t('trip.platform', { platform: '12' })))
+    await seeLive('platform', () => staff('POST', `${run}/platform`, { station: 'VNP', platform: '12' }), card(soon).getByText(t('trip.platform', { mode: 'rail', platform: '12' })))
     await seeLive('partial refund', () => refund(api, soon, [soon.tickets[1]]), statusOn(soon, 'partlyRefunded'))
     await visible(card(soon).getByText(t('trip.ticketsLeft', { left: 1, total: 2 })))
     await visible(card(soon).getByText('¥553', { exact: true }))
