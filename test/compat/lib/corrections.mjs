@@ -18,8 +18,13 @@ function withRaisedLimits(body) {
   return { ...body, settings: body.settings.map((each) => (each.name in raised ? { ...each, max: raised[each.name] } : each)) }
 }
 
+// Also outdated: help and refusals called every service a train.
+const neutral = (text) => text.replace('change trains', 'change').replace(/\btrain/g, 'service').replaceAll('车次', '班次')
+const withNeutralHelp = (body) => ({ ...body, settings: body.settings.map((each) => ({ ...each, help: { en: neutral(each.help.en), zh: neutral(each.help.zh) } })) })
+
 export function correctedBody({ path, body }, recorded) {
-  if (path === 'admin/catalog/settings' && body.settings) return withRaisedLimits(body)
+  if (path === 'admin/catalog/settings' && body.settings) return withNeutralHelp(withRaisedLimits(body))
+  if (body?.detail_zh) return { ...body, detail_zh: neutral(body.detail_zh) }
   if (/^orders\?/.test(path)) return withAmountsDue(body, recorded)
   if (/agency\/tasks\/T\d+$/.test(path)) return withoutUncountedResult(body)
   return body
