@@ -73,7 +73,9 @@ result<outcome> decide(book const& b, sale const&, undo_check_in const& request,
   if ((gone >> request.ticket & 1U) != 0) return refuse(refusal_code::already_refunded);
   if (o.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
   auto const& departure = b.departure(b.ticket(o, request.ticket));
-  if (!departure.stock) return refuse(refusal_code::check_in_closed);
+  // Of an order's 255 idempotency keys, the rest are kept for its check-ins and refunds.
+  constexpr auto kKeysMax = 160;
+  if (!departure.stock || o.keys() >= kKeysMax) return refuse(refusal_code::check_in_closed);
   auto out = outcome{
       .events = {}, .answer = recorded_result{.order = o.id, .status = o.status, .refunded = gone}};
   auto const linked = with_linked(b, o, std::uint64_t{1} << request.ticket);

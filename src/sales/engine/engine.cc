@@ -64,6 +64,13 @@ result<engine::decision> engine::decide(command const& asked, instant now) const
   if (decided.events.empty()) {
     return decision{.happened = {}, .answer = decided.answer};
   }
+  // An order counts its idempotency keys in one byte. A hold's order is new, so it needs no lookup.
+  if (asked.identity && decided.answer && !std::holds_alternative<hold_seats>(asked.body)) {
+    auto const slot = state_->book.slot_of(decided.answer->order);
+    if (slot != book::kNone && state_->book.order(slot).keys() == 0xFF) {
+      return refuse(refusal_code::rate_limited);
+    }
+  }
   return decision{.happened = record{.at = now,
                                      .identity = asked.identity,
                                      .result = decided.answer,
