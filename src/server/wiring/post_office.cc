@@ -65,7 +65,7 @@ void post_office::current_carrier::carry(outbound::mail email, on_receipt done) 
   if (auto const now = inner.get()) {
     return now->carry(std::move(email), std::move(done));
   }
-  done({.is = outbound::receipt::outcome::refused, .said = "there is no mail server"});
+  done({.is = outbound::receipt::outcome::try_again, .said = "there is no mail server"});
 }
 
 std::uint64_t post_office::letters_end(std::uint64_t journal_end) {
