@@ -162,6 +162,16 @@ TEST_F(driver, scans_checks_in_by_name_and_undoes_it) {
   EXPECT_EQ(mark(order, "check_in"), "already_refunded");
 }
 
+TEST_F(driver, cannot_undo_a_check_in_without_end) {
+  auto const order = buy({ride("G1")});
+  auto last = std::string{"ok"};
+  for (auto round = 0; round < 130 && last == "ok"; ++round) {
+    ASSERT_EQ(mark(order, "check_in"), "ok");
+    last = mark(order, "undo_check_in");
+  }
+  EXPECT_EQ(last, "check_in_closed");
+}
+
 TEST_F(driver, cannot_undo_the_check_in_of_their_own_ticket) {
   buyer = dora;
   auto const order = buy({ride("G1")});
@@ -216,6 +226,14 @@ TEST_F(driver, sells_the_last_seats_once_however_often_the_response_is_lost) {
   world.restart();
   EXPECT_EQ(accepted(with_key("/sales", sale(4))), first);
   EXPECT_EQ(each_of(office("admin/shifts"), "/shifts", "/status"), "closed");
+}
+
+TEST_F(driver, repeats_a_sale_whose_tender_was_removed_since) {
+  open_shift();
+  auto const first = accepted(with_key("/sales", sale(1, "card")));
+  accepted(send("PUT", "admin/counter/tenders", {{"tenders", boost::json::array{}}}, staff));
+  EXPECT_EQ(accepted(with_key("/sales", sale(1, "card"))), first);
+  EXPECT_EQ(outcome_of(sell(sale(1, "card"))), "unknown_tender");
 }
 
 TEST_F(driver, holds_nothing_for_a_sale_that_is_refused) {

@@ -247,7 +247,9 @@ result<order_response> take_cash(request_context const& c,
     return refuse(refusal_code::unsupported_payment_method, "method");
   }
   auto const order = TRY(others_order_in(c)).order;
-  auto tenders = TRY(tender_shares(c, input->tenders));
+  auto const is_unpaid =
+      order.status == order_status::reserved || order.status == order_status::init;
+  auto tenders = TRY(tender_shares(c, input->tenders, tenders_for_repeat(c, !is_unpaid)));
   auto const decided = TRY(take_counter_payment(c, order, std::move(tenders)));
   return counter_order_response(c, decided);
 }

@@ -8,6 +8,7 @@
 
 #include "back_office/counter/refusals.h"
 #include "back_office/counter/tenders.h"
+#include "back_office/reporting/reporting_store.h"
 #include "contract/counter.h"
 #include "platform/text/typed_text.h"
 #include "server/console/endpoints.h"
@@ -44,6 +45,11 @@ contract::Tender tender_json(counter_tender const& tender) {
   return {.code = public_code(tender),
           .name = tender_title(tender, true),
           .name_en = tender_title(tender, false)};
+}
+
+std::vector<counter_tender> tenders_for_repeat(request_context const& c, bool is_repeat) {
+  if (!is_repeat || !c.reporting.catch_up()) return {};
+  return c.reporting.read([](sql::connection& db) { return tenders_taken(db); });
 }
 
 result<std::vector<tender_share>> tender_shares(

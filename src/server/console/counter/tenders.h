@@ -21,6 +21,9 @@ inline tender_scope tender_scope_named(std::string_view name) {
   return name == "all" ? tender_scope::all : tender_scope::cash;
 }
 
+// The repeat of a payment may name any tender that was ever taken. Empty for a new payment. Blocks.
+std::vector<counter_tender> tenders_for_repeat(request_context const&, bool is_repeat);
+
 // Reads the field `tenders`, which may name the accepted tenders and `former` ones. Blocks.
 // Refusals: unknown_tender, invalid_field (one is named twice).
 result<std::vector<tender_share>> tender_shares(

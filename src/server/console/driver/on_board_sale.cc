@@ -153,7 +153,9 @@ result<order_response> sell_on_board(request_context const& c,
   auto const total = body.total.as<minor_units>();
   auto const payment =
       std::vector<contract::TenderShare>{{.code = body.tender, .amount = body.total}};
-  auto tenders = TRY(tender_shares(c, contract::only_if(total > minor_units{}, payment)));
+  auto const guest = c.accounts.guests().id_for(c.caller, TRY(idempotency_key(c.request)));
+  auto const former = tenders_for_repeat(c, c.accounts.customers().find(guest).has_value());
+  auto tenders = TRY(tender_shares(c, contract::only_if(total > minor_units{}, payment), former));
   auto const held = TRY(hold_on_board(c, order, total));
   // A replayed hold looks unpaid, and paying for that would open a new shift after a closed one.
   auto const before = TRY(load_staff_order(c, held.order.order));
@@ -175,7 +177,8 @@ result<order_response> void_on_board_sale(request_context const& c,
     return refuse(refusal_code::unknown_order, "order_id");
   }
   // Otherwise this is a repeat, or is refused below.
-  if (order.status == order_status::ticketed && order.refunded == 0) {
+  if (order.status == order_status::ticketed && order.refunded == 0 && !order.replaces &&
+      !order.waits_for) {
     TRY(void_deadline(c, order));
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       TRY(submit_boarding_command(c, undo_check_in{*id, static_cast<std::uint8_t>(i), c.caller},
