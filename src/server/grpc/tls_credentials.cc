@@ -39,7 +39,8 @@ class reloading_credentials final : public grpc::ServerCredentials {
     }
     auto const pair = grpc_ssl_pem_key_cert_pair{.private_key = current->key_pem.c_str(),
                                                  .cert_chain = current->chain_pem.c_str()};
-    *config = grpc_ssl_server_certificate_config_create(nullptr, &pair, 1);
+    // Debian's gRPC aborts without root certificates, although no client is asked for one.
+    *config = grpc_ssl_server_certificate_config_create(pair.cert_chain, &pair, 1);
     return GRPC_SSL_CERTIFICATE_CONFIG_RELOAD_NEW;
   }
 
