@@ -11,7 +11,8 @@ const { section, field } = defineProps<{ section: string; field: Field; error?: 
 const value = defineModel<string | undefined>({ required: true })
 
 const { t, te } = useI18n()
-const key = computed(() => (field.name === 'only_refunds' ? 'c.goLive.onlyRefunds' : `c.goLive.sections.${section}.${field.name}`))
+const group = computed(() => (field.name === 'only_refunds' ? 'onlyRefunds' : `sections.${section}.${field.name}`))
+const key = computed(() => `c.goLive.${group.value}`)
 const label = computed(() => t(`${key.value}.label`))
 const hint = computed(() => (te(`${key.value}.hint`) ? t(`${key.value}.hint`) : undefined))
 const hasSecret = computed(() => field.secret && field.is_set)
