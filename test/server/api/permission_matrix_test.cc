@@ -239,6 +239,13 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.contains("/backups/") || (r.pattern.ends_with("/backups") && r.method == "POST")) {
     return {{"a backup, where there is no backup job", "nothing", ""}};
   }
+  if (r.pattern.contains("/texts/{language}")) {
+    return {{"a language that is not there", "", ""}};
+  }
+  if (r.pattern.contains("/invitations/{id}") || r.pattern.ends_with("/invitations/preview") ||
+      r.pattern.ends_with("/me/invitations")) {
+    return {{"an invitation that is not there", "4711", ""}};
+  }
   if (r.pattern.contains("/promo-codes/{id}")) {
     return {{"a promo code that is not there", "NOTHING", ""}};
   }
