@@ -71,7 +71,10 @@ export default async function ({ open, step, t, server }) {
   const clerk = await person()
   const driver = await person({ options: phone })
 
-  await step('builds a line in both directions', () => setUpCoachLine(owner, server))
+  await step('builds a line in both directions', async () => {
+    await setUpCoachLine(owner, server)
+    assert.equal((await buyer.api('GET', '/settings')).languages[0], 'en')
+  })
 
   await step('connects mail and Stripe, which refuses a wrong key with its reason', async () => {
     await saveSite(owner)

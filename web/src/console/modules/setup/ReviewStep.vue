@@ -11,7 +11,7 @@ import DataTable from '../../ui/DataTable.vue'
 import DetailList from '../../ui/DetailList.vue'
 import { shownTime } from '../catalog/stops/cells'
 import { useWorkingDraft } from '../catalog/workingDraft'
-import { clearTimetable, draftCurrency, saveSellerCountry, type DraftStep } from './setupDraft'
+import { clearTimetable, draftCurrency, saveDefaultLanguage, saveSellerCountry, type DraftStep } from './setupDraft'
 import StepCard from './StepCard.vue'
 
 const props = defineProps<{ done: () => Promise<void> }>()
@@ -37,6 +37,7 @@ const summary = useResource(async (signal) => {
 
 const activation = useAsyncAction(async () => {
   await saveSellerCountry()
+  await saveDefaultLanguage()
   await draft.activate({ comment: t('c.setup.title') })
   await props.done()
 })

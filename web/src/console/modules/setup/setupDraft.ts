@@ -1,9 +1,12 @@
 // The draft that the setup fills. It is found by its name, so the setup resumes in any browser and
 // never touches a draft made in the editors.
+import { put } from '@/api/client'
 import { locale } from '@/i18n'
+import { useAccessStore } from '@/stores/access'
 import { draftsApi } from '../catalog/api'
 import type { Values } from '../catalog/types'
 import { useWorkingDraft } from '../catalog/workingDraft'
+import { offeredLanguages } from '../wording/offeredLanguages'
 import en from './en'
 import zh from './zh'
 import { countryOf } from './zones'
@@ -39,6 +42,12 @@ export async function saveSellerCountry() {
   const [{ name, zone }, terms] = await Promise.all([draft.get('network'), draft.get('invoice-terms')])
   const country = countryOf(zone)
   if (country && country !== 'CN' && !terms['seller']) await draft.save('invoice-terms', undefined, { seller: { name, country }, tax: terms['tax'] }, terms.etag)
+}
+
+// The server starts with Chinese as the passengers' default, which an operator who sets up in English may not read.
+export async function saveDefaultLanguage(): Promise<void> {
+  if (locale.value !== 'en' || offeredLanguages().join() !== 'zh,en' || !useAccessStore().may('setLanguages')) return
+  await put('/admin/languages', { body: { languages: ['en', 'zh'] } })
 }
 
 // The server's number of decimals, because browsers differ from ISO 4217 for some currencies.
