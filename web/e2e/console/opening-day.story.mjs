@@ -143,17 +143,17 @@ export default async function ({ open, step, t, server }) {
   await step('closes both shifts, and finds each tender in the report', async () => {
     await closeShift(clerk, { counted: '50', tenders: { Card: '39.80' } })
     await closeDriverShift(driver, ['39.90'])
-    console.log(await readReportRows(owner, '/shifts'))
-    console.log(await readReportRows(owner, '/reports/tenders'))
+    assert.deepEqual((await readReportRows(owner, '/shifts')).map((row) => [row[1], row.at(-1)]), [['driver1', 'Balanced'], ['clerk1', 'Balanced']])
+    assert.deepEqual(await readReportRows(owner, '/reports/tenders'), [['Cash', '€19.90', '€0', '€0', '€19.90'], ['Card', '€59.70', '€19.90', '€0', '€39.80']])
     await owner.inspect('tenders')
-    console.log(await readReportRows(owner, '/reports/payments'))
+    assert.match((await readReportRows(owner, '/reports/channels?by=method')).join('\n'), /Stripe.*€19\.90/)
   })
 
   await step('downloads a backup that verifies', async () => {
     await owner.goto('/go-live')
     const verified = run('verify', '--data', await downloadBackup(owner, server.root), '--json')
     assert.equal(verified.code, 0, verified.out + verified.err)
-    console.log(verified.out)
+    assert.equal(JSON.parse(verified.out).orders, 4)
   })
 
   await step('reads of a train on no page of the console and in no email', async () => {
