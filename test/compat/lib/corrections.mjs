@@ -22,7 +22,21 @@ function withRaisedLimits(body) {
 const neutral = (text) => text.replace('change trains', 'change').replace(/\btrain/g, 'service').replaceAll('车次', '班次')
 const withNeutralHelp = (body) => ({ ...body, settings: body.settings.map((each) => ({ ...each, help: { en: neutral(each.help.en), zh: neutral(each.help.zh) } })) })
 
+// Release 2e9c6ed9 left departures without a sale out of the load. Its fixture runs five a day from 18 December, of which
+// three were cancelled. The empty ones fill the rest of the page.
+function withEmptyDepartures({ totals, series, rows, ...body }) {
+  const booked = rows.filter(({ tickets }) => tickets > 0)
+  return {
+    ...body,
+    totals: { ...totals, departures: 127, load_permille: 34 },
+    series: [{ ...series[0], departures: 14 * 5, load_permille: 14 }, { ...series[1], departures: 12 * 5 - 3, load_permille: 57 }],
+    rows: [...booked, ...Array(50 - booked.length).fill({ tickets: 0, load_permille: 0 })],
+    next_cursor: '50',
+  }
+}
+
 export function correctedBody({ path, body }, recorded) {
+  if (path.startsWith('admin/reports/segment-load?from=2026-12-17&')) return withEmptyDepartures(body)
   if (path === 'admin/catalog/settings' && body.settings) return withNeutralHelp(withRaisedLimits(body))
   if (body?.detail_zh) return { ...body, detail_zh: neutral(body.detail_zh) }
   if (/^orders\?/.test(path)) return withAmountsDue(body, recorded)

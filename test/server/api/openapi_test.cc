@@ -82,13 +82,15 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     auto const name = route.method + " " + route.pattern;
     EXPECT_EQ(operation.contains("requestBody"), route.body_max > 0) << name;
     EXPECT_EQ(parameters_of(contract, operation, "path"), captures_of(route.pattern)) << name;
-    auto const changes_nothing = route.pattern.ends_with("-quotes") ||
+    auto const changes_nothing = route.pattern.ends_with("quotes") ||
                                  route.pattern.ends_with("-proposals") ||
                                  route.pattern.ends_with("-checks") ||
                                  route.pattern.ends_with("-searches");
     // Asked twice these are refused, or change nothing.
     auto const once_only =
-        route.pattern.starts_with("/api/v1/admin/departures") ||
+        (route.pattern.starts_with("/api/v1/admin/departures") &&
+         !route.pattern.ends_with("/messages")) ||
+        route.pattern == "/api/v1/admin/driver/departures/{id}/delay" ||
         route.pattern.starts_with("/api/v1/admin/catalog") ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
         route.pattern == "/api/v1/admin/backups" ||
@@ -115,6 +117,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
                           route.pattern.starts_with("/api/v1/email-") ||
                           route.pattern.starts_with("/api/v1/device-") ||
                           route.pattern.starts_with("/api/v1/guest-") ||
+                          route.pattern.contains("/invitations") ||
                           route.pattern.starts_with("/api/v1/provider-sign-ins") ||
                           route.pattern == "/api/v1/tokens";
     auto const keyed =
