@@ -21,7 +21,7 @@ function addressOf(child) {
 // `calls` records each request.
 export async function startStripeMock() {
   const program = process.env.STRIPE_MOCK ?? execFileSync('bash', [fileURLToPath(new URL('build-mock.sh', import.meta.url))], { encoding: 'utf8' }).trim()
-  const child = spawn(program, ['-http-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(program, ['-http-addr', '127.0.0.1:0', '-https-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'inherit'] })
   process.on('exit', () => child.kill())
   const mock = await addressOf(child)
   const calls = []
