@@ -35,7 +35,14 @@ function withEmptyDepartures({ totals, series, rows, ...body }) {
   }
 }
 
-export function correctedBody({ path, body }, recorded) {
+// It also showed a leg of a cancelled departure as scheduled, if its first ticket had been refunded before the cancellation.
+function withCancelledLeg(body) {
+  if (Array.isArray(body?.orders)) return { ...body, orders: body.orders.map(withCancelledLeg) }
+  return body?.order_id === '01a2ba2b70b5446cfeb154d2d422620a' && body.legs ? { ...body, legs: [{ ...body.legs[0], status: 'cancelled' }] } : body
+}
+
+export function correctedBody({ path, body: asRecorded }, recorded) {
+  const body = withCancelledLeg(asRecorded)
   if (path.startsWith('admin/reports/segment-load?from=2026-12-17&')) return withEmptyDepartures(body)
   if (path === 'admin/catalog/settings' && body.settings) return withNeutralHelp(withRaisedLimits(body))
   if (body?.detail_zh) return { ...body, detail_zh: neutral(body.detail_zh) }
