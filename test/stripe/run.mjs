@@ -78,6 +78,9 @@ await client.call('POST', `/api/v1/orders/${abandoned.id}/cancel`, { body: {}, t
 await client.call('POST', '/api/v1/admin/jobs/payments/run', { token: staff })
 await eventually(async () => callTo('POST /v1/checkout/sessions/{id}/expire') && (await payouts()).payouts.length === 0)
 check('the refund is settled', (await payouts()).payouts.length === 0, JSON.stringify(await payouts()))
+const { rows: [takings] } = (await client.call('GET', '/api/v1/admin/reports/tenders', { token: staff })).body
+check('the tenders report has what Stripe took and refunded',
+  takings.taken.amount === bought.total && takings.paid_out.amount * 100 === Number(callTo('POST /v1/refunds').form.get('amount')), JSON.stringify(takings))
 
 const refund = { ...callTo('POST /v1/refunds').body, currency: 'isk', payment_intent: 'pi_1', metadata: { payout: `${bought.payment}-1` } }
 await notify('refund.failed', { ...refund, status: 'failed', failure_reason: 'declined' })

@@ -33,6 +33,10 @@ payment_sums::payment_sums(sql::connection& db, day_sums& days)
     : db_{db},
       days_{days},
       insert_{db.prepare("REPLACE INTO report_payments VALUES (?, ?, ?, ?, ?, ?)")},
+      add_to_day_{db.prepare(
+          "INSERT INTO report_provider_days SELECT currency, ?, method, iif(?, amount, 0), ?"
+          " FROM report_payments WHERE id = ? ON CONFLICT DO UPDATE"
+          " SET taken = taken + excluded.taken, paid_out = paid_out + excluded.paid_out")},
       remove_payment_{db.prepare("DELETE FROM report_payments WHERE id = ?")},
       remove_reversals_{db.prepare("DELETE FROM report_reversals WHERE payment = ?")} {}
 
@@ -44,6 +48,7 @@ void payment_sums::apply(payment_begun const& e, event_time const&) {
 }
 
 void payment_sums::apply(payment_received const& e, event_time const& when) {
+  fill(add_to_day_, when.day.days, true, 0, to_text(e.payment)).run();
   if (e.pays_for) {
     return;
   }
@@ -53,6 +58,9 @@ void payment_sums::apply(payment_received const& e, event_time const& when) {
 }
 
 void payment_sums::apply(payout_settled const& e, event_time const& when) {
+  if (!e.outside_provider) {
+    fill(add_to_day_, when.day.days, false, e.amount - e.covered, to_text(e.payment)).run();
+  }
   if (e.covered > minor_units{}) {
     update_loss(e.payment, count(e.covered), when);
   }

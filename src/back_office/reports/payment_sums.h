@@ -17,6 +17,14 @@ CREATE TABLE report_payments (
   covered   INTEGER NOT NULL,  -- refunds that were not sent, because reversals had made them
   lost      INTEGER NOT NULL   -- its part of the ledger's account of reversals, negated
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE report_provider_days (
+  currency  TEXT    NOT NULL,
+  day       INTEGER NOT NULL,
+  method    INTEGER NOT NULL,
+  taken     INTEGER NOT NULL,
+  paid_out  INTEGER NOT NULL,
+  PRIMARY KEY (currency, day, method)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE report_reversals (
   payment    TEXT    NOT NULL,
   reference  TEXT    NOT NULL,
@@ -26,8 +34,8 @@ CREATE TABLE report_reversals (
 ) STRICT, WITHOUT ROWID;
 )sql";
 
-// The part of the fold for provider payments: those that came too late for their order, and
-// reversals. It mirrors sales/booking/apply_money.cc. Neither changes revenue.
+// The part of the fold for provider payments: their daily sums, those that came too late for their
+// order, and reversals. It mirrors sales/booking/apply_money.cc. None changes revenue.
 class payment_sums {
  public:
   payment_sums(sql::connection&, day_sums&);
@@ -48,6 +56,7 @@ class payment_sums {
   sql::connection& db_;
   day_sums& days_;
   sql::statement insert_;
+  sql::statement add_to_day_;
   sql::statement remove_payment_;
   sql::statement remove_reversals_;
 };

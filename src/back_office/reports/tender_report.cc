@@ -1,4 +1,4 @@
-// The tenders report: what staff took and paid out, from the sums of the counter's fold.
+// The tenders report: what staff and payment providers took and paid out.
 #include <map>
 #include <string>
 #include <utility>
@@ -6,6 +6,7 @@
 
 #include "back_office/counter/cash_movements.h"
 #include "back_office/counter/tenders.h"
+#include "back_office/reports/group_names.h"
 #include "back_office/reports/report_fields.h"
 #include "back_office/reports/report_parts.h"
 #include "platform/db/values.h"
@@ -40,6 +41,10 @@ result<void> build_tenders(report_sources const& from, report_request const& req
   auto row = from.db.prepare(
       "SELECT tender, sum(taken), sum(voided), sum(paid_out) FROM tender_quarters "
       "WHERE currency = ? AND begins_at >= ? AND begins_at < ? GROUP BY tender");
+  auto by_provider = std::map<std::size_t, tender_takings>{};
+  auto online = from.db.prepare(
+      "SELECT method, sum(taken), 0, sum(paid_out) FROM report_provider_days "
+      "WHERE currency = ? AND day BETWEEN ? AND ? GROUP BY method");
   for (auto const period : periods_of(request.days, request.period)) {
     auto sum = tender_takings{};
     fill(row, out.money, from.schedule.day_start(period.from),
@@ -50,6 +55,12 @@ result<void> build_tenders(report_sources const& from, report_request const& req
       by_tender[std::string{row.text(0)}].add(row);
     }
     row.reset();
+    for (fill(online, out.money, period.from.days, period.until.days); online.step();) {
+      sum.add(online);
+      total.add(online);
+      by_provider[value_at<std::size_t>(online, 0)].add(online);
+    }
+    online.reset();
     add_period_row(out.series, period, sum.cells());
   }
   out.totals.rows = {total.cells()};
@@ -60,6 +71,10 @@ result<void> build_tenders(report_sources const& from, report_request const& req
   for (auto const& [code, sum] : by_tender) {
     auto& cells = table.rows.emplace_back(sum.cells());
     cells.insert(cells.begin(), tender_label(tender_taken_as(from.db, code)));
+  }
+  for (auto const& [method, sum] : by_provider) {
+    auto& cells = table.rows.emplace_back(sum.cells());
+    cells.insert(cells.begin(), label_of(kMethodNames.at(method)));
   }
   return set_page(out, std::move(table), request);
 }

@@ -144,9 +144,8 @@ export default async function ({ open, step, t, server }) {
     await closeShift(clerk, { counted: '50', tenders: { Card: '39.80' } })
     await closeDriverShift(driver, ['39.90'])
     assert.deepEqual((await readReportRows(owner, '/shifts')).map((row) => [row[1], row.at(-1)]), [['driver1', 'Balanced'], ['clerk1', 'Balanced']])
-    assert.deepEqual(await readReportRows(owner, '/reports/tenders'), [['Cash', '€19.90', '€0', '€0', '€19.90'], ['Card', '€59.70', '€19.90', '€0', '€39.80']])
+    assert.deepEqual(await readReportRows(owner, '/reports/tenders'), [['Cash', '€19.90', '€0', '€0', '€19.90'], ['Card', '€59.70', '€19.90', '€0', '€39.80'], ['Stripe', '€19.90', '€0', '€0', '€19.90']])
     await owner.inspect('tenders')
-    assert.match((await readReportRows(owner, '/reports/channels?by=method')).join('\n'), /Stripe.*€19\.90/)
   })
 
   await step('downloads a backup that verifies', async () => {
