@@ -73,7 +73,7 @@ export function lineEdits(line: FirstLine): Edit[] {
   const fares = new Map([...runs].reverse().flatMap(({ stops }) => [...pairFares({ ...line, stops })]))
   return [
     { collection: 'coach-layouts', key: type, value: coachLayout(line.seats) },
-    { collection: 'formations', key: formation, value: { coaches: [{ type, number: '1' }] } },
+    { collection: 'formations', key: formation, value: { coaches: [{ type, number: '01' }] } },
     ...runs.map(({ number, stops, weekdays }): Edit => ({ collection: 'services', key: keyOf(number), value: { numbers: [number], mode: line.mode, formation, days: { weekdays: [...weekdays].sort() }, stops } })),
     ...[...fares].map(([key, amount]): Edit => ({ collection: 'fares', key, value: { amount } })),
   ]
