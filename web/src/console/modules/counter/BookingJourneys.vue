@@ -24,7 +24,7 @@ const refundsOf = ({ remedies }: BookingJourney) => (['refund', 'refund_with_ret
     v-for="journey in booking.journeys"
     :key="journey.journey_id"
     :heading="`${placeName(journey.from)} → ${placeName(journey.to)}`"
-    :description="journey.passengers.map(({ name }) => name || $t('c.orders.erased')).join(', ')"
+    :description="journey.passengers.map(({ name }) => name || $t('c.counter.noName')).join(', ')"
     :data-journey="journey.status"
   >
     <JourneyItinerary :journey="journey" class="max-w-xl" />

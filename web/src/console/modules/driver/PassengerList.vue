@@ -9,6 +9,7 @@ import StatusTag from '../../ui/StatusTag.vue'
 import type { BoardingAction, BoardingTicket } from '../gate/api'
 import { useOfflineStore } from '../gate/offlineStore'
 import { useGateText } from '../gate/useGateText'
+import { opensBeforeMs } from '../gate/verdict'
 import type { PassengerRow } from './useRun'
 
 defineProps<{ heading: string; description?: string; rows: PassengerRow[]; shows: 'from' | 'to' | 'both' }>()
@@ -17,6 +18,8 @@ const text = useGateText()
 const access = useAccessStore()
 const offline = useOfflineStore()
 const unsaved = ref<string>()
+
+const isTooEarly = ({ departs_at }: BoardingTicket): boolean => offline.now() < Date.parse(departs_at ?? '') - opensBeforeMs
 
 async function mark(ticket: BoardingTicket, action: BoardingAction) {
   unsaved.value = undefined
@@ -46,7 +49,7 @@ async function mark(ticket: BoardingTicket, action: BoardingAction) {
         <p v-if="shows !== 'from' && text.proof(ticket)" class="font-medium text-warn">{{ text.proof(ticket) }}</p>
         <p v-if="ticket.test" class="text-sm text-danger">{{ $t('ticket.test') }}</p>
         <p v-if="conflict || unsaved === ticket.ticket_id" role="alert" class="font-medium text-danger">{{ conflict ? text.conflict(conflict) : $t('c.driver.notSaved') }}</p>
-        <StatusTag v-if="shows === 'from' || !access.may('markBoarding')" :tone="state === 'checked_in' ? 'good' : 'neutral'">{{ $t(`c.driver.states.${state}`) }}</StatusTag>
+        <StatusTag v-if="shows === 'from' || isTooEarly(ticket) || !access.may('markBoarding')" :tone="state === 'checked_in' ? 'good' : 'neutral'">{{ $t(`c.driver.states.${state}`) }}</StatusTag>
         <div v-else class="grid grid-cols-2 items-center gap-2 pt-1">
           <UiButton @click="mark(ticket, state === 'expected' ? 'no_show' : state === 'no_show' ? 'undo_no_show' : 'undo_check_in')">
             {{ $t(state === 'expected' ? 'c.driver.states.no_show' : 'c.driver.undo') }}

@@ -18,6 +18,7 @@ import RecentSales from './RecentSales.vue'
 import SaleDialog from './SaleDialog.vue'
 import { hasUnfinishedSale } from './saleRequest'
 import ScanDialog from './ScanDialog.vue'
+import ShiftPanel from './ShiftPanel.vue'
 import StopPassengers from './StopPassengers.vue'
 import { useRun } from './useRun'
 
@@ -52,7 +53,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
     :description="list && text.route(list.departure)"
     :back="{ to: '/driver', text: $t('c.driver.title') }"
   >
-    <template #tags><StatusTag v-if="lateMinutes" tone="warn">{{ $t('journey.late', { delay: duration(lateMinutes) }) }}</StatusTag></template>
+    <template #tags><StatusTag v-if="lateMinutes && stop?.served" tone="warn">{{ $t('journey.late', { delay: duration(lateMinutes) }) }}</StatusTag></template>
     <UiNotice v-if="list && !offline.isOnline" tone="warn">{{ $t('c.driver.offline', { time: text.time(list.downloadedAt) }) }}</UiNotice>
     <UiProblem v-else :problem="download.problem" :retry="download.reload" />
     <template v-if="run && stop?.served">
@@ -67,7 +68,10 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
       <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" @changed="download.reload" @close="dialog = undefined" />
       <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="lateMinutes" @changed="download.reload" @close="dialog = undefined" />
     </template>
-    <UiNotice v-else-if="run" tone="danger">{{ $t('c.driver.cancelled') }}</UiNotice>
+    <template v-else-if="run">
+      <UiNotice tone="danger">{{ $t('c.driver.cancelled') }}</UiNotice>
+      <ShiftPanel v-if="offline.isOnline" />
+    </template>
     <LoadingRows v-else-if="!download.problem" />
     <MergePanel :conflicts-text="$t('c.driver.conflictsText')" />
   </ConsolePage>

@@ -38,8 +38,8 @@ const dismiss = (scan: StoredScan) =>
           <p class="font-medium text-danger">{{ text.conflict(scan.conflict!) }}</p>
           <p>{{ text.train(scan.ticket) }} · {{ text.place(scan.ticket) }}</p>
           <p class="text-sm text-muted">{{ t('c.gate.scannedHere', { time: text.time(scan.seenAt) }) }}</p>
-          <RouterLink v-if="access.may('getAnyBooking')" :to="orderPath(scan)" class="link font-mono text-sm wrap-anywhere">{{ scan.ticket.ticket_id }}</RouterLink>
-          <p v-else class="font-mono text-sm wrap-anywhere text-muted">{{ scan.ticket.ticket_id }}</p>
+          <RouterLink v-if="access.may('getAnyBooking')" :to="orderPath(scan)" class="link font-mono text-sm wrap-anywhere">{{ scan.reference ?? scan.ticket.ticket_id }}</RouterLink>
+          <p v-else class="font-mono text-sm wrap-anywhere text-muted">{{ scan.reference ?? scan.ticket.ticket_id }}</p>
         </div>
         <UiButton variant="quiet" @click="dismiss(scan)">{{ t('c.gate.dismiss') }}</UiButton>
       </li>

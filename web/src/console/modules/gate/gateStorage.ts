@@ -38,6 +38,8 @@ export interface Mark {
 export interface StoredScan {
   ticket: BoardingTicket
   seenAt: string
+  // The booking's, from a driver's list. A changed ticket is on no later list.
+  reference?: string
   // Absent: checked in.
   state?: 'expected' | 'no_show'
   // Until the server has answered: a gate's scan, or a driver's marks in order.

@@ -118,10 +118,11 @@ export const useOfflineStore = defineStore('gate', () => {
   // A driver's action. It counts once it is stored, and is sent in the background.
   async function mark(ticket: BoardingTicket, action: BoardingAction, key = newKey()) {
     const at = new Date(now()).toISOString()
+    const reference = lists.value.flatMap(({ run }) => run?.passengers ?? []).find((each) => each.ticket.ticket_id === ticket.ticket_id)?.reference
     const withMark = (stored?: StoredScan): StoredScan => {
       const earlier = stored?.unsent?.marks ?? []
       const marks = earlier.at(-1)?.action === action ? earlier : [...earlier, { action, key, at }]
-      return { ticket, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
+      return { ticket, reference, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
     }
     remember(await gateStorage.updateScan(ticket.ticket_id, withMark))
     hasNewMarks = true

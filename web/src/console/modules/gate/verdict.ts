@@ -12,7 +12,7 @@ export type Verdict =
   | { kind: 'unchecked'; problem: Problem }
 
 // The server's rule: from a day before boarding until six hours after the last arrival.
-const opensBeforeMs = 24 * 3_600_000
+export const opensBeforeMs = 24 * 3_600_000
 export const closesAfterMs = 6 * 3_600_000
 
 export const refusal = (code: string, ticket?: BoardingTicket, seenAt?: string): Verdict => ({ kind: 'refuse', problem: { ...networkProblem, code }, ticket, seenAt })

@@ -16,7 +16,7 @@ const { hide = [] } = defineProps<{ list?: List<Order, object, unknown>; rows?: 
 
 const { t } = useI18n()
 const format = useFormat()
-const names = (order: Order) => passengerNames(order).map((name) => name || t('c.orders.erased')).join(', ')
+const names = (order: Order) => passengerNames(order).map((name) => name || t('c.counter.noName')).join(', ')
 
 const columns = computed(() => {
   const all: Column<Order>[] = [
