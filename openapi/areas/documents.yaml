@@ -305,6 +305,7 @@ schemas:
       corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
       buyer: {type: string}
       tax_number: {type: string, description: Empty where none was given.}
+      address: {type: string, description: The buyer's. Absent where none was given.}
       total: {$ref: Money}
       tax: {$ref: Money}
       order_id: {type: string, description: The order that it belongs to.}

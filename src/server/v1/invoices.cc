@@ -131,6 +131,7 @@ contract::Invoices invoices_json(invoices const& all) {
         .corrects = contract::unless_empty(each.corrects),
         .buyer = each.buyer.name,
         .tax_number = each.buyer.tax_number,
+        .address = contract::unless_empty(each.buyer.address),
         .total = contract::money(each.gross(), each.money),
         .tax = contract::money(each.gross() - each.net(), each.money),
         .order_id = each.order};

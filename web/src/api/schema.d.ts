@@ -11745,6 +11745,8 @@ export interface components {
             token: string;
         };
         Invoice: {
+            /** @description The buyer's. Absent where none was given. */
+            address?: string;
             buyer: string;
             /** @description Of a credit note: number of its invoice. */
             corrects: string | null;

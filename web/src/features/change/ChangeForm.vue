@@ -101,7 +101,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     <RouterLink v-else-if="refusal === 'change_pending'" :to="{ name: 'order', params: { id: booking.booking_id } }" :class="link">{{ $t('change.viewUnpaid') }}</RouterLink>
     <template v-else-if="!refusal">
       <UiNotice v-if="leavesReturnBehind" tone="warn">{{ $t('change.returnStays', { from: placeName(journey.to) }) }}</UiNotice>
-      <p v-if="!tickets.some(({ product, pass }) => product || pass)" class="text-sm text-muted">{{ $t('change.once') }}</p>
+      <p v-if="!tickets.some(({ product, pass }) => product || pass)" class="text-sm text-muted">{{ $t('change.further') }}</p>
     </template>
   </ChangeDialog>
 </template>

@@ -102,7 +102,7 @@ it('leads to a free change of the return when every new route arrives too late f
 
 it('warns that the return keeps its station, and that a free change counts too', async () => {
   const view = await review(brokenReturnTrip({ ...sampleJourney().to, code: 'OLD', name_en: 'Oldtown' }).booking)
-  expect(view.text()).toMatch(/return still leaves from Oldtown.*only once/)
+  expect(view.text()).toMatch(/return still leaves from Oldtown.*further change/)
 })
 
 it('offers to leave behind an extra that the new train has no room for', async () => {

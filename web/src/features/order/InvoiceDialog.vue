@@ -17,12 +17,12 @@ const { bookingId, reference } = defineProps<{ bookingId: string; reference: str
 const emit = defineEmits<{ close: [] }>()
 
 const formats = ['pdf', 'xml'] as const
-const form = reactive({ name: '', taxNumber: '' })
+const form = reactive({ name: '', address: '', taxNumber: '' })
 
 const { data: issued, problem, load } = useLoad(async () => {
   const answer = await api.invoices(bookingId)
   const last = answer.invoices.filter(({ kind }) => kind === 'invoice').at(-1)
-  if (last) Object.assign(form, { name: last.buyer, taxNumber: last.tax_number })
+  if (last) Object.assign(form, { name: last.buyer, address: last.address ?? '', taxNumber: last.tax_number })
   return answer
 })
 void load()
@@ -33,7 +33,8 @@ const download = useAsyncAction(async (orderId: string, number: string, format: 
 
 const request = useAsyncAction(async () => {
   const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
-  issued.value = await api.makeOutInvoice(bookingId, { name: form.name.trim(), language: language.value, ...(taxNumber && { tax_number: taxNumber }) })
+  const address = form.address.trim()
+  issued.value = await api.makeOutInvoice(bookingId, { name: form.name.trim(), language: language.value, ...(address && { address }), ...(taxNumber && { tax_number: taxNumber }) })
   const [first, second] = issued.value.invoices
   saveFile(await api.invoicesPdf(bookingId), second ? `${reference}-invoices.pdf` : `${first?.number}.pdf`)
   emit('close')
@@ -60,6 +61,7 @@ const request = useAsyncAction(async () => {
       <UiProblem :problem="download.problem.value" />
       <form v-if="issued.can_request" class="space-y-4" @submit.prevent="request.run()">
         <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" />
+        <UiTextField v-model="form.address" :label="$t('invoice.address')" :hint="$t('invoice.taxNumberHint')" autocomplete="street-address" />
         <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" />
         <p class="text-sm text-muted">{{ $t('invoice.text') }}</p>
         <UiProblem :problem="request.problem.value" />

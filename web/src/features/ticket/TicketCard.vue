@@ -66,7 +66,7 @@ const days = computed(() =>
         <div>
           <p class="text-lg font-semibold">
             {{ placeText(ticket) }}
-            <span class="ms-1 text-base font-normal">{{ className }}</span>
+            <span v-if="ticket.class !== 'seat'" class="ms-1 text-base font-normal">{{ className }}</span>
           </p>
           <p>
             {{ ticket.passenger.name }}
