@@ -104,6 +104,14 @@ export default async function ({ open, step, t, server }) {
     assert.deepEqual([shift, ...shift.tenders].map(({ difference }) => difference.amount), [0, 0])
   })
 
+  await step('after its times are shifted, the departure is chosen again from the list', async () => {
+    await office.api('POST', `/admin/departures/${id}/shift`, { minutes: 10 })
+    await driver.goto(`/driver?departure=${id}`)
+    await visible(page.getByText(d('retimed')))
+    await page.locator('main a[href*="departure="]').first().click()
+    await visible(button(d('sell')))
+  })
+
   await step('signing out deletes the names', async () => {
     assert((await storedCount(page, 'chepiao-user-cache', 'entries')) > 0)
     await page.getByRole('banner').getByRole('button', { name: 'demo2' }).click()

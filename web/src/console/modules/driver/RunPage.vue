@@ -1,12 +1,15 @@
 <script setup lang="ts">
 // One departure, stop by stop.
 import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
 import { Clock, ScanLine, Ticket } from 'lucide-vue-next'
 import { duration, minutesBetween } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { toast } from '../../composables/toast'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import LoadingRows from '../../ui/LoadingRows.vue'
 import StatusTag from '../../ui/StatusTag.vue'
@@ -24,6 +27,8 @@ import { useRun } from './useRun'
 
 const { id } = defineProps<{ id: string }>()
 
+const { t } = useI18n()
+const router = useRouter()
 const text = useGateText()
 const access = useAccessStore()
 const offline = useOfflineStore()
@@ -31,6 +36,13 @@ const { list, passengers, download } = useRun(id)
 const run = computed(() => list.value?.run)
 const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(hasUnfinishedSale(id) ? 'sale' : undefined)
 watch(() => offline.isOnline, (isOnline) => isOnline && hasUnfinishedSale(id) && (dialog.value ??= 'sale'))
+
+// A departure gets another id when its times are shifted.
+watch(() => download.problem?.code, (code) => {
+  if (code !== 'unknown_departure') return
+  toast(t('c.driver.retimed'))
+  void router.replace('/driver')
+})
 
 // It starts at the stop that is nearest in time, and then moves only by hand: the vehicle may be late.
 const stopIndex = ref(-1)

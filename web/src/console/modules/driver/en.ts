@@ -10,6 +10,7 @@ export default {
   noShift: 'Open a shift to sell tickets.',
   offline: 'Offline. Boarding works with the list of {time}. Selling and reporting a delay need a connection.',
   cancelled: 'This departure is cancelled. Passengers who paid on board get any refund at a counter, with the reference of their sale.',
+  retimed: 'The timetable has changed. Choose your departure again.',
   mySales: 'Sales of my shift',
   scan: 'Scan',
   sell: 'Sell',
