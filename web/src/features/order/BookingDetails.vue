@@ -36,7 +36,8 @@ const disrupted = computed(() => {
   return open?.sort((a, b) => Number(isBroken(b)) - Number(isBroken(a)))
 })
 const brokenBeforePayment = computed(() => (booking.value && isUnpaid(firstOrder(booking.value)) ? booking.value.journeys.filter(isBroken) : []))
-const hasCounterRefund = computed(() => Boolean(booking.value?.money.refunded.amount) && booking.value?.money.history.some(({ method }) => method === 'counter'))
+const credited = computed(() => booking.value?.orders.reduce((sum, order) => sum + (order.refunded_as_credit?.amount ?? 0), 0) ?? 0)
+const hasCounterRefund = computed(() => (booking.value?.money.refunded.amount ?? 0) > credited.value && booking.value?.money.history.some(({ method }) => method === 'counter'))
 const card = computed(() => booking.value && firstOrder(booking.value).card)
 // A booking's refunds go to one voucher, and those of test tickets to another. The key changes with each refund.
 const credits = computed(() =>
