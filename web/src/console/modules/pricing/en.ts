@@ -73,7 +73,7 @@ export default {
     title: 'Seat maps',
     description: 'A seat map lays out seats and berths. A vehicle has one or more of them.',
     types: 'All seat maps',
-    type: 'Seat map',
+    type: 'Seat map name',
     typeHint: 'A short name, such as BUS53',
     add: 'New seat map',
     named: 'Seat map {type}',

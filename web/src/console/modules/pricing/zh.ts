@@ -71,7 +71,7 @@ export default {
     title: '座位图',
     description: '座位图决定座位和铺位的排列；每个车型使用一张或多张座位图。',
     types: '全部座位图',
-    type: '座位图',
+    type: '座位图名称',
     typeHint: '简短的名称，如 BUS53',
     add: '新建座位图',
     named: '座位图 {type}',
