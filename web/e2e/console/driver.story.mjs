@@ -105,7 +105,7 @@ export default async function ({ open, step, t, server }) {
   })
 
   await step('after its times are shifted, the departure is chosen again from the list', async () => {
-    await office.api('POST', `/admin/departures/${id}/shift`, { minutes: 10 })
+    await office.api('POST', `/admin/departures/${id}/shift`, { departs_at: new Date(Date.parse(origin.departs_at) + 600_000).toISOString() })
     await driver.goto(`/driver?departure=${id}`)
     await visible(page.getByText(d('retimed')))
     await page.locator('main a[href*="departure="]').first().click()
