@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { Clock, ScanLine, Ticket } from 'lucide-vue-next'
 import { duration, minutesBetween } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -56,6 +57,7 @@ watch(
   },
   { immediate: true },
 )
+const unserved = computed(() => run.value?.stops.filter(({ served }) => !served).map(({ station }) => placeName(station)).join(', '))
 const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.scheduled_at, stop.value.expected_at) : 0))
 </script>
 
@@ -69,6 +71,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
     <UiNotice v-if="list && !offline.isOnline" tone="warn">{{ $t('c.driver.offline', { time: text.time(list.downloadedAt) }) }}</UiNotice>
     <UiProblem v-else :problem="download.problem" :retry="download.reload" />
     <template v-if="run && stop?.served">
+      <UiNotice v-if="unserved" tone="warn">{{ $t('c.driver.unserved', { stops: unserved }) }}</UiNotice>
       <div class="flex gap-2 *:min-h-14 *:flex-1 *:px-2">
         <UiButton v-if="access.may('scanOnBoard')" variant="primary" @click="dialog = 'scan'"><ScanLine class="size-5" aria-hidden="true" />{{ $t('c.driver.scan') }}</UiButton>
         <UiButton v-if="access.may('sellOnBoard')" :disabled="!offline.isOnline" @click="dialog = 'sale'"><Ticket class="size-5" aria-hidden="true" />{{ $t('c.driver.sell') }}</UiButton>

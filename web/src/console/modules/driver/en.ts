@@ -11,6 +11,7 @@ export default {
   offline: 'Offline. Boarding works with the list of {time}. Selling and reporting a delay need a connection.',
   cancelled: 'This departure is cancelled. Passengers who paid on board get any refund at a counter, with the reference of their sale.',
   retimed: 'The timetable has changed. Choose your departure again.',
+  unserved: 'Not served on this run: {stops}. Passengers who were moved or refunded are no longer listed.',
   mySales: 'Sales of my shift',
   scan: 'Scan',
   sell: 'Sell',

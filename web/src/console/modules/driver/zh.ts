@@ -9,6 +9,7 @@ export default {
   offline: '已离线，可按 {time} 的名单检票。售票和报告晚点需要联网。',
   cancelled: '该班次已停运。车上购票的乘客可凭预订号到窗口领取应退票款。',
   retimed: '时刻表已调整，请重新选择班次。',
+  unserved: '本班次不停靠：{stops}。已改乘或退票的乘客不再列出。',
   mySales: '本班销售记录',
   scan: '扫码',
   sell: '售票',
