@@ -60,7 +60,8 @@ class overview {
                           {"payments", takes_money},
                           {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
                           {"backups", plan_.daily_at && !backup_.is_paused &&
-                                          backup_.outcome == job_outcome::done}}};
+                                          backup_.outcome == job_outcome::done &&
+                                          is_directory(plan_.folder)}}};
   }
 
  private:
