@@ -34,6 +34,14 @@ void add_change(import_risk& risk, std::string en, std::string zh) {
   }
 }
 
+void add_deleted(changed_items const& items, import_risk& out) {
+  for (auto const& each : items.listed) {
+    if (each.change == changed_item::kind::removed) {
+      add_change(out, each.name_en + " would be deleted", each.name + "将被删除");
+    }
+  }
+}
+
 // A service that runs before and after the import.
 struct lasting_service {
   service const& was;
@@ -76,6 +84,8 @@ class catalog_comparer {
   import_risk fares() const {
     auto out = import_risk{.kind = risk_kind::fares};
     add_unconverted_products(out);
+    add_deleted(product_difference(in_force_, next_), out);
+    add_deleted(discount_difference(in_force_, next_), out);
     auto const& prices = *in_force_.prices;
     if (prices.assumed || !has_prices(prices)) {
       return out;

@@ -104,6 +104,15 @@ TEST_F(product_import, takes_exports_and_keeps_an_area_that_no_fare_uses) {
   EXPECT_EQ(read(&second).prices->areas.areas.back().name, "town");
 }
 
+TEST_F(product_import, needs_consent_to_delete_a_product) {
+  define_bike();
+  auto const first = read();
+  put("products.toml", "");
+  auto const risks = import_guard{}.compare(first, read(&first), kNow, 1);
+  ASSERT_EQ(risks.size(), 1U);
+  EXPECT_EQ(risks[0].listed.at(0).en, "Bike would be deleted");
+}
+
 TEST_F(product_import, in_another_currency_needs_consent_to_the_same_amounts) {
   define_bike();
   auto const first = read();
