@@ -5,6 +5,7 @@
 #include "server/listeners/known_clients.h"
 #include "server/listeners/own_certificate.h"
 #include "server/settings/listen_address.h"
+#include "server/wiring/server.h"
 
 namespace chepiao::app {
 namespace {
