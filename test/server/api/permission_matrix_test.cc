@@ -47,7 +47,7 @@ answer answer_in(http_response const& r) {
       {"unknown_order", "unknown_departure", "unknown_job", "unknown_role", "unknown_session",
        "unknown_shift", "unknown_sign_in", "unknown_message", "unknown_sale", "unknown_payment",
        "unknown_payout", "unknown_account", "unknown_client", "unknown_draft",
-       "unknown_promo_code", "unknown_report_schedule", "not_found"});
+       "unknown_promo_code", "unknown_report_schedule", "invitation_invalid", "not_found"});
   if (std::ranges::find(kNotThere, code) != kNotThere.end()) {
     return answer::not_there;
   }
