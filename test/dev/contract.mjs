@@ -21,6 +21,7 @@ function generate(operations, text = { type: 'string', 'x-max-bytes': 9 }) {
     mkdirSync(join(folder, 'areas'))
     writeFileSync(join(folder, 'contract.yaml'), JSON.stringify({ areas: ['notes'], errors: {} }))
     writeFileSync(join(folder, 'areas/notes.yaml'), JSON.stringify({ operations, schemas: { Note: { type: 'object', properties: { text } } } }))
+    for (const name of ['audit-sentences', 'permission-groups']) writeFileSync(join(folder, `${name}.yaml`), '{}')
     const contract = readContract(folder)
     return { document: JSON.parse(openApiText(contract)), cpp: cppFiles(contract) }
   } finally {
