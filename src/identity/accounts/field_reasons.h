@@ -43,8 +43,7 @@ inline constexpr auto document_type_unknown = invalid(
     "证件类型应为 resident_id、passport、national_id、"
     "hk_macau_permit、taiwan_permit 或 foreigner_residence",
     "The document type must be resident_id, passport, national_id, hk_macau_permit, taiwan_permit "
-    "or "
-    "foreigner_residence");
+    "or foreigner_residence");
 inline constexpr auto passenger_type_unknown =
     invalid("没有此票种，请从运营方提供的票种中选择",
             "This passenger type is not offered. Choose one of the operator's types");

@@ -244,9 +244,7 @@ result<void> catalog_service::impl::record_selling_version() {
   if (auto const outcome = TRY(put_in_force(selling, live.current())); !outcome.is_active) {
     spdlog::error(
         "catalog version {} lacks services, stops or seats of {} departures with passengers; "
-        "import "
-        "a "
-        "timetable that has them, or use --on-conflict",
+        "import a timetable that has them, or use --on-conflict",
         std::to_underlying(selling.info.number), outcome.impact.conflicts);
   }
   return {};

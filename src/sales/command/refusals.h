@@ -36,12 +36,10 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
      "The departures in this order overlap. Each must depart after the previous one arrives"},
     {"connection_broken", 409, "所选班次无法与行程中的其他班次衔接，请另选班次或改签整段行程",
      "This departure does not connect with the rest of the journey. Choose another departure, or "
-     "change "
-     "the whole journey"},
+     "change the whole journey"},
     {"return_before_outward", 409, "返程将早于去程到达，请另选班次或先改签另一程",
      "The return would leave before the outward journey arrives. Choose another departure, or "
-     "change "
-     "the other journey first"},
+     "change the other journey first"},
     {"too_many_changes", 409, "该订单改签次数过多，请退票后重新购买",
      "This booking has been changed too often. Refund the tickets and book again"},
     {"seats_available", 409, "该班次还有余票，请直接购买",
@@ -68,8 +66,7 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
      "This passenger already has a ticket for another departure at the same time"},
     {"child_alone", 422, "儿童须与成人同行：同日期、同班次、同席别，到站不得超过成人",
      "A child must travel with an adult, on the same departure and in the same class, for the "
-     "whole "
-     "journey"},
+     "whole journey"},
     {"age_does_not_fit", 422, "乘车当日年龄不符合该票种",
      "This passenger's age on the day of travel does not fit this ticket type. Choose another "
      "type"},
@@ -106,8 +103,7 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
      "Another catalog version has been activated. Review the change and try again"},
     {"catalog_conflict", 409, "已售车票或候补订单将失去班次、停站或座位；请选择改乘或退票",
      "Tickets or waitlist requests would lose their departure, stop or seat; choose to move or "
-     "refund "
-     "them"},
+     "refund them"},
 });
 
 inline constexpr auto waiting_room = refusal_id{kSales, "waiting_room"};

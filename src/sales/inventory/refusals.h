@@ -12,8 +12,7 @@ inline constexpr auto kInventory = std::to_array<refusal_row>({
      "No available seats match your preferences. Change them and try again"},
     {"not_admitted", 409, "余票已预留给其他区间或渠道，暂不发售",
      "The remaining seats are reserved for other journeys or sales channels. Try another "
-     "departure, or "
-     "check again later"},
+     "departure, or check again later"},
 });
 
 inline constexpr auto sold_out = refusal_id{kInventory, "sold_out"};
