@@ -8,8 +8,8 @@
 
 #include "notify/outbox/email_content.h"
 #include "platform/base/instant.h"
-#include "platform/base/result.h"
 #include "platform/base/language.h"
+#include "platform/base/result.h"
 
 // E-mail that the program writes.
 

@@ -36,7 +36,9 @@ struct order_news {
                         kind == outbound::letter_kind::seats_found);
   }
   // Goodwill, which is a refund of no ticket.
-  bool is_fee_return() const { return kind == outbound::letter_kind::order_refunded && tickets == 0; }
+  bool is_fee_return() const {
+    return kind == outbound::letter_kind::order_refunded && tickets == 0;
+  }
   bool is_refund() const {
     return kind == outbound::letter_kind::order_refunded ||
            kind == outbound::letter_kind::train_cancelled;

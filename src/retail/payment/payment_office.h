@@ -17,7 +17,11 @@ namespace chepiao::app {
 // is given outlives it.
 class payment_office {
  public:
-  payment_office(outbound::dialer_options, service_failures&, payment_archive, payment::top_up_book*, clock const&);
+  payment_office(outbound::dialer_options,
+                 service_failures&,
+                 payment_archive,
+                 payment::top_up_book*,
+                 clock const&);
   ~payment_office();  // stop()
 
   outbound::caller& client() { return way_out_; }  // for the providers

@@ -9,7 +9,8 @@ namespace {
 
 result<void> check_tenders(pay_order const& asked, minor_units due) {
   if (asked.tenders.empty()) return {};
-  if (asked.method != payment_method::counter) return refuse(refusal_code::invalid_field, "tenders");
+  if (asked.method != payment_method::counter)
+    return refuse(refusal_code::invalid_field, "tenders");
   for (auto const& each : asked.tenders) {
     if (each.amount < minor_units{} || each.amount > due) {
       return refuse(refusal_code::tenders_mismatch, "tenders");
@@ -27,7 +28,9 @@ result<void> add_payments(book const& b,
                           pay_order const& asked,
                           std::vector<event>& events) {
   auto const& o = b.order(slot);
-  auto const shares = asked.tenders.empty() ? std::vector{tender_share{.tender = {}, .amount = b.due(slot)}} : asked.tenders;
+  auto const shares = asked.tenders.empty()
+                          ? std::vector{tender_share{.tender = {}, .amount = b.due(slot)}}
+                          : asked.tenders;
   auto id = asked.payment;
   for (auto const& each : shares) {
     if (each.amount == minor_units{}) continue;
