@@ -9,7 +9,7 @@ vi.mock('./saveFile')
 
 type Invoices = Awaited<ReturnType<typeof api.invoices>>
 
-const invoice = { number: '2026-000012', kind: 'invoice', buyer: 'A Ltd', tax_number: '91X', date: '2026-12-17', corrects: null, total: yuan(553), tax: yuan(0), order_id: 'abc' } as const
+const invoice = { number: '2026-000012', kind: 'invoice', buyer: 'A Ltd', address: '1 Elm Road', tax_number: '91X', date: '2026-12-17', corrects: null, total: yuan(553), tax: yuan(0), order_id: 'abc' } as const
 const all: Invoices = { invoices: [invoice], can_request: true }
 const content = new Blob(['%PDF'])
 
@@ -24,20 +24,21 @@ async function opened(known: Invoices = { invoices: [], can_request: true }) {
 it('makes the invoice out to whoever was typed and saves it', async () => {
   const made = vi.spyOn(api, 'makeOutInvoice').mockResolvedValue(all)
   const view = await opened()
-  const [name, taxNumber] = view.findAll('input')
+  const [name, address, taxNumber] = view.findAll('input')
   expect(view.find('[type="submit"]').attributes('disabled')).toBeDefined()
   await name?.setValue(' A Ltd ')
+  await address?.setValue('1 Elm Road ')
   await taxNumber?.setValue('91 x')
   await view.find('form').trigger('submit')
   await flushPromises()
-  expect(made).toHaveBeenCalledWith('abc', { name: 'A Ltd', language: 'en', tax_number: '91X' })
+  expect(made).toHaveBeenCalledWith('abc', { name: 'A Ltd', language: 'en', address: '1 Elm Road', tax_number: '91X' })
   expect(saveFile).toHaveBeenCalledWith(content, '2026-000012.pdf')
   expect(view.emitted('close')).toHaveLength(1)
 })
 
 it('knows the buyer of before', async () => {
   const view = await opened(all)
-  expect(view.findAll('input').map(({ element }) => element.value)).toEqual(['A Ltd', '91X'])
+  expect(view.findAll('input').map(({ element }) => element.value)).toEqual(['A Ltd', '1 Elm Road', '91X'])
 })
 
 it('still has the credit note when nothing is left to invoice', async () => {
