@@ -64,7 +64,8 @@ export async function openPerson({ application, browser, url, name, language, de
       return page.goto(isForPassengers ? url + path : `${url}/${application}${path}`)
     },
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
-    field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
+    // A table's scrolling frame may have the same name as a field above it.
+    field: (text, scope = page) => scope.getByLabel(text, { exact: true }).and(scope.locator(':not([role=group][tabindex]:has(table))')),
     // Until no placeholder of loading content is left.
     loaded: () => page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('[data-state=loading], [aria-busy=true]')),
     // Fails on a serious axe finding, sideways scrolling, a missing message or a script error. `what` names the screenshot.
