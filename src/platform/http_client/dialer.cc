@@ -49,6 +49,7 @@ struct dialer::impl {
       throw std::runtime_error{"libcurl has no memory"};
     }
     curl_multi_setopt(multi.get(), CURLMOPT_MAX_TOTAL_CONNECTIONS, options.connections_max);
+    curl_multi_setopt(multi.get(), CURLMOPT_MAXCONNECTS, options.connections_max);
     thread = std::thread{[this] { run(); }};
     ::pthread_setname_np(thread.native_handle(), "outbound");
   }

@@ -29,8 +29,8 @@ struct dialer_figures {
 // The only way out: nothing else in the program looks up names or connects. One thread connects;
 // others look up names. A name is looked up once a call, all its addresses are checked, the
 // connection goes to one of them, and the socket is opened only after its address was checked once
-// more. No proxy, no redirect, nothing unpacked; certificates are verified. Each call has a
-// connection of its own: one that died while idle would make the library ask a second time.
+// more. No proxy, no redirect, nothing unpacked; certificates are verified. Only calls with an
+// Idempotency-Key share connections: one that died while idle makes the library send a call again.
 class dialer final : public caller {
  public:
   // The resolver outlives it. Throws std::runtime_error.

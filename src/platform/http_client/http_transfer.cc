@@ -14,6 +14,8 @@ namespace chepiao::outbound {
 namespace {
 
 constexpr auto kHeaderBytesMax = std::size_t{32'768};
+// Well below the time after which a NAT gateway silently drops an idle connection.
+constexpr auto kIdleSecondsMax = 15L;
 
 bool is_token(std::string_view text) {
   return !text.empty() &&
@@ -30,6 +32,11 @@ bool is_sound(call const& asked) {
          std::ranges::all_of(asked.headers, [](auto const& header) {
            return is_token(header.first) && is_one_line(header.second);
          });
+}
+
+bool has_header(call const& request, std::string_view lower_name) {
+  return std::ranges::any_of(
+      request.headers, [&](auto const& header) { return lower_case(header.first) == lower_name; });
 }
 
 class exchange final : public transfer {
@@ -58,8 +65,7 @@ class exchange final : public transfer {
 void exchange::set_headers(curl_handle handle) {
   // Without a value: the library leaves out what it would add by itself.
   append(headers_, "Expect:");
-  if (std::ranges::none_of(call_.headers,
-                           [](auto const& h) { return lower_case(h.first) == "content-type"; })) {
+  if (!has_header(call_, "content-type")) {
     append(headers_, "Content-Type:");
   }
   for (auto const& [name, value] : call_.headers) {
@@ -80,6 +86,12 @@ void exchange::set_up(curl_handle handle) {
     curl_easy_setopt(handle, CURLOPT_CUSTOMREQUEST, call_.method.c_str());
   }
   set_headers(handle);
+  // libcurl sends a request again if a reused connection ends without a response.
+  if (has_header(call_, "idempotency-key")) {
+    curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 0L);
+    curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 0L);
+    curl_easy_setopt(handle, CURLOPT_MAXAGE_CONN, kIdleSecondsMax);
+  }
   curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, &take_body);
   curl_easy_setopt(handle, CURLOPT_WRITEDATA, this);
   curl_easy_setopt(handle, CURLOPT_HEADERFUNCTION, &take_header);

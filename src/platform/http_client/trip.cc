@@ -41,8 +41,6 @@ void set_way(trip& next, std::uint64_t id, std::vector<ip_address> const& addres
   }
   curl_easy_setopt(handle, CURLOPT_OPENSOCKETFUNCTION, &open_socket);
   curl_easy_setopt(handle, CURLOPT_OPENSOCKETDATA, &next);
-  curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 1L);
-  curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 1L);
   curl_easy_setopt(handle, CURLOPT_FOLLOWLOCATION, 0L);
   curl_easy_setopt(handle, CURLOPT_PROXY, "");
   curl_easy_setopt(handle, CURLOPT_NOPROXY, "*");
@@ -77,6 +75,9 @@ void set_up(trip& next,
   next.handle.reset(curl_easy_init());
   auto* const handle = next.handle.get();
   CHECK(handle != nullptr);
+  // A transfer that is safe to repeat may lift these two.
+  curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 1L);
+  curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 1L);
   next.what->set_up(handle);
   set_way(next, id, addresses);
   set_trust(handle, trusted);

@@ -169,7 +169,10 @@ void payments_module::start() {
       outbound::dialer_options{.rules = arguments.payments
                                             ? outbound::egress_rules{.anywhere = true}
                                             : outbound::administrator_rules(),
-                               .trusted = arguments.trusted},
+                               .trusted = arguments.trusted,
+                               // For 1,500 payments a second, if a provider takes 300 ms.
+                               .calls_max = 2048,
+                               .connections_max = 512},
       failures_, sales_, top_ups_.get(), env_.time);
   if (top_ups_) {
     // The sandbox is on by default without providers, but a balance buys real work at terminals.

@@ -66,6 +66,32 @@ TEST_F(operators_call, has_the_method_that_was_asked_for) {
   }
 }
 
+TEST_F(operators_call, reuses_a_connection_only_with_an_idempotency_key) {
+  auto const server = line_server{[](wire& client) {
+    while (true) replying(kFine)(client);
+  }};
+  auto const plain = call{.method = "POST", .url = at(server)};
+  auto const keyed = call{.method = "POST", .url = at(server), .headers = {{"Idempotency-Key", "1"}}};
+  ASSERT_TRUE(ask(out, keyed));
+  ASSERT_TRUE(ask(out, keyed));
+  EXPECT_EQ(server.connections(), 1);
+  ASSERT_TRUE(ask(out, plain));
+  ASSERT_TRUE(ask(out, plain));
+  EXPECT_EQ(server.connections(), 3);
+}
+
+TEST_F(operators_call, is_sent_again_if_a_reused_connection_ends_without_a_response) {
+  auto const server = line_server{[](wire& client) {
+    replying(kFine)(client);
+    replying("")(client);
+  }};
+  auto const keyed = call{
+      .method = "POST", .url = at(server), .headers = {{"Idempotency-Key", "1"}}, .body = "a=1"};
+  ASSERT_TRUE(ask(out, keyed));
+  EXPECT_EQ(ask(out, keyed).value().body, "fine");
+  EXPECT_EQ(server.connections(), 2);
+}
+
 TEST_F(operators_call, cannot_be_broken_out_of) {
   auto const server = line_server{replying(kFine)};
   using header = std::pair<std::string, std::string>;
