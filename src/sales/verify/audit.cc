@@ -273,6 +273,9 @@ std::vector<std::byte> save(auditor const& from) {
 }
 
 auditor load(std::span<std::byte const> state) {
+  if (state.empty()) {
+    return auditor{};
+  }
   auto in = byte_reader{parse_snapshot(state).state};
   auto const format = state_format();
   if (!std::ranges::equal(in.get_bytes(format.size()), format)) {
@@ -289,7 +292,13 @@ auditor load(std::span<std::byte const> state) {
 }  // namespace
 
 audit_report audit(journal::log& log, audit_progress const& progress) {
-  auto reader = auditor{};
+  return audit_after(log, {}, progress);
+}
+
+audit_report audit_after(journal::log& log,
+                         std::span<std::byte const> state,
+                         audit_progress const& progress) {
+  auto reader = load(state);
   reader.read_to_end(log, progress);
   return reader.finish();
 }
@@ -297,7 +306,7 @@ audit_report audit(journal::log& log, audit_progress const& progress) {
 audit_report resume_audit(journal::log& log,
                           std::vector<std::byte>& state,
                           audit_progress const& progress) {
-  auto reader = state.empty() ? auditor{} : load(state);
+  auto reader = load(state);
   reader.read_to_end(log, progress);
   auto report = reader.finish();
   if (report.clean()) {

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -50,5 +51,8 @@ audit_report audit(journal::log&, audit_progress const& = {});
 // report covers the whole journal. Throws corrupt_bytes, before it reads any row, for a state that
 // this release cannot read.
 audit_report resume_audit(journal::log&, std::vector<std::byte>& state, audit_progress const& = {});
+
+// The same without a new state, which would double the memory that the audit needs.
+audit_report audit_after(journal::log&, std::span<std::byte const> state, audit_progress const& = {});
 
 }  // namespace chepiao

@@ -257,6 +257,9 @@ TEST(resumed_audit, reads_only_the_new_rows) {
   auto state = history.state();
   history.write({opening(3)});
   auto read = std::vector<std::uint64_t>{};
+  audit_after(history.log, state, [&](auto seq) { read.push_back(seq); });
+  EXPECT_EQ(read, std::vector{history.log.end().seq});
+  read.clear();
   auto const report = resume_audit(history.log, state, [&](auto seq) { read.push_back(seq); });
   EXPECT_EQ(read, std::vector{history.log.end().seq});
   EXPECT_EQ(report.rows, history.log.end().seq);
