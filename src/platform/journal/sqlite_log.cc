@@ -14,6 +14,7 @@
 #include "platform/journal/chain.h"
 #include "platform/journal/file_system.h"
 #include "platform/journal/mark_file.h"
+#include "platform/journal/sqlite_statements.h"
 #include "platform/journal/stored_row.h"
 
 namespace chepiao::journal {
@@ -24,52 +25,6 @@ constexpr auto kVersion = std::int64_t{1};
 constexpr auto kPageBytes = std::int64_t{8192};
 constexpr auto kWalPagesBusy = (std::int64_t{16} << 20) / kPageBytes;
 constexpr auto kWalPagesIdle = (std::int64_t{256} << 10) / kPageBytes;
-
-// `seq` is the rowid, so an append fills the last leaf, and a look-up reads no other payload.
-constexpr auto kRowsTable = R"(
-CREATE TABLE journal_rows(
-  book        INTEGER NOT NULL,
-  seq         INTEGER PRIMARY KEY CHECK(seq > 0),
-  epoch       INTEGER NOT NULL CHECK(epoch > 0),
-  kind        INTEGER NOT NULL,
-  records     INTEGER NOT NULL,
-  at          INTEGER NOT NULL,
-  durable_seq INTEGER NOT NULL,
-  prev        BLOB NOT NULL CHECK(length(prev) = 32),
-  hash        BLOB NOT NULL CHECK(length(hash) = 32),
-  payload     BLOB NOT NULL
-) STRICT;
-)";
-constexpr auto kView = "CREATE VIEW journal AS SELECT * FROM journal_rows";
-// Up to release 0.2.0, `journal` was a WITHOUT ROWID table. Its rows stay where they are until they
-// are pruned, so the upgrade takes the same time and space for a journal of any size.
-constexpr auto kKeepOldRows = R"(
-ALTER TABLE journal RENAME TO journal_old_rows;
-CREATE VIEW journal AS SELECT * FROM journal_rows UNION ALL SELECT * FROM journal_old_rows;
-)";
-
-// Rows of book ?1, as row_of reads them.
-std::string select_where(char const* condition) {
-  return fmt::format(
-      "SELECT book, seq, epoch, kind, records, at, durable_seq, prev, hash, payload "
-      "FROM journal WHERE book = ?1 AND {}",
-      condition);
-}
-
-// Inserts nothing unless the condition holds, because book is then null. INSERT ... SELECT would
-// copy the payload through a temporary table.
-std::string insert_where(char const* condition) {
-  return fmt::format(
-      "INSERT OR IGNORE INTO journal_rows "
-      "VALUES (CASE WHEN {} THEN ?1 END, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
-      condition);
-}
-
-constexpr auto kFollowsOwnEpoch =
-    "EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND epoch = ?3 AND hash = ?8)";
-constexpr auto kFollowsOlderEpoch =
-    "EXISTS (SELECT 1 FROM journal WHERE book = ?1 AND seq = ?2 - 1 AND epoch < ?3 AND hash = ?8)";
-constexpr auto kIsFirst = "NOT EXISTS (SELECT 1 FROM journal WHERE book = ?1)";
 
 bool is_damage(sql::error const& e) {
   return e.primary_code() == SQLITE_CORRUPT || e.primary_code() == SQLITE_NOTADB;
