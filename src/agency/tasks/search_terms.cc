@@ -4,10 +4,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/json/parse.hpp>
 
 #include "platform/text/ascii.h"
@@ -51,9 +53,7 @@ std::vector<std::string> runs_in(std::string_view text, Predicate belongs) {
 std::vector<std::string> term_words(std::string_view text) {
   auto plain = folded(half_width(text));
   for (std::string_view const mark : {"·", "•", "・", "’"}) {
-    for (auto at = plain.find(mark); at != std::string::npos; at = plain.find(mark, at)) {
-      plain.replace(at, mark.size(), " ");
-    }
+    boost::replace_all(plain, mark, " ");
   }
   auto words = runs_in(plain, is_word_byte);
   std::erase_if(words, [](std::string const& word) {
@@ -64,6 +64,16 @@ std::vector<std::string> term_words(std::string_view text) {
     words.back().resize(words.back().size() - 3);
   }
   return words;
+}
+
+// As in passports and on air tickets.
+std::string with_umlauts_spelled(std::string_view name) {
+  auto out = std::string{name};
+  for (auto const& [umlaut, letters] :
+       {std::pair{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}, {"Ä", "AE"}, {"Ö", "OE"}, {"Ü", "UE"}}) {
+    boost::replace_all(out, umlaut, letters);
+  }
+  return out;
 }
 
 bool is_name_key(std::string_view key) {
@@ -140,10 +150,20 @@ class term_collector {
     add_name(name_parts);
   }
 
-  // People type the surname first or last, or only one word.
   void add_name(std::string_view name) {
     if (name.size() > kTermBytesMax) return;
-    auto words = term_words(name);
+    add_name_words(term_words(name));
+    if (auto const spelled = with_umlauts_spelled(name); spelled != name) {
+      add_name_words(term_words(spelled));
+    }
+  }
+
+  // People type the surname first, last or alone, and it may have several words.
+  void add_name_words(std::vector<std::string> words) {
+    for (auto n = std::size_t{2}; n < std::min(words.size(), kNameRotationsMax); ++n) {
+      add(fmt::to_string(fmt::join(std::span{words}.first(n), "")));
+      add(fmt::to_string(fmt::join(std::span{words}.last(n), "")));
+    }
     for (auto i = std::size_t{0}; i < std::min(words.size(), kNameRotationsMax); ++i) {
       add(fmt::to_string(fmt::join(words, "")));
       add_name_word(words.front());

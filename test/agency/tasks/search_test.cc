@@ -35,6 +35,14 @@ TEST(search_terms, match_a_surname_or_a_given_name) {
   for (auto const* const typed : {"欧", "张小"}) EXPECT_FALSE(finds(typed, kParameters)) << typed;
 }
 
+TEST(search_terms, match_a_surname_of_several_words) {
+  constexpr auto kParameters =
+      R"({"passengers":["Sean O'Brien","Anna Müller-Lang","VAN DER BERG/JAN"]})";
+  for (auto const* const typed : {"O'Brien", "obrien", "Müller-Lang", "mueller", "van der berg"}) {
+    EXPECT_TRUE(finds(typed, kParameters)) << typed;
+  }
+}
+
 TEST(search_terms, come_from_results_of_any_shape) {
   for (auto const* const result : {
            R"({"tickets":[{"name":"张三","number":"018-1234567900"}]})",
