@@ -1,5 +1,5 @@
 // Stores that are missing, emptied or from another data folder; the ways to recover; crashes during the first start.
-import { cpSync, existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Client, day, departureOn, order } from './client.mjs'
 import { importLine, newFolder, program, removeFolder, run, Server } from './server.mjs'
@@ -81,6 +81,9 @@ async function losses(check, own, other) {
   check('accept-loss refuses an intact store', run('accept-loss', 'identity.db', '--data', data).code === 2 && existsSync(`${data}/identity.db`))
   copy(`${other.data}/store.db`, `${data}/store.db`)
   check('a foreign store.db is rebuilt', await listsOrder(data, own))
+  linkSync(`${data}/store.db`, `${own.folder}/store-link`)
+  copy(`${other.data}/sums.db`, `${data}/sums.db`)
+  check('a foreign sums.db leaves store.db in place', await listsOrder(data, own) && statSync(`${data}/store.db`).nlink === 2)
   remove(`${data}/journal.db`)
   check('rebuild and import do not create a lost journal', run('rebuild', '--data', data).code === 1
     && run('import', 'native', `${own.folder}/feed`, '--data', data).code === 1 && !existsSync(`${data}/journal.db`))

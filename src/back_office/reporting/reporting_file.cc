@@ -7,6 +7,7 @@
 #include <sqlite3.h>
 
 #include "platform/db/open_database.h"
+#include "platform/db/remove_with_wal.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 
@@ -39,12 +40,6 @@ sql::connection open_with_tables(std::filesystem::path const& file, std::string 
 
 }  // namespace
 
-void erase_reporting_file(std::filesystem::path const& file) {
-  for (auto const* const tail : {"-wal", "-shm", ""}) {
-    std::filesystem::remove(file.string() + tail);
-  }
-}
-
 sql::connection open_reporting_file(
     std::filesystem::path const& file,
     std::span<fold_definition const> folds,
@@ -76,7 +71,7 @@ sql::connection open_reporting_file(
   }
   spdlog::info("reports are rebuilt from the journal in the background: {}: {}",
                file.filename().string(), reason);
-  erase_reporting_file(file);
+  remove_with_wal(file);
   return open_with_tables(file, schema);
 }
 

@@ -17,9 +17,6 @@ namespace chepiao {
 inline constexpr auto kReportingFile = "reporting.db";
 inline constexpr auto kSumsFile = "sums.db";
 
-// Only while nobody has it open.
-void erase_reporting_file(std::filesystem::path const&);
-
 // Opens it for writing. A file that is unusable, has other tables than these folds define, or
 // followed another journal is replaced with an empty one.
 sql::connection open_reporting_file(

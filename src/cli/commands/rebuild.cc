@@ -2,6 +2,7 @@
 
 #include "back_office/reporting/reporting_file.h"
 #include "platform/base/io.h"
+#include "platform/db/remove_with_wal.h"
 #include "platform/journal/base_folder.h"
 #include "platform/journal/open_journal.h"
 #include "sales/event/record.h"
@@ -18,8 +19,8 @@ namespace {
 
 void erase_read_models(std::filesystem::path const& folder) {
   order_store::erase_files(folder);
-  erase_reporting_file(folder / kReportingFile);
-  erase_reporting_file(folder / kSumsFile);
+  remove_with_wal(folder / kReportingFile);
+  remove_with_wal(folder / kSumsFile);
 }
 
 // A file that is missing would be taken from a base, which may have the same fault.

@@ -12,6 +12,7 @@
 #include "platform/base/failure.h"
 #include "platform/base/file_descriptor.h"
 #include "platform/base/io.h"
+#include "platform/db/remove_with_wal.h"
 
 namespace chepiao::sql {
 
@@ -157,12 +158,6 @@ char const* register_lazy_vfs() {
   vfs.xOpen = open_lazily;
   sqlite3_vfs_register(&vfs, 0);
   return vfs.zName;
-}
-
-void remove_with_wal(std::filesystem::path const& file) {
-  for (auto const* const suffix : {"-wal", "-shm", ""}) {
-    std::filesystem::remove(file.string() + suffix);
-  }
 }
 
 std::filesystem::path loading_marker(std::filesystem::path file) {

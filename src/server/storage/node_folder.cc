@@ -10,6 +10,7 @@
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_generations.h"
+#include "platform/db/remove_with_wal.h"
 #include "platform/journal/archived_log.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
@@ -89,11 +90,7 @@ void refuse_primary_data(std::filesystem::path const& folder,
 
 void drop_caches(std::filesystem::path const& folder) {
   for (auto const& s : all_stores()) {
-    for (auto const* const suffix : {"-wal", "-shm", ""}) {
-      if (s.kind == store_kind::read_model) {
-        std::filesystem::remove(folder / fmt::format("{}{}", s.name, suffix));
-      }
-    }
+    if (s.kind == store_kind::read_model) remove_with_wal(folder / s.name);
   }
   std::filesystem::remove(folder / kSeenRowMarker);
   remove_all(folder / "snapshots");

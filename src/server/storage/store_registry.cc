@@ -11,8 +11,8 @@
 #include "platform/base/rng.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
+#include "platform/db/remove_with_wal.h"
 #include "platform/db/sql.h"
-#include "sales/read_model/order_store.h"
 #include "server/storage/database_stamp.h"
 #include "server/storage/file_mirror.h"
 #include "server/storage/installation.h"
@@ -36,7 +36,7 @@ void stamp_store(std::filesystem::path const& folder,
   auto const stamp = header ? header->stamp : 0;
   if (s.kind == store_kind::read_model && stamp != 0 && stamp != manifest.folder_id) {
     spdlog::warn("{} belongs to another data folder and is rebuilt from the journal", s.name);
-    order_store::erase_files(folder);
+    remove_with_wal(file);
   }
   // The header of a database that is not recorded yet may be from a write that SQLite rolls back.
   auto const entry = manifest.stores.find(s.name);
