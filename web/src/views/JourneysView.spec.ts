@@ -5,19 +5,18 @@ import { createMemoryHistory, createRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import { ApiError, problemOf } from '@/api/problem'
 import type { PlaceMatch, Settings } from '@/api/types'
+import SearchSummary from '@/features/search/SearchSummary.vue'
 import { useSettingsStore } from '@/stores/settings'
 import JourneysView from './JourneysView.vue'
 
 const beijing: PlaceMatch = { code: '北京', name: '北京', name_en: 'Beijing', kind: 'city' }
 const suggestions = ['苏州', '宿州'].map((name): PlaceMatch => ({ code: name, name, name_en: 'Suzhou', kind: 'city' }))
 
-it('lets the user choose between the places that an ambiguous name may mean', async () => {
+async function openResults() {
   setActivePinia(createPinia())
   useSettingsStore().settings = { today: '2026-12-30', first_date: '2026-12-30', last_date: '2027-01-13', passengers_max: 5, legs_max: 4 } as Settings
   vi.spyOn(api, 'lowestFares').mockResolvedValue([])
   vi.spyOn(api, 'alerts').mockResolvedValue([])
-  const body = { code: 'ambiguous_station', detail: 'Several match', detail_zh: '有多个', field: 'to', suggestions }
-  vi.spyOn(api, 'direct').mockRejectedValue(new ApiError(await problemOf(new Response(JSON.stringify(body), { status: 404 }))))
   vi.spyOn(api, 'stations').mockImplementation(async (q) => ({
     stations: [], more: false, match: q === '北京' ? beijing : null, ambiguous: false, suggestions: [],
   }))
@@ -25,10 +24,30 @@ it('lets the user choose between the places that an ambiguous name may mean', as
   await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date: '2026-12-31' } })
   const view = mount(JourneysView, { global: { plugins: [router] } })
   await flushPromises()
+  return { view, router }
+}
+
+it('lets the user choose between the places that an ambiguous name may mean', async () => {
+  const body = { code: 'ambiguous_station', detail: 'Several match', detail_zh: '有多个', field: 'to', suggestions }
+  vi.spyOn(api, 'direct').mockRejectedValue(new ApiError(await problemOf(new Response(JSON.stringify(body), { status: 404 }))))
+  const { view, router } = await openResults()
   expect(view.find('h1').text()).toContain('Beijing')
   const buttons = view.findAll('[aria-label="Did you mean"] button')
   expect(buttons.map((button) => button.text())).toEqual(['Suzhou 苏州', 'Suzhou 宿州'])
   await buttons[1]?.trigger('click')
   await flushPromises()
   expect(router.currentRoute.value.query).toEqual({ from: '北京', to: '宿州', date: '2026-12-31' })
+})
+
+it('loads the trains and the lowest fares together, for another day of the week and for the same search', async () => {
+  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2026-12-31', journeys: [] })
+  const { view } = await openResults()
+  const summary = view.findComponent(SearchSummary)
+  for (const act of [() => view.find('[data-date="2027-01-01"]').trigger('click'), () => summary.vm.$emit('search', summary.props('trip'))]) {
+    vi.clearAllMocks()
+    await act()
+    await flushPromises()
+    expect(api.direct).toHaveBeenCalledOnce()
+    expect(api.lowestFares).toHaveBeenCalledOnce()
+  }
 })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import AlertList from '@/features/journey/AlertList.vue'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import type { Party } from '@/features/journey/legOffers'
@@ -7,7 +7,7 @@ import ChosenOutward from '@/features/search/ChosenOutward.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import { seatsOf } from '@/features/search/party'
 import SearchSummary from '@/features/search/SearchSummary.vue'
-import { isArriveBy } from '@/features/search/trip'
+import { isArriveBy, type Trip } from '@/features/search/trip'
 import { useJourneyResults } from '@/features/search/useJourneyResults'
 import { useTripSearch } from '@/features/search/useTripSearch'
 import PlaceSuggestions from '@/features/station/PlaceSuggestions.vue'
@@ -26,6 +26,17 @@ const list = useTemplateRef('list')
 const { trip, kinds, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
 const { results, problem, load } = useJourneyResults(() => query.value && { ...query.value, child_prices: kinds.value.includes('child') || undefined })
 
+const refreshes = ref(0)
+
+// Searching for the same again brings it up to date.
+async function submit(next: Trip): Promise<void> {
+  const before = JSON.stringify(query.value)
+  await search(next)
+  if (JSON.stringify(query.value) !== before) return
+  refreshes.value += 1
+  await load()
+}
+
 // A waitlist request is for one direction.
 const party = computed<Party>(() => ({ passengers: trip.value ? seatsOf(trip.value.party) : 1, kinds: kinds.value, mayStand: true, mayWait: !trip.value?.inbound }))
 
@@ -43,7 +54,7 @@ watch(
 <template>
   <UiLoading v-if="!trip || !when || !store.settings" :label="$t('common.loading')" />
   <div v-else class="space-y-2 max-sm:-mt-4 sm:space-y-4">
-    <SearchSummary ref="summary" :trip="trip" :returning="Boolean(outward)" @search="search">
+    <SearchSummary ref="summary" :trip="trip" :returning="Boolean(outward)" @search="submit">
       <button
         v-if="results?.journeys.length"
         type="button"
@@ -60,6 +71,7 @@ watch(
       :last="store.settings.last_date"
       :today="store.settings.today"
       :query="query"
+      :refreshes="refreshes"
       @update:model-value="setWhen({ date: $event })"
     />
     <template v-if="problem">

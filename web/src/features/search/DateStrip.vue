@@ -12,7 +12,7 @@ import { useLowestFares } from './useLowestFares'
 
 const dayCount = 7
 
-const { first, last, query } = defineProps<{ first: string; last: string; today: string; query?: JourneyQuery }>()
+const { first, last, query, refreshes = 0 } = defineProps<{ first: string; last: string; today: string; query?: JourneyQuery; refreshes?: number }>()
 const date = defineModel<string>({ required: true })
 
 const scroller = useTemplateRef<HTMLElement>('scroller')
@@ -29,6 +29,7 @@ const days = computed(() => {
 const fares = useLowestFares(
   () => query,
   () => (calendarOpen.value && calendarDays.value) || { first: days.value[0] ?? first, last: days.value.at(-1) ?? last },
+  () => `${date.value} ${refreshes}`, // whenever the list below is loaded, so that the two agree
 )
 const cheapest = computed(() => cheapestDays(fares.value, days.value))
 

@@ -9,7 +9,8 @@ const daysMax = 42
 const daysMaxWithChanges = 7
 
 // The lowest fare of each day in `range`. They are a hint: when they cannot be loaded, the days show no price.
-export function useLowestFares(query: () => JourneyQuery | undefined, range: () => DayRange | undefined): ShallowRef<Fares> {
+// They are loaded again whenever `revision` changes.
+export function useLowestFares(query: () => JourneyQuery | undefined, range: () => DayRange | undefined, revision: () => string = () => ''): ShallowRef<Fares> {
   const fares = shallowRef<Fares>(new Map())
   let controller: AbortController | undefined
 
@@ -23,7 +24,7 @@ export function useLowestFares(query: () => JourneyQuery | undefined, range: () 
   }
 
   watch(
-    [() => JSON.stringify({ ...query(), date: undefined }), () => JSON.stringify(range())],
+    [() => JSON.stringify({ ...query(), date: undefined }), () => JSON.stringify(range()), revision],
     ([criteriaKey], [previousKey]) => {
       controller?.abort()
       controller = new AbortController()

@@ -16,7 +16,7 @@ export interface TripSearch {
   when: ComputedRef<When | undefined> // of the direction being chosen
   query: ComputedRef<JourneyQuery | undefined>
   firstDate: ComputedRef<string>
-  search: (trip: Trip) => void
+  search: (trip: Trip) => Promise<void>
   setWhen: (change: Partial<When>) => void
   setChanges: (changes: boolean) => void
   choose: (journey: Journey, classes: string[]) => void
@@ -58,15 +58,16 @@ export function useTripSearch(): TripSearch {
     return { ...inboundQuery(trip.value, trip.value.inbound, legs_max - journey.legs.length), not_before: justAfterArrival(journey) }
   })
 
-  function go(change: Partial<Trip>, more: LocationQueryRaw = {}): void {
-    if (trip.value) void router.push({ name: 'journeys', query: { ...route.query, ...tripParameters({ ...trip.value, ...change }), ...more } })
+  async function navigate(change: Partial<Trip>, more: LocationQueryRaw): Promise<void> {
+    if (trip.value) await router.push({ name: 'journeys', query: { ...route.query, ...tripParameters({ ...trip.value, ...change }), ...more } })
   }
+  const go = (change: Partial<Trip>, more: LocationQueryRaw = {}): void => void navigate(change, more)
 
   const inboundFrom = (date: string): When | undefined => trip.value?.inbound && { ...trip.value.inbound, date: later(trip.value.inbound.date, date) }
 
-  function search(next: Trip): void {
+  function search(next: Trip): Promise<void> {
     const isSameRoute = next.from === trip.value?.from && next.to === trip.value.to && !outward.value
-    go({ inbound: undefined, ...next }, { outward: undefined, ...(!isSameRoute && noStationFilters) })
+    return navigate({ inbound: undefined, ...next }, { outward: undefined, ...(!isSameRoute && noStationFilters) })
   }
 
   function setWhen(change: Partial<When>): void {
