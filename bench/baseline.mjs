@@ -10,28 +10,28 @@ const loads = {
 const mean = (numbers) => numbers.reduce((sum, each) => sum + each) / numbers.length
 
 /**
- * A shared machine changes speed within seconds. So both servers stay up, take many short turns, and
- * swap places each round.
+ * A shared machine changes speed within seconds, so the builds take many short turns and swap places each round.
+ * Each turn has a new server: one that stayed up would update its reports during the other's turn.
  * @returns {Promise<Record<string, { ours: number, baseline: number }>>} mean requests a second
  */
 export async function compareWithBaseline(imported, buildFolder, rounds, say) {
   const rival = resolve(buildFolder, 'chepiao')
-  const rivalsImport = ours.importTimetable('baseline-import', ours.shape, rival)
+  const builds = {
+    ours: { program: ours.program, data: imported },
+    baseline: { program: rival, data: ours.importTimetable('baseline-import', ours.shape, rival) },
+  }
   const means = {}
   for (const [name, load] of Object.entries(loads)) {
-    const servers = {
-      ours: await ours.serve(ours.unsold(imported, 'ours')),
-      baseline: await ours.serve(ours.unsold(rivalsImport, 'baseline'), rival),
-    }
     const rates = { ours: [], baseline: [] }
-    const turns = Object.keys(servers)
+    const turns = Object.entries(builds)
     for (let round = 0; round < rounds; ++round) {
-      for (const who of turns.reverse()) {
-        const found = await ours.load(servers[who].port, { ...load, seconds: 0.5, warmUpSeconds: 0.15 })
+      for (const [who, { program, data }] of turns.reverse()) {
+        const server = await ours.serve(ours.unsold(data, who), program)
+        const found = await ours.load(server.port, { ...load, seconds: 1, warmUpSeconds: 0.5 })
+        await server.stop()
         rates[who].push(ours.succeeded(found, load.scenario).perSecond)
       }
     }
-    for (const server of Object.values(servers)) await server.stop()
     say(`${name}, ours against the baseline in each round: ${rates.ours.map((rate, at) => shown(rate / rates.baseline[at])).join(' ')}`)
     means[name] = { ours: mean(rates.ours), baseline: mean(rates.baseline) }
   }

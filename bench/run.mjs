@@ -110,7 +110,7 @@ for (const name of Object.keys(rounds[0])) {
   const of = (field) => median(rounds.map((round) => round[name][field]))
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
-const baseline = rival ? await compareWithBaseline(imported, rival, wish.smoke ? 1 : 30, say) : undefined
+const baseline = rival ? await compareWithBaseline(imported, rival, wish.smoke ? 1 : 16, say) : undefined
 const table = [...realisticRows(realistic), ...rows(seen, baseline), ...(cluster ? clusterRows(cluster) : [])]
 const result = {
   figures: {

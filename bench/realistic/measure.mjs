@@ -23,6 +23,8 @@ import { startProvider } from './provider.mjs'
  */
 
 const SEARCHES_PER_HOLD = 100
+// The baseline refuses payments beyond 256 calls to the provider at a time.
+const BUYERS = 250
 const REFUSED_SHARE_MAX = 0.01
 // Protection challenges an account that orders several times sooner than this after viewing a departure.
 const READING_MS = 700
@@ -67,7 +69,7 @@ async function pagesOfKind(contender, server, { pageSeconds, holdsPerSecond }, k
   const buying = ['--demand', demandFile, '--rate', holdsPerSecond, '--seed', 3 + pageKinds.indexOf(kind), ...parties, ...newTravellers]
   const [browsed, sold] = await Promise.all([
     contender.load(server, browsing(2)),
-    contender.load(server, { ...times, scenario: 'purchase-stripe', connections: 512, more: buying }),
+    contender.load(server, { ...times, scenario: 'purchase-stripe', connections: BUYERS, more: buying }),
   ])
   served(browsed)
   served(sold)
