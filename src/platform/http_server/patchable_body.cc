@@ -1,14 +1,12 @@
 #include "platform/http_server/patchable_body.h"
 
-#include <numeric>
 #include <utility>
 
 namespace chepiao::http {
 namespace {
 
-// Smaller sections are quicker to change, but each has an overhead of compressed bytes.
+// Smaller sections are quicker to change, but each adds about 600 bytes to a search response.
 constexpr auto kSectionSize = std::size_t{16} * 1024;
-constexpr auto kSectionOverhead = std::size_t{700};  // in a search response
 constexpr auto kRoomToGrow = std::size_t{128};
 
 }  // namespace
@@ -23,10 +21,16 @@ patchable_body::patchable_body(text_items const& items, bool may_compress)
   auto out = std::string{header()};
   if (!is_compressed_) out.reserve(items.text.size());
   item_sizes_.reserve(items.ends.size());
-  for (auto i = std::size_t{0}; i < items.ends.size(); ++i) {
-    item_sizes_.push_back(static_cast<std::uint32_t>(items[i].size()));
+  auto begin = std::size_t{0};
+  for (auto const end : items.ends) {
+    item_sizes_.push_back(static_cast<std::uint32_t>(items[item_sizes_.size()].size()));
+    auto const is_full = end - begin >= kSectionSize && items.text.size() - end >= kSectionSize / 4;
+    if (is_full || item_sizes_.size() == items.ends.size()) {
+      sections_.push_back({.items_end = item_sizes_.size()});
+      append(out, sections_.back(), std::string_view{items.text}.substr(begin, end - begin));
+      begin = end;
+    }
   }
-  add_section(out, items.text, item_sizes_.size());
   publish(std::move(out));
 }
 
@@ -37,9 +41,7 @@ bool patchable_body::replace(std::span<std::size_t const> positions, text_items 
   auto item = std::size_t{0};
   auto next = std::size_t{0};
   auto has_changed = false;
-  auto const old_sections = std::exchange(sections_, {});
-  sections_.reserve(old_sections.size());
-  for (auto const& each : old_sections) {
+  for (auto& each : sections_) {
     auto const stored = std::string_view{*content_}.substr(offset, each.size);
     offset += each.size;
     auto const has_more = [&] {
@@ -48,22 +50,19 @@ bool patchable_body::replace(std::span<std::size_t const> positions, text_items 
     auto text = std::string{};
     if (has_more())
       text = is_compressed_ ? inflate_section(stored, each.plain.size) : std::string{stored};
-    auto changes = std::size_t{0};
+    auto differs = false;
     for (auto at = std::size_t{0}; has_more(); ++next) {
       for (; item < positions[next]; ++item) at += item_sizes_[item];
-      if (text.compare(at, item_sizes_[item], items[next]) != 0) ++changes;
+      differs = differs || text.compare(at, item_sizes_[item], items[next]) != 0;
       text.replace(at, item_sizes_[item], items[next]);
       item_sizes_[item] = static_cast<std::uint32_t>(items[next].size());
     }
     item = each.items_end;
-    has_changed = has_changed || changes > 0;
-    if (changes == 0) {
-      out += stored;
-      sections_.push_back(each);
-    } else if (changes * kSectionSize < text.size()) {
-      add_small_sections(out, text, each.items_end);
+    if (differs) {
+      append(out, each, text);
+      has_changed = true;
     } else {
-      add_section(out, text, each.items_end);
+      out += stored;
     }
   }
   if (has_changed) publish(std::move(out));
@@ -71,27 +70,11 @@ bool patchable_body::replace(std::span<std::size_t const> positions, text_items 
 }
 
 std::size_t patchable_body::bytes() const {
-  auto const cuts_max = std::reduce(item_sizes_.begin(), item_sizes_.end()) / kSectionSize;
   return content_->capacity() + kRoomToGrow + (item_sizes_.capacity() * sizeof(std::uint32_t)) +
-         sizeof(section) + (cuts_max * (sizeof(section) + kSectionOverhead));
+         (sections_.capacity() * sizeof(section));
 }
 
-void patchable_body::add_small_sections(std::string& out,
-                                        std::string_view plain,
-                                        std::size_t items_end) {
-  auto size = std::size_t{0};
-  for (auto item = sections_.empty() ? 0 : sections_.back().items_end; item < items_end; ++item) {
-    size += item_sizes_[item];
-    if (size >= kSectionSize && plain.size() - size >= kSectionSize / 4) {
-      add_section(out, plain.substr(0, size), item + 1);
-      plain.remove_prefix(std::exchange(size, 0));
-    }
-  }
-  add_section(out, plain, items_end);
-}
-
-void patchable_body::add_section(std::string& out, std::string_view plain, std::size_t items_end) {
-  auto& part = sections_.emplace_back(section{.items_end = items_end});
+void patchable_body::append(std::string& out, section& part, std::string_view plain) const {
   auto const begin = out.size();
   if (is_compressed_) {
     part.plain = append_gzip_section(out, plain);

@@ -22,8 +22,7 @@ struct text_items {
 };
 
 // A response body whose items can be replaced. A compressed one consists of sections that do not
-// refer to each other, so a change costs one section, and the plain text need not be stored. It
-// starts as one section, which is the cheapest to make and to send, and a small change divides it.
+// refer to each other, so a change costs one section, and the plain text need not be stored.
 class patchable_body {
  public:
   patchable_body(text_items const&, bool may_compress);
@@ -34,7 +33,7 @@ class patchable_body {
   // Later changes leave it as it is.
   std::shared_ptr<std::string const> const& content() const { return content_; }
   bool is_compressed() const { return is_compressed_; }
-  std::size_t bytes() const;  // with room for the sections that changes can add
+  std::size_t bytes() const;
 
  private:
   struct section {
@@ -44,9 +43,7 @@ class patchable_body {
   };
 
   std::string_view header() const { return is_compressed_ ? kGzipHeader : std::string_view{}; }
-  // Both add the text of the items that follow the last section.
-  void add_section(std::string& out, std::string_view plain, std::size_t items_end);
-  void add_small_sections(std::string& out, std::string_view plain, std::size_t items_end);
+  void append(std::string& out, section&, std::string_view plain) const;
   void publish(std::string out);
 
   bool is_compressed_;

@@ -102,21 +102,6 @@ TEST(patchable_body, equals_its_items_after_any_replacements) {
   }
 }
 
-TEST(patchable_body, is_one_section_until_a_small_change) {
-  auto items = text_items{};
-  for (auto n = 0; n < 8000; ++n) {
-    items.text += "departure " + std::to_string(n);
-    items.end_item();
-  }
-  auto body = patchable_body{items, true};
-  EXPECT_TRUE(*body.content() == gzip(items.text));
-
-  items.text[0] = 'D';
-  ASSERT_TRUE(body.replace(std::vector<std::size_t>{0}, items));
-  EXPECT_FALSE(*body.content() == gzip(items.text));
-  EXPECT_TRUE(gunzip(*body.content(), items.text.size()) == items.text);
-}
-
 TEST(gzip_coding, makes_repetitive_text_small) {
   EXPECT_LT(gzip(std::string(100'000, 'x')).size(), 1000U);
 }
