@@ -3,6 +3,7 @@
 #include <atomic>
 #include <chrono>
 #include <future>
+#include <thread>
 #include <utility>
 #include <variant>
 
@@ -90,7 +91,8 @@ api_house::api_house() : world_{small_railway()}, outside_{std::make_unique<nobo
 }
 
 api_house::~api_house() {
-  close();
+  // A static object outlives the main thread's thread-local ones, which a stopping server uses.
+  std::thread{[this] { close(); }}.join();
 }
 
 void api_house::create_accounts() {
