@@ -87,16 +87,18 @@ export default async function ({ step, open, t, language, device }) {
     assert.deepEqual(await trains(), chosen)
   })
 
-  await step('Back returns to the same filters and scroll position', async () => {
+  await step('Back and a reload return to the same filters and scroll position', async () => {
     const before = await trains()
     await cards.last().evaluate((card) => card.scrollIntoView({ behavior: 'instant' }))
     const scrolled = await page.evaluate(() => window.scrollY)
     assert(scrolled > 0)
     await chooseTrain(buyer, { train: before.at(-1) })
     await visible(button(t('journey.changeOutward')))
-    await page.goBack()
-    await page.waitForFunction((y) => Math.abs(window.scrollY - y) < 2, scrolled)
-    assert.deepEqual(await trains(), before)
+    for (const navigate of [() => page.goBack(), () => page.reload()]) {
+      await navigate()
+      await page.waitForFunction((y) => Math.abs(window.scrollY - y) < 2, scrolled)
+      assert.deepEqual(await trains(), before)
+    }
   })
 
   await step('the return lists only trains after the outward one, also after a reload', async () => {

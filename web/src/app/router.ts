@@ -5,6 +5,7 @@ import { loadLocaleData } from '@/i18n/format'
 import { useSessionStore } from '@/stores/session'
 import SearchView from '@/views/SearchView.vue'
 import { consoleAddress } from './consoleAddress'
+import { restoreScroll } from './restoreScroll'
 
 const NotFoundView = () => import('@/views/NotFoundView.vue')
 
@@ -108,7 +109,7 @@ export const routes: RouteRecordRaw[] = [
 export const router = createRouter({
   history: createWebHistory(),
   routes,
-  scrollBehavior: (to, from, saved) => saved ?? (to.path !== from.path && { top: 0 }),
+  scrollBehavior: restoreScroll,
 })
 
 router.beforeEach((to) => {
