@@ -380,7 +380,7 @@ operations:
     access: public
     priority: browse
     rateLimit: browse
-    pool: readers
+    pool: none
     parameters:
       - name: from
         in: query

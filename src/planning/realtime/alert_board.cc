@@ -27,4 +27,10 @@ std::vector<std::shared_ptr<alert const>> alert_board::current(instant now) cons
   return out;
 }
 
+bool alert_board::empty() const {
+  auto const lock = std::scoped_lock{mutex_};
+  return std::ranges::all_of(by_feed_,
+                             [](auto const& each) { return each.second.alerts->empty(); });
+}
+
 }  // namespace chepiao::gtfs_rt

@@ -21,6 +21,8 @@ class alert_board {
   void replace(std::size_t feed, std::vector<alert>, instant now);
   // The most severe first.
   std::vector<std::shared_ptr<alert const>> current(instant now) const;
+  // False even if all of its alerts have ended.
+  bool empty() const;
 
  private:
   struct feed_alerts {

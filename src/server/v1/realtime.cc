@@ -95,8 +95,8 @@ contract::Alert alert_json(public_context const& c, gtfs_rt::alert const& alert)
   return out;
 }
 
-api_result<contract::Alerts> list_alerts(public_context const& c,
-                                         gtfs_rt::alert_board const& board) {
+api_result<contract::Alerts> matching_alerts(public_context const& c,
+                                             gtfs_rt::alert_board const& board) {
   auto const now = c.time.now();
   auto alerts = board.current(now);
   auto const& request = c.request;
@@ -111,6 +111,13 @@ api_result<contract::Alerts> list_alerts(public_context const& c,
   auto page =
       paginate(alerts, {kAlertsListedMax}, [&](auto const& each) { return alert_json(c, *each); });
   return contract::Alerts{.alerts = std::move(page.items), .more = page.next.has_value()};
+}
+
+// Every results page asks, and most operators have no alerts. That answer is not worth a pool.
+async_result<contract::Alerts> list_alerts(public_context const& c,
+                                           gtfs_rt::alert_board const& board) {
+  if (board.empty()) return matching_alerts(c, board);
+  return c.run_on(pool_name::readers, [&c, &board] { return matching_alerts(c, board); });
 }
 
 // The published feed, made at most once a second however many ask.
