@@ -28,8 +28,8 @@ struct catalog_resources {
   api::wire_names const names;
   planner const plan;
   api::search_answers searches;  // of the 12306 interface
-  api::shared_cache<api::v1::cached_journeys> journeys{std::size_t{64} << 20U};
-  api::shared_cache<api::v1::cached_lowest_fare> lowest_fares{std::size_t{64} << 20U};
+  api::shared_cache<api::v1::cached_journeys> journeys;
+  api::shared_cache<api::v1::cached_lowest_fare> lowest_fares;
   api::live_counts live;  // last, because its thread renders from the members above
 };
 
