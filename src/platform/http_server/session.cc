@@ -94,8 +94,13 @@ void session::read() {
 void session::on_read(error_code ec, std::size_t size) {
   reading_ = false;
   in_.add(size);
-  auto const answering =
-      phase_ == phase::handling || phase_ == phase::holding_back || phase_ == phase::writing;
+  if (ec && phase_ == phase::holding_back) {
+    // It may have closed only its own direction, and still read the response.
+    then_ = after_response::close;
+    write_answer();
+    return;
+  }
+  auto const answering = phase_ == phase::handling || phase_ == phase::writing;
   if (ec && !answering) {
     close();
     return;
@@ -347,7 +352,10 @@ void session::finish() {
 void session::hold_back() {
   phase_ = phase::holding_back;
   if (!reading_ && in_.unread().empty()) {
-    in_ = {};  // thousands may wait
+    if (in_.memory() > kHeadBuffer) {
+      in_ = {};  // thousands may wait
+    }
+    read();  // a client that leaves must not count against the connection limit
   }
   holding_back_ =
       std::make_unique<boost::asio::steady_timer>(thread_->context(), retry_wait_.end());

@@ -97,6 +97,21 @@ TEST(refused_client, held_back_is_answered_when_the_server_stops) {
   EXPECT_EQ(world.client.receive().status, 503);
 }
 
+TEST(refused_client, that_leaves_is_not_delayed) {
+  auto world = refusing_server{};
+  world.client.end_sending();
+  auto const second = world.client.receive();
+  EXPECT_EQ(second.header("retry-after"), "1") << "a delayed response says 5";
+  EXPECT_EQ(second.header("connection"), "close");
+}
+
+TEST(refused_client, may_send_its_next_request_during_the_delay) {
+  auto world = refusing_server{};
+  world.client.send("GET /yes HTTP/1.1\r\nHost: a\r\n\r\n");
+  EXPECT_EQ(world.client.receive().header("retry-after"), "5");
+  EXPECT_EQ(world.client.receive().body, "a");
+}
+
 TEST(refused_client, held_back_may_go_away) {
   auto world = refusing_server{};
   {
