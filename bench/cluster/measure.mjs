@@ -1,8 +1,9 @@
 // chepiao on PostgreSQL with a synchronous standby: its rate beside the embedded mode and plain SQL, and its unit costs.
-import { statSync } from 'node:fs'
+import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { median, shown } from '../figures.mjs'
 import * as ours from '../ours.mjs'
+import { folder } from '../programs.mjs'
 import { Postgres } from '../rivals/postgres.mjs'
 import { withCores } from './cpu.mjs'
 import { Deployment } from './deployment.mjs'
@@ -15,6 +16,17 @@ async function costOf(servers, port, load, operation = load.scenario) {
   const { found, cores } = await withCores(servers, load.seconds, () => ours.load(port, load))
   const rate = ours.succeeded(found, operation)
   return { ...rate, ...Object.fromEntries(Object.entries(cores).map(([name, busy]) => [`${name}Us`, (busy / rate.perSecond) * 1e6])) }
+}
+
+/**
+ * A load of searches with changes, drawn from so many that few repeat. A second `channel` changes only the cache key.
+ * @param {number} port @param {number} seconds
+ */
+async function uncachedSearches(port, seconds) {
+  const path = await ours.searchPath(port)
+  const file = join(folder, 'uncached.pages')
+  writeFileSync(file, Array.from({ length: 100_000 * seconds }, (_, n) => `${path}&changes=1&channel=web&channel=${n}`).join('\n'))
+  return { scenario: 'page', lines: 0, more: ['--pages', file] }
 }
 
 async function withPostgres(options, measure) {
@@ -87,7 +99,7 @@ function unitCosts(postgres, imported, seconds) {
     const servers = { ...database, follower }
     const memory = () => ({ leader: leader.memory(), follower: follower.memory() })
     const cost = (node, scenario, connections, more = {}) => costOf(servers, node.port, { scenario, connections, seconds, ...more }, scenario === 'purchase' ? 'pay' : scenario)
-    const planned = { lines: 0, more: ['--path', `${await ours.searchPath(follower.port)}&changes=1`] }
+    const planned = await uncachedSearches(follower.port, seconds)
     return {
       idleBytes: memory(),
       searchOnLeader: await cost(leader, 'search', 64),

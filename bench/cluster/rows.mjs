@@ -47,7 +47,7 @@ export function clusterRows({ rates, storage, costs }) {
     cpu('of the leader', costs.searchOnLeader.leaderUs),
     rate('searches on the follower, c=64', costs.searchOnFollower.perSecond),
     cpu('of the follower (Cs)', costs.searchOnFollower.followerUs),
-    rate('searches with changes on the follower, never cached, c=8', costs.plannedSearch.perSecond),
+    rate('searches with changes on the follower, not cached, c=8', costs.plannedSearch.perSecond),
     cpu('of the follower (Cu)', costs.plannedSearch.followerUs),
     bytes('WAL of a ticket, at the average rate (W)', storage.atAverage.wal),
     bytes('  at the peak rate', storage.atPeak.wal),
