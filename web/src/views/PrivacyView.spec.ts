@@ -36,6 +36,18 @@ it('keeps a phone number in its one form, and takes it away', async () => {
   expect(erase).toHaveBeenCalledOnce()
 })
 
+it('offers no phone form until the saved number has loaded', async () => {
+  const problem = { code: 'overloaded', status: 503, text: { zh: '繁忙', en: 'Busy' }, field: undefined }
+  vi.spyOn(api, 'phone').mockRejectedValueOnce(new ApiError(problem)).mockResolvedValue({ phone: '+8613800138000' })
+  const view = mount(PrivacyView, { global: { plugins: [createPinia()] } })
+  expect(view.find('form').exists()).toBe(false)
+  await flushPromises()
+  expect(view.find('form').exists()).toBe(false)
+  await view.find('[role="alert"] button').trigger('click')
+  await flushPromises()
+  expect(view.find('input').element.value).toBe('+8613800138000')
+})
+
 it('saves all that is kept', async () => {
   const content = '{"all_orders":true}'
   vi.spyOn(api, 'personalData').mockResolvedValueOnce(content).mockResolvedValueOnce('{"all_orders":false}')

@@ -4,12 +4,15 @@ import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import UiButton from '@/ui/UiButton.vue'
+import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 
 const phone = ref('')
-const { problem: unread, load } = useLoad(async () => {
+// The form waits for the number, which would overwrite what was typed. Saving an empty field would erase it unseen.
+const { data: isLoaded, problem: unread, load } = useLoad(async () => {
   phone.value = (await api.phone()).phone ?? ''
+  return true
 })
 void load()
 
@@ -22,10 +25,12 @@ const { run: setPhone, pending, problem } = useAsyncAction(async () => {
 </script>
 
 <template>
-  <section class="card p-5">
+  <UiProblem v-if="unread" :problem="unread" :retry="load" />
+  <UiLoading v-else-if="!isLoaded" :label="$t('common.loading')" :rows="1" />
+  <section v-else class="card p-5">
     <form class="space-y-4" @submit.prevent="setPhone()">
       <UiTextField v-model="phone" :label="$t('privacy.phone')" :hint="$t('privacy.phoneHint')" autocomplete="tel" />
-      <UiProblem :problem="problem ?? unread" />
+      <UiProblem :problem="problem" />
       <div class="flex items-center gap-4">
         <UiButton type="submit" :pending="pending">{{ $t('privacy.save') }}</UiButton>
         <span role="status">{{ saved ? $t('privacy.saved') : '' }}</span>
