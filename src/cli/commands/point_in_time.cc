@@ -1,6 +1,7 @@
 #include "cli/commands/point_in_time.h"
 
 #include <charconv>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -44,7 +45,8 @@ std::uint64_t row_number_in(std::string const& text) {
 void rewind_catalog(std::filesystem::path const& folder) {
   auto const log = journal::open_journal(folder);
   auto start = newest_audit_state(*log);
-  auto const report = audit_from(start, [&](auto& state) { return audit_after(*log, state); });
+  auto const report =
+      audit_from(start, [&](auto& state) { return audit_after(*log, std::move(state)); });
   auto files = system_io{};
   auto store = version_store{files, folder};
   auto const recorded = catalog_version{report.catalog};

@@ -184,7 +184,7 @@ audit_report audit_journal(data_folder const& folder,
     auto const last = log->end().seq;
     auto start = check_archive(*log, reads_all, flaws);
     report = audit_from(start, [&](auto& state) {
-      return audit_after(*log, state, [&](std::uint64_t seq) {
+      return audit_after(*log, std::move(state), [&](std::uint64_t seq) {
         bar->show(static_cast<int>(seq * 100 / last), "reading the journal");
       });
     });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 #include <tuple>
+#include <utility>
 
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
@@ -265,11 +266,15 @@ digest256 state_format() {
   return sha256_of(out.bytes());
 }
 
-std::vector<std::byte> save(auditor const& from) {
-  auto out = byte_writer{};
-  out.put_bytes(state_format());
-  state_codec::write(out, from);
-  return to_bytes(snapshot{.at = from.position(), .state = out.bytes()});
+deferred_bytes serialized(auditor const& from) {
+  auto bytes = deferred_bytes{};
+  bytes.writer().put_bytes(state_format());
+  bytes.defer([&from](byte_sink const& sink) {
+    auto rest = byte_writer{};
+    state_codec::write(rest, sink, from);
+    sink(rest.bytes());
+  });
+  return bytes;
 }
 
 auditor load(std::span<std::byte const> state) {
@@ -296,21 +301,14 @@ audit_report audit(journal::log& log, audit_progress const& progress) {
 }
 
 audit_report audit_after(journal::log& log,
-                         std::span<std::byte const> state,
-                         audit_progress const& progress) {
-  auto reader = load(state);
-  reader.read_to_end(log, progress);
-  return reader.finish();
-}
-
-audit_report resume_audit(journal::log& log,
-                          std::vector<std::byte>& state,
-                          audit_progress const& progress) {
-  auto reader = load(state);
+                         std::vector<std::byte> state,
+                         audit_progress const& progress,
+                         audit_state_sink const& save) {
+  auto reader = load(std::exchange(state, {}));  // frees the bytes
   reader.read_to_end(log, progress);
   auto report = reader.finish();
-  if (report.clean()) {
-    state = save(reader);
+  if (save && report.clean()) {
+    save(reader.position(), serialized(reader));
   }
   return report;
 }

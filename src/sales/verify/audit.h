@@ -3,10 +3,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <span>
 #include <string>
 #include <vector>
 
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/ids.h"
 #include "platform/journal/journal.h"
 #include "sales/verify/findings.h"
@@ -46,13 +46,16 @@ using audit_progress = std::function<void(std::uint64_t seq)>;
 // Throws only what the log throws for other reasons (I/O).
 audit_report audit(journal::log&, audit_progress const& = {});
 
-// Continues from `state`, which an earlier call left, or from the first row if it is empty, up to
-// the log's end. If the report is clean, `state` is replaced by the state at report.last_seq. The
-// report covers the whole journal. Throws corrupt_bytes, before it reads any row, for a state that
-// this release cannot read.
-audit_report resume_audit(journal::log&, std::vector<std::byte>& state, audit_progress const& = {});
+// Takes the state at the end of a clean audit, to store it as a snapshot. The state may be
+// gigabytes, so it is serialized as it is read, and only during the call.
+using audit_state_sink = std::function<void(journal::position const&, deferred_bytes const&)>;
 
-// The same without a new state, which would double the memory that the audit needs.
-audit_report audit_after(journal::log&, std::span<std::byte const> state, audit_progress const& = {});
+// Continues from `state`, such a snapshot, or from the first row if it is empty, up to the log's
+// end. The report covers the whole journal. Throws corrupt_bytes, before it reads any row, for a
+// state that this release cannot read.
+audit_report audit_after(journal::log&,
+                         std::vector<std::byte> state,
+                         audit_progress const& = {},
+                         audit_state_sink const& = {});
 
 }  // namespace chepiao

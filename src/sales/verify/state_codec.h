@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <tuple>
@@ -11,6 +12,7 @@
 #include <boost/pfr/core.hpp>
 
 #include "platform/base/bytes.h"
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/instant.h"
 #include "sales/event/ticket_offer.h"
 
@@ -50,9 +52,14 @@ void for_each_member(T& value, Visit const& visit) {
   }
 }
 
-// Equal values give equal bytes.
+inline constexpr auto kPieceBytes = std::size_t{64} << 10U;
+
+// Equal values give equal bytes. Full pieces go to the sink, and the rest stays in `out`.
 template <typename T>
-void write(byte_writer& out, T const& value) {
+void write(byte_writer& out, byte_sink const& sink, T const& value) {
+  if (out.bytes().size() >= kPieceBytes) {
+    sink(std::exchange(out, {}).bytes());
+  }
   if constexpr (scalar<T>) {
     out.put(value);
   } else if constexpr (std::is_same_v<T, instant>) {
@@ -64,7 +71,7 @@ void write(byte_writer& out, T const& value) {
   } else if constexpr (optional<T>) {
     out.put(value.has_value());
     if (value) {
-      write(out, *value);
+      write(out, sink, *value);
     }
   } else if constexpr (requires { typename T::hasher; }) {
     auto sorted = std::vector<typename T::value_type const*>{};
@@ -74,15 +81,15 @@ void write(byte_writer& out, T const& value) {
     std::ranges::sort(sorted, {}, [](auto const* entry) { return entry->first; });
     out.put(std::uint64_t{value.size()});
     for (auto const* const entry : sorted) {
-      write(out, *entry);
+      write(out, sink, *entry);
     }
   } else if constexpr (container<T>) {
     out.put(std::uint64_t{value.size()});
     for (auto const& element : value) {
-      write(out, element);
+      write(out, sink, element);
     }
   } else {
-    for_each_member(value, [&](auto const& member) { write(out, member); });
+    for_each_member(value, [&](auto const& member) { write(out, sink, member); });
   }
 }
 

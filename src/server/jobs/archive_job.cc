@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <exception>
+#include <functional>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -77,7 +78,7 @@ class archiver {
 
   journal::base make_base() {
     auto base = journal::base{.made_at = run_.now};
-    base.files.push_back(bases_.store(kBaseAuditFile, audited_state(), may_stop_));
+    add_audit_state(base);
     add_snapshot(base);
     for (auto const& store : all_stores()) {
       if (store.kind == store_kind::read_model &&
@@ -92,11 +93,20 @@ class archiver {
     return base;
   }
 
-  std::optional<std::string> audit(std::vector<std::byte>& state) {
+  // Adds the verifier's state to the base, or returns the journal's first flaw.
+  std::optional<std::string> audit(journal::base& base, std::vector<std::byte>& state) {
     if (location_.store == kAgencyJournal.store) {
-      return api::resume_agency_audit(log_, state);
+      auto flaw = api::resume_agency_audit(log_, state);
+      if (!flaw) {
+        base.files.push_back(bases_.store(kBaseAuditFile, state, may_stop_));
+      }
+      return flaw;
     }
-    auto const report = resume_audit(log_, state, [&](std::uint64_t /*seq*/) { may_stop_(); });
+    auto const save = [&](journal::position const& at, deferred_bytes const& bytes) {
+      add_file(base, kBaseAuditFile, [&](auto const& path) { stream_snapshot(path, at, bytes); });
+    };
+    auto const report =
+        audit_after(log_, std::move(state), [&](std::uint64_t /*seq*/) { may_stop_(); }, save);
     if (report.clean()) {
       return std::nullopt;
     }
@@ -104,16 +114,15 @@ class archiver {
     return fmt::format("row {}: {}: {}", first.seq, first.code, first.detail);
   }
 
-  std::vector<std::byte> audited_state() {
+  void add_audit_state(journal::base& base) {
     auto start = newest_audit_state(log_);
-    if (auto const flaw = audit_from(start, [&](auto& state) { return audit(state); })) {
+    if (auto const flaw = audit_from(start, [&](auto& state) { return audit(base, state); })) {
       throw storage_error{
           "journal_not_clean",
           fmt::format("{} fails verification, so no base is made and nothing is pruned: {}",
                       location_.store, *flaw),
           "日志未通过校验，不生成基准，也不清理日志"};
     }
-    return std::move(start.state);
   }
 
   // Without one, a start replays the journal from its first row, as it does here.
@@ -137,15 +146,24 @@ class archiver {
 
   // The copy keeps every page in its place, so that unchanged chunks are not stored again.
   void add_read_model(journal::base& base, std::string_view name) {
+    add_file(base, name, [&](std::filesystem::path const& copy) {
+      auto source = open_reader(run_.data_folder / name);
+      sql::backup(source, copy);
+      may_stop_();
+      require_intact(copy, name);
+    });
+  }
+
+  // Adds what `write` puts into a scratch file.
+  void add_file(journal::base& base,
+                std::string_view name,
+                std::function<void(std::filesystem::path const&)> const& write) {
     auto const folder = run_.data_folder / kScratchFolder / "base";
     auto const copy = folder / name;
     remove_all(folder);
     create_directories(folder);
     try {
-      auto source = open_reader(run_.data_folder / name);
-      sql::backup(source, copy);
-      may_stop_();
-      require_intact(copy, name);
+      write(copy);
       base.files.push_back(bases_.store(std::string{name}, mapped_file{copy}.bytes(), may_stop_));
     } catch (...) {
       auto ignored = std::error_code{};

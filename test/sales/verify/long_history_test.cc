@@ -1,5 +1,6 @@
 // The audit of journals that last for months: what it forgets, and how it resumes.
 
+#include <algorithm>
 #include <bit>
 #include <chrono>
 #include <cstdlib>
@@ -123,7 +124,7 @@ struct railway {
 
   saved_state state() {
     auto out = saved_state{};
-    EXPECT_TRUE(resume_audit(log, out).clean());
+    EXPECT_TRUE(test::resume_audit(log, out).clean());
     return out;
   }
 
@@ -257,13 +258,21 @@ TEST(resumed_audit, reads_only_the_new_rows) {
   auto state = history.state();
   history.write({opening(3)});
   auto read = std::vector<std::uint64_t>{};
-  audit_after(history.log, state, [&](auto seq) { read.push_back(seq); });
-  EXPECT_EQ(read, std::vector{history.log.end().seq});
-  read.clear();
-  auto const report = resume_audit(history.log, state, [&](auto seq) { read.push_back(seq); });
+  auto const report = audit_after(history.log, state, [&](auto seq) { read.push_back(seq); });
   EXPECT_EQ(read, std::vector{history.log.end().seq});
   EXPECT_EQ(report.rows, history.log.end().seq);
   EXPECT_TRUE(test::resumes_like_one_pass(history.log, 1));
+}
+
+TEST(resumed_audit, serializes_a_large_state_in_pieces) {
+  auto history = railway{0};
+  for (auto day = 0; day < 3000; ++day) history.write({opening(day)});
+  auto largest = std::size_t{0};
+  audit_after(history.log, {}, {}, [&](auto const& /*at*/, deferred_bytes const& state) {
+    state.write_to([&](auto piece) { largest = std::max(largest, piece.size()); });
+  });
+  EXPECT_LT(largest, history.state().size() / 2);
+  EXPECT_TRUE(test::resumes_like_one_pass(history.log, 2000));
 }
 
 TEST(resumed_audit, keeps_the_old_state_after_a_finding) {
@@ -271,7 +280,7 @@ TEST(resumed_audit, keeps_the_old_state_after_a_finding) {
   auto const before = history.state();
   history.write({hall_closed{99}});
   auto state = before;
-  EXPECT_FALSE(resume_audit(history.log, state).clean());
+  EXPECT_FALSE(test::resume_audit(history.log, state).clean());
   EXPECT_EQ(state, before);
 }
 
@@ -283,7 +292,7 @@ TEST(resumed_audit, needs_the_row_of_its_state) {
   other.run(3);
   for (auto* const log : {&shorter.log, &other.log}) {
     auto state = history.state();
-    auto const report = resume_audit(*log, state);
+    auto const report = test::resume_audit(*log, state);
     ASSERT_EQ(report.findings_total, 1U);
     EXPECT_EQ(report.findings[0].code, "chain_broken");
     EXPECT_EQ(report.findings[0].seq, history.log.end().seq);
@@ -300,7 +309,8 @@ TEST(resumed_audit, refuses_a_damaged_state_and_one_of_another_release) {
   body.front() ^= std::byte{1};
   envelope.state = body;
   for (auto state : {damaged, saved_state(good.begin(), good.end() - 1), to_bytes(envelope)}) {
-    EXPECT_THROW(resume_audit(history.log, state, [](auto) { ADD_FAILURE(); }), corrupt_bytes);
+    EXPECT_THROW(test::resume_audit(history.log, state, [](auto) { ADD_FAILURE(); }),
+                 corrupt_bytes);
   }
 }
 

@@ -8,9 +8,19 @@
 #include <boost/pfr/ops_fields.hpp>
 
 #include "platform/journal/memory_log.h"
+#include "platform/journal/snapshot_file.h"
 #include "sales/verify/audit.h"
 
 namespace chepiao::test {
+
+// Continues from `state`, and replaces it if the report is clean.
+inline audit_report resume_audit(journal::log& log,
+                                 std::vector<std::byte>& state,
+                                 audit_progress const& progress = {}) {
+  return audit_after(log, state, progress, [&](auto const& at, deferred_bytes const& bytes) {
+    state = to_bytes(snapshot{.at = at, .state = bytes.to_vector()});
+  });
+}
 
 // Whether an audit that stops and resumes after every `step` rows ends with the report of one pass,
 // and, if that is clean, with its state. The log's hash chain must be intact.
