@@ -1,4 +1,5 @@
 // `chepiao demo --network coach`, and sales on the last of 366 days.
+import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client } from './client.mjs'
 import { newFolder, removeFolder, run, Server } from './server.mjs'
@@ -56,5 +57,16 @@ export async function drill(check) {
   check('a restart keeps the ticket, and loads nothing again', (await free()) === '48,49' && !demo.output.includes('Loading'), demo.output)
   client.close()
   check('it stops cleanly', (await demo.stop()).code === 0)
+
+  const restored = new CoachDemo(join(folder, 'restored'))
+  const copied = [run('backup', '--data', demo.data, join(folder, 'backup')), run('restore', join(folder, 'backup'), '--data', restored.data)]
+  check('it is backed up and restored', copied.every(({ code }) => code === 0), JSON.stringify(copied))
+  await restored.start()
+  await restored.stop()
+  check('a restored demo keeps its catalog', !restored.output.includes('Loading'), restored.output)
+  appendFileSync(join(restored.data, 'demo-coach-timetable/stations.csv'), '\n')
+  await restored.start()
+  await restored.stop()
+  check("another release's timetable is replaced", restored.output.includes('Loading'), restored.output)
   removeFolder(folder)
 }

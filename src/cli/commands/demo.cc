@@ -27,16 +27,16 @@ constexpr auto kDemoNetworks = std::to_array<demo_network>({
     {"coach", "/coach", "demo-coach-timetable"},
 });
 
-// Writes the embedded timetable into the data folder. A file that is already the same is left
-// alone, so that its time tells when the program last brought a different one.
-std::filesystem::file_time_type unpack_timetable(std::filesystem::path const& data,
-                                                 demo_network const& network) {
+// Writes the embedded timetable into the data folder. True if it replaces a different one. A
+// restored backup has none, and keeps its catalog.
+bool unpack_timetable(std::filesystem::path const& data, demo_network const& network) {
   auto const target = data / network.unpacked_folder;
   constexpr auto kFileBytesMax = 16U << 20U;
   auto const lock = data_folder{data, when_missing::create};
   auto files = system_io{};
+  auto const had_one = exists(target);
   files.create_folders(target);
-  auto newest = std::filesystem::file_time_type::min();
+  auto differs = false;
   for (auto const& file : demo_files()) {
     auto const embedded = std::filesystem::path{file.path};
     if (embedded.parent_path() != network.embedded_folder) {
@@ -47,10 +47,10 @@ std::filesystem::file_time_type unpack_timetable(std::filesystem::path const& da
     auto const stored = files.read(path, kFileBytesMax);
     if (!stored || !std::ranges::equal(*stored, bytes)) {
       files.write_atomic(path, bytes);
+      differs = true;
     }
-    newest = std::max(newest, last_write_time(path));
   }
-  return newest;
+  return had_one && differs;
 }
 
 }  // namespace
@@ -70,10 +70,10 @@ int run_demo(demo_arguments const& arguments) {
   feed.feed = import_arguments::format::native;
   feed.source = arguments.data / network.unpacked_folder;
   feed.data = arguments.data;
-  auto const unpacked = unpack_timetable(feed.data, network);
+  auto const is_newer = unpack_timetable(feed.data, network);
   auto const in_force = arguments.data / "catalogue" / "current";
   auto const is_loaded = std::filesystem::exists(in_force);
-  if (!is_loaded || unpacked > last_write_time(in_force)) {
+  if (!is_loaded || is_newer) {
     fmt::print("Loading the demo timetable\n");
     // A newer one may be refused for the tickets that were sold: then the one in force goes on.
     if (auto const done = import_feed(feed); done != kDone && !is_loaded) {
