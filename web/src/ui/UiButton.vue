@@ -1,14 +1,27 @@
 <script setup lang="ts">
+import { useTemplateRef, watch } from 'vue'
 import UiSpinner from './UiSpinner.vue'
 
 type Variant = 'primary' | 'plain' | 'danger' | 'quiet'
 
-const { variant = 'plain', type = 'button' } = defineProps<{
+const { variant = 'plain', type = 'button', pending, keepsFormEditable } = defineProps<{
   variant?: Variant
   type?: 'button' | 'submit'
   pending?: boolean
   disabled?: boolean
+  // For a form that keeps what is typed during a save.
+  keepsFormEditable?: boolean
 }>()
+
+// Text that is typed while its form is being submitted would look saved, and be lost. Unlike a disabled field, a read-only
+// one keeps the focus.
+const button = useTemplateRef<HTMLButtonElement>('button')
+watch(() => type === 'submit' && pending && !keepsFormEditable, (isSubmitting, _, onCleanup) => {
+  if (!isSubmitting) return
+  const fields = button.value?.form?.querySelectorAll<HTMLInputElement>('input:not([readonly]), textarea:not([readonly])')
+  fields?.forEach((field) => (field.readOnly = true))
+  onCleanup(() => fields?.forEach((field) => (field.readOnly = false)))
+})
 
 const looks: Record<Variant, string> = {
   primary: 'bg-rail text-white border-rail hover:bg-rail-deep disabled:bg-line-strong disabled:border-line-strong',
@@ -20,6 +33,7 @@ const looks: Record<Variant, string> = {
 
 <template>
   <button
+    ref="button"
     :type="type"
     :disabled="disabled || pending"
     :aria-busy="pending || undefined"

@@ -130,7 +130,7 @@ defineExpose({ isUnsaved: () => edits.value.length > 0 || hasWrong.value })
       <CheckField v-model="withReturn" :label="$t('c.pricing.matrix.withReturn')" />
       <div class="flex gap-2">
         <UiButton v-if="typed.size" @click="typed.clear()">{{ $t('c.pricing.discard') }}</UiButton>
-        <UiButton type="submit" variant="primary" :pending="pending" :disabled="!typed.size">{{ $t('c.pricing.matrix.save') }}</UiButton>
+        <UiButton type="submit" variant="primary" :pending="pending" :disabled="!typed.size" keeps-form-editable>{{ $t('c.pricing.matrix.save') }}</UiButton>
       </div>
     </div>
   </form>
