@@ -12,6 +12,11 @@ const dialog = useTemplateRef<HTMLDialogElement>('dialog')
 onMounted(() => dialog.value?.showModal())
 // Closing, unlike removing, gives the focus back to where it was.
 onBeforeUnmount(() => dialog.value?.close())
+
+// The second click of a double click on the opening button lands outside.
+function clickOutside({ detail: clicks }: MouseEvent): void {
+  if (clicks < 2) emit('close')
+}
 </script>
 
 <template>
@@ -21,7 +26,7 @@ onBeforeUnmount(() => dialog.value?.close())
     class="m-auto rounded-2xl bg-card p-0 text-ink shadow-2xl"
     :class="wide ? 'w-[min(56rem,calc(100vw-2rem))]' : 'w-[min(30rem,calc(100vw-2rem))]'"
     @cancel.prevent="emit('close')"
-    @click.self="emit('close')"
+    @click.self="clickOutside"
   >
     <div class="p-6">
       <div class="mb-4 flex items-start justify-between gap-4">
