@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Me } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
@@ -14,8 +14,26 @@ const emit = defineEmits<{ changed: [Me] }>()
 // The account keeps a language that the operator no longer offers.
 const options = computed(() => [...new Set([...offeredLanguages.value, me.language])].map((value) => ({ value, text: languages[value].name })))
 
-const { run: speak, problem } = useAsyncAction(async (language: Me['language']) => emit('changed', await api.setLanguage(language)))
-const language = computed({ get: () => me.language, set: (next) => void speak(next) })
+// A choice that is made during a save is sent after it.
+const unsaved = ref<Me['language']>()
+const { run: save, problem } = useAsyncAction(async () => {
+  try {
+    let sent: Me['language'] | undefined
+    while (unsaved.value && unsaved.value !== sent) {
+      sent = unsaved.value
+      emit('changed', await api.setLanguage(sent))
+    }
+  } finally {
+    unsaved.value = undefined
+  }
+})
+const language = computed({
+  get: () => unsaved.value ?? me.language,
+  set(next) {
+    unsaved.value = next
+    void save()
+  },
+})
 </script>
 
 <template>
