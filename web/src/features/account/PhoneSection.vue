@@ -25,7 +25,10 @@ const { run: setPhone, pending, problem } = useAsyncAction(async () => {
 </script>
 
 <template>
-  <UiProblem v-if="unread" :problem="unread" :retry="load" />
+  <section v-if="unread" class="card space-y-4 p-5">
+    <h2 class="font-medium">{{ $t('privacy.phone') }}</h2>
+    <UiProblem :problem="unread" :retry="load" />
+  </section>
   <UiLoading v-else-if="!isLoaded" :label="$t('common.loading')" :rows="1" />
   <section v-else class="card p-5">
     <form class="space-y-4" @submit.prevent="setPhone()">
