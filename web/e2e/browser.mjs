@@ -18,10 +18,17 @@ export const launch = ({ flags = [], program = 'chromium-headless-shell' } = {})
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run', ...flags],
   })
 
+/** Runs in the page. @param {number} mostMs */
+function delayResponses(mostMs) {
+  const { fetch, setTimeout } = globalThis
+  globalThis.fetch = (...request) => fetch(...request).finally(() => new Promise((resolve) => setTimeout(resolve, Math.random() * mostMs)))
+}
+
 // `complaints` are the errors that the page logged. `picture` takes a screenshot only if SCREENSHOT_DIR is set; `failurePicture` always does.
 export async function open(browser, name, device) {
   // Without a GPU, drawing animations takes about a third of a story's CPU time.
   const context = await browser.newContext({ reducedMotion: 'reduce', ...device })
+  if (process.env.RESPONSE_DELAY_MS) await context.addInitScript(delayResponses, Number(process.env.RESPONSE_DELAY_MS))
   const page = await context.newPage()
   page.setDefaultTimeout(45_000)
   const complaints = []
