@@ -3,6 +3,7 @@
 
 #include "platform/base/check.h"
 #include "sales/inventory/availability.h"
+#include "sales/inventory/counts_version.h"
 
 namespace chepiao {
 namespace {
@@ -172,17 +173,23 @@ void free_counts::change(std::size_t class_position,
                          std::int32_t step) {
   auto const gap_to = std::to_underlying(gap.to);
   auto const taken_from = std::to_underlying(taken.from);
+  auto is_minor = true;
   for (auto f = std::to_underlying(gap.from); f < std::to_underlying(taken.to); ++f) {
     auto const first = static_cast<std::uint16_t>(std::max(f, taken_from) + 1U);
     auto* const row = &cells_[cell(seated_matrix(class_position), f, first)];
     for (auto t = std::size_t{first}; t <= gap_to; ++t) {
       auto& value = row[t - first];
       // One writer: a plain load and store is enough, and cheaper than a locked instruction.
-      value.store(static_cast<std::uint16_t>(value.load(std::memory_order_relaxed) + step),
-                  std::memory_order_relaxed);
+      auto const left = static_cast<std::uint16_t>(value.load(std::memory_order_relaxed) + step);
+      value.store(left, std::memory_order_relaxed);
+      is_minor &= left > kAmpleSeats;
     }
   }
-  count_change();
+  if (is_minor) {
+    version_.store(version() + 1, std::memory_order_release);  // ordered as in count_change()
+  } else {
+    count_change();
+  }
 }
 
 void free_counts::stand(std::size_t class_position,
@@ -210,7 +217,7 @@ void free_counts::count_change() {
   // anybody is told of the change: what the writer does next (hand the record to the journal, the
   // answer to its client) comes after this store, for other threads too. The other way round, a
   // reader between the two stores would keep old counts under the new version for good.
-  version_.store(version_.load(std::memory_order_relaxed) + 1, std::memory_order_release);
+  version_.store(next_major_version(version()), std::memory_order_release);
 }
 
 void free_counts::take(std::size_t class_position, stretch gap, stretch taken) {

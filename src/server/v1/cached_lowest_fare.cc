@@ -90,7 +90,9 @@ cached_lowest_fare::cached_lowest_fare(journey_finder& finder, service_day day, 
     : cached_lowest_fare{finder, priced_day{finder, day, kind}} {}
 
 cached_lowest_fare::cached_lowest_fare(journey_finder& finder, priced_day const& found)
-    : cached_search{finder, found.journeys}, fares_{found.fares}, lowest_{found.lowest} {}
+    : cached_search{finder, found.journeys}, fares_{found.fares}, lowest_{found.lowest} {
+  skip_minor_changes(finder.context().catalog);
+}
 
 lowest_fare cached_lowest_fare::lowest(journey_wish const& times) const {
   if (fares_.empty() || (!times.depart_after && times.not_before == instant{})) return lowest_;

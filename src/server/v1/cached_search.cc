@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "platform/base/check.h"
+#include "sales/inventory/counts_version.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -45,6 +46,15 @@ void cached_search::expire_after(instant last) {
   if (last < until_) until_ = last + milliseconds{1};
 }
 
+void cached_search::skip_minor_changes(catalog_snapshot const& catalog) {
+  // With quotas or prices by load, any seat can change what a party is offered.
+  auto const is_by_load = [](fare_multiplier const& each) { return !each.load_permille.all(); };
+  if (criteria_.passengers <= kAmpleSeats && !catalog.quotas &&
+      std::ranges::none_of(catalog.prices().multipliers, is_by_load)) {
+    ignored_version_bits_ = kMinorVersionMask;
+  }
+}
+
 std::size_t cached_search::base_bytes() const {
   auto const& places = criteria_.places;
   return sizeof *this + (legs_.capacity() * sizeof(observed_leg)) +
@@ -63,7 +73,7 @@ std::vector<std::uint32_t> cached_search::changed_legs(public_context const& c,
   auto out = std::vector<std::uint32_t>{};
   for (auto const& each : legs_) {
     auto const id = each.leg.departure;
-    if (seats.version(id) != each.version ||
+    if (((seats.version(id) ^ each.version) & ~ignored_version_bits_) != 0 ||
         (quotas != nullptr && quotas->policy_for(id) != nullptr)) {
       out.push_back(static_cast<std::uint32_t>(&each - legs_.data()));
       if (out.size() == most) break;

@@ -55,7 +55,10 @@ class cached_search {
     return read();
   }
 
-  void expire_after(instant last);  // only before it is shared
+  // Both only before it is shared. The second is for a result that shows no counts of seats.
+  void expire_after(instant last);
+  void skip_minor_changes(catalog_snapshot const&);
+
   journey_wish const& criteria() const { return criteria_; }
   std::size_t base_bytes() const;
 
@@ -85,6 +88,7 @@ class cached_search {
   instant from_;
   instant until_;
   instant updated_;
+  std::uint64_t ignored_version_bits_ = 0;
 };
 
 }  // namespace chepiao::api::v1

@@ -109,7 +109,7 @@ std::vector<planned_journey> leg_observer::plan(planner const& routes,
       // One that changed while the planner ran gets a version that makes the next request look
       // again.
       observed.push_back({.leg = leg,
-                          .version = assumed == seen.state ? seen.version : seen.version - 1,
+                          .version = assumed == seen.state ? seen.version : ~seen.version,
                           .state = assumed});
     }
   }

@@ -3,11 +3,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "test/server/api/shop.h"
@@ -192,6 +194,70 @@ TEST_P(search_cache, returns_on_a_later_day_share_an_entry) {
   auto const version = world.backend().handlers.generations.current();
   EXPECT_EQ(version->journeys.used().entries, 1U);
   EXPECT_EQ(version->lowest_fares.used().entries, 1U);
+}
+
+// Sells a train of 30 seats until it refuses, and cancels every order again. Returns the
+// different lowest fares that a party of two saw.
+std::set<std::string> lowest_fares_seen(std::vector<fare_multiplier> multipliers,
+                                        std::string quotas) {
+  auto network = small_world{};
+  network.add(
+      {.number = "G1", .stops = {"A", "B", "C"}, .classes = {{.code = "second", .seats = 30}}});
+  network.finish();
+  auto world = shop{shop::generous(), network};
+  network.prices.multipliers = std::move(multipliers);
+  auto content = snapshot_of(network).content;
+  content.quotas = std::move(quotas);
+  auto& service = world.backend().catalogs.service;
+  EXPECT_TRUE(
+      service.activate({.content = std::move(content), .parent = service.in_force().info.number}));
+
+  auto client = world.connect();
+  auto const query = "/api/v1/lowest-fares?days=1&passengers=2&from=A&to=C&date=" +
+                     to_text(network.schedule.today(world.time.now()) + 1);
+  auto seen = std::set<std::string>{};
+  auto serial = 0;
+  auto const post = [&](std::string const& path, std::string const& body,
+                        std::string const& buyer) {
+    auto response = client.post(path, body, as(buyer, fmt::format("key-{}", ++serial)));
+    auto const cached = client.get(query).body;
+    EXPECT_EQ(cached, client.get(fmt::format("{}&channel=web&channel={}", query, serial)).body);
+    seen.insert(cached);
+    return response;
+  };
+  auto buyers_by_order = std::map<std::string, std::string>{};
+  for (auto n = 0; n < 30; ++n) {
+    auto const buyer = world.sign_up(fmt::format("buyer{}", n));  // each may have one unpaid order
+    auto const held =
+        post("/api/v1/orders", order_body(departure(0, 1), "A", "B", passenger(n)), buyer);
+    if (held.status != 201) {
+      EXPECT_EQ(text_at(held, "/code"), "not_admitted") << "only a quota may refuse";
+      break;
+    }
+    buyers_by_order[text_at(held, "/order_id")] = buyer;
+  }
+  for (auto const& [id, buyer] : buyers_by_order)
+    EXPECT_EQ(post("/api/v1/orders/" + id + "/cancel", "{}", buyer).status, 200);
+  return seen;
+}
+
+TEST(lowest_fare_cache, follows_a_large_train_until_it_is_sold_out_and_back) {
+  EXPECT_THAT(lowest_fares_seen({}, ""), testing::SizeIs(2));
+}
+
+TEST(lowest_fare_cache, follows_a_price_that_rises_while_seats_are_ample) {
+  auto surcharge = fare_multiplier{};
+  surcharge.on = fare_amount::public_price;
+  surcharge.permille = 1500;
+  surcharge.load_permille.from = 200;
+  EXPECT_THAT(lowest_fares_seen({surcharge}, ""), testing::SizeIs(3));
+}
+
+TEST(lowest_fare_cache, follows_a_quota_that_ends_while_seats_are_ample) {
+  EXPECT_THAT(lowest_fares_seen({}, R"(channels = ["web", "agency"]
+plan = [{ name = "agents", version = 1, number = "G1", protect = [{ channels = ["agency"], seats = 20 }] }]
+)"),
+              testing::SizeIs(2));
 }
 
 INSTANTIATE_TEST_SUITE_P(seeds, search_cache, testing::Range(std::uint64_t{1}, std::uint64_t{5}));
