@@ -96,6 +96,10 @@ async function breakTables(check, branches, isIntact) {
     rename('', '_gone')
     const answer = await branches.boss.call(...request)
     const outcomes = [before[0] < 300, errorOf(answer), await logs(server, new RegExp(`${store}.*no such table`)), (await failures()) > before[1]]
+    if (store === 'agency/bureau.db') {
+      check('the server outlives a failed background read of agency/bureau.db',
+        (await logs(server, /reading new agency notices failed/)) && (await branches.owner.call('GET', 'orders')).status === 200, server.output)
+    }
     const { output } = server
     await server.kill()
     rename('_gone', '')

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/failure.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 
@@ -32,13 +33,16 @@ std::optional<instant> inbox_feed::next_due() const {
 }
 
 void inbox_feed::look(instant now) {
-  {
+  try {
     auto const cleared = reset_after{newer_};
     fill(newer_, last_notice_);
     while (newer_.step()) {
       last_notice_ = value_at<std::uint64_t>(newer_, 0);
       changed_.insert(value_at<account_id>(newer_, 1));
     }
+  } catch (storage_failure const& e) {
+    // The writer would end the process, and with it all sales. The next turn reads on from here.
+    report_failure("reading new agency notices", e);
   }
   auto changes = std::vector<news>{};
   for (auto const user : std::exchange(changed_, {})) {
