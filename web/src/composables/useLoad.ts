@@ -8,7 +8,7 @@ export function useLoad<Result>(loader: (signal: AbortSignal) => Promise<Result>
   const pending = ref(false)
   let controller: AbortController | undefined
 
-  async function load() {
+  async function run(isQuiet: boolean): Promise<void> {
     controller?.abort()
     const mine = (controller = new AbortController())
     pending.value = true
@@ -17,12 +17,16 @@ export function useLoad<Result>(loader: (signal: AbortSignal) => Promise<Result>
       const result = await loader(mine.signal)
       if (!mine.signal.aborted) data.value = result
     } catch (error) {
-      if (!mine.signal.aborted) problem.value = asProblem(error)
+      if (!mine.signal.aborted && !isQuiet) problem.value = asProblem(error)
     } finally {
       if (controller === mine) pending.value = false
     }
   }
 
+  const load = (): Promise<void> => run(false)
+  // For a load that the user did not ask for, whose failure is not shown.
+  const loadQuietly = (): Promise<void> => run(true)
+
   onScopeDispose(() => controller?.abort())
-  return { data, problem, pending, load }
+  return { data, problem, pending, load, loadQuietly }
 }

@@ -1,12 +1,14 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
-import { ApiError, problemOf } from '@/api/problem'
-import type { PlaceMatch, Settings } from '@/api/types'
+import { ApiError, networkProblem, problemOf } from '@/api/problem'
+import type { ClassOffer, PlaceMatch, Settings } from '@/api/types'
+import JourneyCard from '@/features/journey/JourneyCard.vue'
 import SearchSummary from '@/features/search/SearchSummary.vue'
 import { useSettingsStore } from '@/stores/settings'
+import { sampleLeg, yuan } from '@/test-samples'
 import JourneysView from './JourneysView.vue'
 
 const beijing: PlaceMatch = { code: '北京', name: '北京', name_en: 'Beijing', kind: 'city' }
@@ -50,4 +52,31 @@ it('loads the trains and the lowest fares together, for another day of the week 
     expect(api.direct).toHaveBeenCalledOnce()
     expect(api.lowestFares).toHaveBeenCalledOnce()
   }
+})
+
+it.each(['visibilitychange', 'focus'])('refreshes results that are a minute old on %s, and keeps them meanwhile and after a failure', async (event) => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  function withSeats(available: number) {
+    const classes = [{ class: 'second', name: '', name_en: 'Second', available, price: yuan(5) } as ClassOffer]
+    return { date: '2026-12-31', journeys: [{ legs: [{ ...sampleLeg(), classes }], classes, duration_minutes: 60, fares_assumed: false, formation_assumed: false }] }
+  }
+  async function returnAfter(ms: number): Promise<void> {
+    vi.setSystemTime(Date.now() + ms)
+    for (let times = 0; times < 2; ++times) (event === 'focus' ? window : document).dispatchEvent(new Event(event))
+    await flushPromises()
+  }
+  const direct = vi.spyOn(api, 'direct').mockResolvedValue(withSeats(7))
+  const { view } = await openResults()
+  const card = view.getComponent(JourneyCard)
+  vi.clearAllMocks()
+  await returnAfter(59_999)
+  expect(direct).not.toHaveBeenCalled()
+  direct.mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValue(withSeats(3))
+  await returnAfter(1)
+  expect(direct).toHaveBeenCalledOnce()
+  expect(api.lowestFares).toHaveBeenCalledOnce()
+  await returnAfter(0)
+  expect(view.getComponent(JourneyCard).element).toBe(card.element)
+  expect(card.props('journey').classes[0]?.available).toBe(3)
 })

@@ -24,9 +24,11 @@ const summary = useTemplateRef('summary')
 const list = useTemplateRef('list')
 
 const { trip, kinds, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
-const { results, problem, load } = useJourneyResults(() => query.value && { ...query.value, child_prices: kinds.value.includes('child') || undefined })
-
 const refreshes = ref(0)
+const { results, problem, load } = useJourneyResults(
+  () => query.value && { ...query.value, child_prices: kinds.value.includes('child') || undefined },
+  () => (refreshes.value += 1),
+)
 
 // Searching for the same again brings it up to date.
 async function submit(next: Trip): Promise<void> {

@@ -1,4 +1,4 @@
-import { computed, watch, type ComputedRef, type ShallowRef } from 'vue'
+import { computed, onScopeDispose, watch, type ComputedRef, type ShallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Problem } from '@/api/problem'
 import type { Alert, Journey, JourneyQuery } from '@/api/types'
@@ -16,6 +16,7 @@ interface Loaded extends JourneyResults {
   at: number
 }
 
+const staleMs = 60_000
 const recentCount = 4
 const recentMs = 5 * 60_000
 
@@ -44,13 +45,14 @@ async function fetchResults(query: JourneyQuery, signal: AbortSignal): Promise<J
 }
 
 // All direct trains for the query, the journeys with changes that beat them, and the alerts. `results` is undefined while loading.
-export function useJourneyResults(query: () => JourneyQuery | undefined): {
+// Stale results are refreshed in place when the user returns to the page, which calls `onRefresh`.
+export function useJourneyResults(query: () => JourneyQuery | undefined, onRefresh?: () => void): {
   results: ComputedRef<JourneyResults | undefined>
   problem: ShallowRef<Problem | undefined>
   load: () => Promise<void>
 } {
   const key = computed(() => JSON.stringify(query()))
-  const { data, problem, load } = useLoad(async (signal): Promise<Loaded | undefined> => {
+  const { data, problem, pending, load, loadQuietly } = useLoad(async (signal): Promise<Loaded | undefined> => {
     const criteria = query()
     if (!criteria) return undefined
     const loaded = { key: key.value, at: Date.now(), ...(await fetchResults(criteria, signal)) }
@@ -58,6 +60,16 @@ export function useJourneyResults(query: () => JourneyQuery | undefined): {
     return loaded
   })
   watch(key, load, { immediate: true })
+
+  function refreshIfStale(): void {
+    if (document.visibilityState !== 'visible' || pending.value || problem.value || !data.value || Date.now() - data.value.at < staleMs) return
+    void loadQuietly()
+    onRefresh?.()
+  }
+  const listeners = new AbortController()
+  document.addEventListener('visibilitychange', refreshIfStale, { signal: listeners.signal })
+  window.addEventListener('focus', refreshIfStale, { signal: listeners.signal })
+  onScopeDispose(() => listeners.abort())
 
   const results = computed(() =>
     data.value?.key === key.value ? data.value : recent.find((each) => each.key === key.value && Date.now() - each.at < recentMs),
