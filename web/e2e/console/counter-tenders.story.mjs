@@ -1,7 +1,7 @@
 // A coach company's counter beyond cash: changes, seats, no names, a split payment, a void, goodwill and the closing count.
 import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
-import { chooseTrip, closeShift, enter, enterPassengers, focused, openShift, shownAmount, takeCard, voidSale } from './counter.steps.mjs'
+import { chooseTrip, closeShift, enter, enterPassengers, finishedSale, focused, openShift, shownAmount, takeCard, voidSale } from './counter.steps.mjs'
 
 export const server = { feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)) }
 export const variants = ['en-desktop']
@@ -52,10 +52,32 @@ export default async function ({ open, step, t, language }) {
     await keyboard.press('Enter')
   })
 
-  await step('voids a card sale', async () => {
-    await chooseTripAndFare({ to: 'MUC' })
-    await enterPassengers(clerk, [{}, {}])
-    const mistake = await takeCard(clerk)
+  // The requests are answered only after `type` has finished.
+  async function typeAhead(pattern, type) {
+    let answer
+    const typed = new Promise((resolve) => (answer = resolve))
+    await page.route(pattern, (route) => typed.then(() => route.fallback()))
+    await type()
+    answer()
+  }
+
+  await step('voids a card sale that was typed ahead, with an input method', async () => {
+    const inputMethod = await page.context().newCDPSession(page)
+    await typeAhead('**/journeys?*', async () => {
+      await enter(clerk, page.getByRole('combobox', { name: t('c.counter.to'), exact: true }), 'MUC')
+      await keyboard.type('+5\n\n\n')
+      await inputMethod.send('Input.imeSetComposition', { text: 'lilei', selectionStart: 5, selectionEnd: 5 })
+    })
+    await page.getByRole('radiogroup', { name: t('c.counter.trainAndClass') }).waitFor()
+    await keyboard.insertText('李雷')
+    await typeAhead('**/counter/orders', async () => {
+      assert.equal(await clerk.field(t('passenger.name')).inputValue(), '李雷')
+      assert.equal(await clerk.field(t('c.counter.date')).inputValue(), '+5')
+      await keyboard.type('\nE1234567')
+      for (const key of ['F4', 'Enter', 'ArrowDown', 'Enter']) await keyboard.press(key)
+    })
+    await enter(clerk, clerk.field(t('c.counter.tender.amount', { tender: card })))
+    const mistake = await finishedSale(clerk)
     await voidSale(clerk)
     assert.deepEqual((await orderOf(mistake)).tickets.map(({ status }) => status), ['REFUNDED', 'REFUNDED'])
   })

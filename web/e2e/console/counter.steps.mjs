@@ -6,6 +6,8 @@ export const focused = ({ page }, locator) => locator.and(page.locator(':focus')
 export async function enter(clerk, locator, text = '') {
   await focused(clerk, locator)
   await clerk.page.keyboard.type(text)
+  // A payment ignores a lone Enter until its amount could be read.
+  await clerk.page.locator('[data-unseen]').waitFor({ state: 'detached' })
   await clerk.page.keyboard.press('Enter')
 }
 
@@ -51,7 +53,7 @@ export async function enterPassengers(clerk, passengers) {
   }
 }
 
-async function finishedSale(clerk) {
+export async function finishedSale(clerk) {
   await focused(clerk, clerk.button(clerk.t('c.counter.nextSale')))
   const link = clerk.page.locator('[data-reference]')
   return { orderId: (await link.getAttribute('href')).split('/').at(-1), reference: await link.innerText() }

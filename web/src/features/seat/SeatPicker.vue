@@ -75,6 +75,8 @@ function decline(): void {
   picks.value = remaining.value
   void focus('[data-seat][tabindex="0"]')
 }
+
+defineExpose({ pending })
 </script>
 
 <template>

@@ -18,11 +18,13 @@ const typed = ref(false)
 const active = ref(0)
 const input = useTemplateRef<HTMLInputElement>('input')
 let hasMoved = false // through the options, since the field got the focus
-let settlingText: string | undefined
+const settlingText = ref<string>()
 const { options, more, doubt, answered, problem, find, findNow } = useStationSearch()
 
 const activeId = computed(() => (open.value && options.value[active.value] ? `${listId}-${active.value}` : undefined))
 
+// The options are still those of an earlier text.
+const outdated = computed(() => typed.value && answered.value !== text.value)
 const nothing = computed(() => typed.value && answered.value === text.value && !options.value.length && !problem.value)
 const unconfirmed = computed(() => typed.value && !open.value && doubt.value !== undefined)
 
@@ -68,24 +70,22 @@ function move(event: KeyboardEvent, step: number) {
 
 function enter(event: KeyboardEvent) {
   if (!open.value || event.isComposing) return
-  // The options are still those of an earlier text.
-  const outdated = typed.value && answered.value !== text.value
   const option = options.value[active.value]
   const keepsStation = station.value && !typed.value && !hasMoved
-  if (!outdated && !option && !keepsStation) return
+  if (!outdated.value && !option && !keepsStation) return
   event.preventDefault()
   if (keepsStation) open.value = false
-  else if (outdated) void settleOnce()
+  else if (outdated.value) void settleOnce()
   else if (option) pick(option)
   emit('accept')
 }
 
 // Enter and the blur that follows it must not start two lookups, as the second would abort the first.
 async function settleOnce(): Promise<void> {
-  if (settlingText === text.value) return
-  settlingText = text.value
+  if (settlingText.value === text.value) return
+  settlingText.value = text.value
   await settle()
-  settlingText = undefined
+  settlingText.value = undefined
 }
 
 // What was typed counts as its best match, so that leaving the field by Tab is enough. An ambiguous
@@ -105,7 +105,13 @@ function leave() {
   if (typed.value) void settleOnce()
 }
 
-defineExpose({ focus: (): void => input.value?.focus() })
+defineExpose({
+  focus: (): void => input.value?.focus(),
+  move,
+  isSearching: computed(() => outdated.value && !problem.value),
+  isSettling: computed(() => settlingText.value !== undefined),
+  hasOptions: computed(() => !outdated.value && options.value.length > 0),
+})
 </script>
 
 <template>

@@ -4,6 +4,7 @@
 import type { Booking } from '@/api/types'
 import type { AfterSaleStep } from './bookingState'
 import ChangeDialog from './ChangeDialog.vue'
+import DroppedKeysDialog from './DroppedKeysDialog.vue'
 import RefundDialog from './RefundDialog.vue'
 import { findRequest } from './storedRequests'
 
@@ -25,4 +26,5 @@ function close() {
     <RefundDialog v-if="step.kind === 'refund'" :booking="booking" :ticket-ids="step.ticketIds" @close="close" />
     <ChangeDialog v-else :booking="booking" :kind="step.kind" :journey-id="step.kind === 'change' ? step.journeyId : undefined" @close="close" />
   </template>
+  <DroppedKeysDialog />
 </template>

@@ -19,6 +19,7 @@ import PassengerLanguageSelect from './PassengerLanguageSelect.vue'
 import PassengerRows from './PassengerRows.vue'
 import RequestProblem from './RequestProblem.vue'
 import { salePassenger } from './salePassenger'
+import { useRequestWait } from './typeAhead'
 import { useDurableRequest } from './useDurableRequest'
 import { isPlainEnter } from './useShortcuts'
 
@@ -57,7 +58,7 @@ const isShownAtField = computed(() => ['holder.name', 'holder.document_number', 
 const termsOf = ({ kind, rides, valid_days: days }: Product) =>
   kind === 'pass' ? `${rides ? pt('card.rides', { count: rides }) : pt('card.unlimited')} · ${pt('card.validDays', { count: days })}` : ''
 
-async function submit() {
+async function checkAndSend() {
   if (order.isUncertain.value) return order.retry()
   tried.value = true
   if (product.value && !ownErrors.value.length) {
@@ -68,6 +69,14 @@ async function submit() {
   }
   await nextTick()
   root.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+}
+
+const isSubmitting = ref(false)
+useRequestWait(() => isSubmitting.value || order.pending.value, () => order.result.value !== undefined)
+
+async function submit(): Promise<void> {
+  isSubmitting.value = true
+  await checkAndSend().finally(() => (isSubmitting.value = false))
 }
 
 function pressInCards(event: KeyboardEvent) {

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // Changes a journey of any booking or the extras of a ticket, and takes or pays out the difference. Render it with v-if.
-import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
-import { until } from '@vueuse/core'
+import { computed, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Booking, BookingJourney, Money, Order } from '@/api/types'
 import DroppedExtras from '@/features/product/DroppedExtras.vue'
 import { placeName } from '@/i18n/placeName'
@@ -25,6 +24,7 @@ import QuoteSummary from './QuoteSummary.vue'
 import RequestProblem from './RequestProblem.vue'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
+import { useLoadWait, useRequestWait } from './typeAhead'
 import { useAfterSale } from './useAfterSale'
 import { ignoreHeldEnter } from './useShortcuts'
 
@@ -65,11 +65,13 @@ const picker = useTemplateRef<{ focus: () => unknown }>('picker')
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
 onMounted(() => picker.value?.focus())
 
-async function focusSubmit() {
-  await until(() => quoted.pending).toBe(false)
-  await nextTick()
-  submit.value?.$el.focus()
-}
+useRequestWait(() => pending.value, () => result.value !== undefined)
+const afterQuote = useLoadWait(() => quoted.pending)
+const focusSubmit = (): void =>
+  afterQuote(() => {
+    submit.value?.$el.focus()
+    return Boolean(quote.value) && !lacksShift.value
+  })
 
 function settled(order: Order) {
   if (result.value) result.value = { ...result.value, order }

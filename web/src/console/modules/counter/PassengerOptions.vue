@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The extras and the pass of one passenger of a sale.
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { ExtraOffer } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import type { ExtraCounts } from '@/features/product/extraChoice'
@@ -10,19 +10,24 @@ import UiProblem from '@/ui/UiProblem.vue'
 import FormField from '../../ui/FormField.vue'
 import { cardSummary } from './productLines'
 import { findPass, isSearched, lacksPass, passOf, type SalePassenger } from './salePassenger'
+import { useRequestWait } from './typeAhead'
 
 defineProps<{ extras: readonly ExtraOffer[]; taken: ExtraCounts; takesPass?: boolean; error?: string }>()
 const who = defineModel<SalePassenger>({ required: true })
 
 const { run: search, problem } = useAsyncAction(() => findPass(who.value))
 const card = computed(() => passOf(who.value)?.card)
+// Only after Enter: a search that leaving the field has started does not hold up the next field.
+const awaitsPass = ref(false)
+useRequestWait(() => awaitsPass.value, () => !lacksPass(who.value))
 
 // A scanner ends with Enter. The clerk sees whose pass it is before the next Enter goes on.
 function enter(event: KeyboardEvent) {
   if (!lacksPass(who.value)) return
   event.preventDefault()
   event.stopPropagation()
-  void search()
+  awaitsPass.value = true
+  void search().then(() => (awaitsPass.value = false))
 }
 </script>
 

@@ -16,9 +16,10 @@ import FormField from '../../ui/FormField.vue'
 import KeyHint from './KeyHint.vue'
 import PassengerOptions from './PassengerOptions.vue'
 import type { SalePassenger } from './salePassenger'
+import { useLoadWait } from './typeAhead'
 import { isPlainEnter, useShortcuts } from './useShortcuts'
 
-const { extras = [], takesPass, isHolder, namesOptional } = defineProps<{ errors: Partial<Record<string, string>>[]; extras?: readonly ExtraOffer[]; takesPass?: boolean; isHolder?: boolean; namesOptional?: boolean }>()
+const { extras = [], takesPass, isHolder, namesOptional, loadsOptions } = defineProps<{ errors: Partial<Record<string, string>>[]; extras?: readonly ExtraOffer[]; takesPass?: boolean; isHolder?: boolean; namesOptional?: boolean; loadsOptions?: boolean }>()
 const passengers = defineModel<SalePassenger[]>({ required: true })
 
 const { t } = useI18n()
@@ -50,12 +51,13 @@ async function focus(row = 0) {
   rowElements()[row]?.querySelector('input')?.focus()
 }
 
-async function openOptions(row: number) {
+async function openOptions(row: number): Promise<boolean> {
   const who = passengers.value[row]
-  if (!who || !optionsKind.value) return
+  if (!who || !optionsKind.value) return false
   who.showsOptions = true
   await nextTick()
   rowElements()[row]?.querySelector<HTMLElement>('[data-options] :is(input, select):enabled')?.focus()
+  return true
 }
 
 const takenByOthers = (who: SalePassenger): ExtraCounts =>
@@ -70,7 +72,8 @@ function remove(row: number) {
   void focus(Math.max(0, row - 1))
 }
 
-useShortcuts({ F7: () => openOptions(Math.max(rowElements().findIndex((row) => row.contains(document.activeElement)), 0)) })
+const afterOptions = useLoadWait(() => loadsOptions)
+useShortcuts({ F7: () => afterOptions(() => openOptions(Math.max(rowElements().findIndex((row) => row.contains(document.activeElement)), 0))) })
 defineExpose({ focus })
 </script>
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // The planner's routes for the rest of a journey, for all its passengers. The arrows choose one, and Enter emits `next`.
-import { computed, nextTick, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
-import { until } from '@vueuse/core'
+import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import type { Alternative, BookingJourney, Station } from '@/api/types'
 import { refusalText } from '@/features/itinerary/refusalText'
 import RouteOption from '@/features/itinerary/RouteOption.vue'
@@ -13,6 +12,7 @@ import FormField from '../../ui/FormField.vue'
 import LoadingRows from '../../ui/LoadingRows.vue'
 import { counterApi } from './api'
 import StationField from './StationField.vue'
+import { useLoadWait } from './typeAhead'
 import { useTypedDate } from './useTypedDate'
 import { isPlainEnter } from './useShortcuts'
 
@@ -32,11 +32,13 @@ const found = useResource(async (signal) => (query.value ? counterApi.alternativ
 const routes = computed(() => (found.pending || found.problem ? undefined : found.data?.alternatives))
 watch(routes, (now) => (chosen.value = now?.[0]), { immediate: true })
 
-async function focusRoutes() {
-  await until(() => found.pending).toBe(false)
-  await nextTick()
-  root.value?.querySelector<HTMLElement>('input:checked')?.focus()
-}
+const toField = useTemplateRef('toField')
+const afterRoutes = useLoadWait(() => toField.value?.isSettling === true || found.pending)
+const focusRoutes = (): void =>
+  afterRoutes(() => {
+    root.value?.querySelector<HTMLElement>('input:checked')?.focus()
+    return chosen.value !== undefined
+  })
 
 defineExpose({ focusDate: () => root.value?.querySelector('input')?.focus() })
 </script>
@@ -53,7 +55,7 @@ defineExpose({ focusDate: () => root.value?.querySelector('input')?.focus() })
         autocomplete="off"
         @keydown.enter.prevent="isPlainEnter($event) && focusRoutes()"
       />
-      <StationField v-model="to" :label="$t('c.counter.routes.to')" @next="focusRoutes" />
+      <StationField ref="toField" v-model="to" :label="$t('c.counter.routes.to')" @next="focusRoutes" />
     </div>
     <UiProblem v-if="found.problem" :problem="found.problem" :retry="found.reload" />
     <LoadingRows v-else-if="found.pending" />

@@ -11,12 +11,14 @@ import PageSection from '../../ui/PageSection.vue'
 import { counterApi } from './api'
 import CardDetails from './CardDetails.vue'
 import CardSaleForm from './CardSaleForm.vue'
+import DroppedKeysDialog from './DroppedKeysDialog.vue'
 import { cardsOf } from './offer'
 import SaleForm from './SaleForm.vue'
 import SaleResult from './SaleResult.vue'
 import { findRequest } from './storedRequests'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
+import { useRequestWait } from './typeAhead'
 
 const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 // The page stays open all day, during which products and their prices can change.
@@ -33,6 +35,8 @@ const justPaid = ref(false)
 
 // Stored, so that after a reload the keys work before the order has been read again.
 watch(() => order.data, (now) => now && (sale.value.isSettled = now.status !== 'RESERVED'), { flush: 'sync' })
+
+useRequestWait(() => order.pending && !order.data && sale.value.orderId !== undefined && !sale.value.isSettled, () => order.data !== undefined)
 
 function held(now: Order) {
   sale.value = { orderId: now.order_id }
@@ -84,4 +88,5 @@ defineExpose({ reset, isUnfinished })
       </PageSection>
     </div>
   </AsyncContent>
+  <DroppedKeysDialog />
 </template>

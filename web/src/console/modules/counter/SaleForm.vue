@@ -26,6 +26,7 @@ import { findPass, lacksPass, passengerOfSale, passOf, salePassenger } from './s
 import SeatDialog from './SeatDialog.vue'
 import { useTenders } from './tenders'
 import TripChoice from './TripChoice.vue'
+import { useRequestWait } from './typeAhead'
 import { useDurableRequest } from './useDurableRequest'
 import { useShortcuts } from './useShortcuts'
 
@@ -125,7 +126,7 @@ async function focusError() {
   else if (!hold.isUncertain.value) await (picker.value?.focusOffers() ?? picker.value?.focus())
 }
 
-async function submit() {
+async function checkAndSend() {
   if (hold.isUncertain.value) return hold.retry()
   passengers.value = passengers.value.filter((each, row) => row === 0 || namesOptional.value || !isBlank(each.person))
   tried.value = true
@@ -146,6 +147,14 @@ async function submit() {
   void inward.value?.picker?.reload()
   void extras.reload()
   await focusError()
+}
+
+const isSubmitting = ref(false)
+useRequestWait(() => isSubmitting.value || hold.pending.value, () => hold.result.value !== undefined)
+
+async function submit(): Promise<void> {
+  isSubmitting.value = true
+  await checkAndSend().finally(() => (isSubmitting.value = false))
 }
 
 // The page stores the order before the request is forgotten.
@@ -180,7 +189,7 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
             {{ $t('passenger.add') }} <KeyHint name="F4" />
           </UiButton>
         </template>
-        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :takes-pass="store.settings?.passes || terms?.passes_sold" :names-optional="namesOptional" />
+        <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :loads-options="extras.pending || termsRequest.pending" :takes-pass="store.settings?.passes || terms?.passes_sold" :names-optional="namesOptional" />
         <p v-if="seatLabels" class="mt-3 font-medium">{{ $t('c.counter.seats.chosen', { seats: seatLabels }) }}</p>
         <UiProblem :problem="termsRequest.problem" :retry="termsRequest.reload" class="mt-3" />
         <UiProblem :problem="extras.problem" :retry="extras.reload" class="mt-3" />

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // The seat maps of a sale. The focus moves on when a ride has a seat for everybody. Render it with v-if.
-import { useTemplateRef, type ComponentPublicInstance } from 'vue'
-import { useMutationObserver } from '@vueuse/core'
+import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { SeatChoice } from '@/api/types'
 import SeatPicker from '@/features/seat/SeatPicker.vue'
 import { placeName } from '@/i18n/placeName'
@@ -9,6 +8,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import KeyHint from './KeyHint.vue'
 import type { Ride } from './offer'
+import { useLoadWait } from './typeAhead'
 import { ignoreHeldEnter } from './useShortcuts'
 
 const { wanted } = defineProps<{ rides: readonly Ride[]; wanted: number; hasFee: boolean }>()
@@ -20,10 +20,14 @@ const root = useTemplateRef('root')
 const done = useTemplateRef<ComponentPublicInstance>('done')
 const seatOn = (index: number) => root.value?.children[index]?.querySelector<HTMLElement>('[data-seat][tabindex="0"]')
 
-const { stop } = useMutationObserver(root, () => {
-  seatOn(0)?.focus()
-  if (seatOn(0)) stop()
-}, { childList: true, subtree: true })
+const pickers = useTemplateRef<{ pending: boolean }[]>('pickers')
+const afterMaps = useLoadWait(() => pickers.value?.some(({ pending }) => pending) ?? true)
+onMounted(() =>
+  afterMaps(() => {
+    seatOn(0)?.focus()
+    return Boolean(seatOn(0))
+  }),
+)
 
 function pick({ id }: Ride, index: number, picks: SeatChoice[]) {
   seats.value = { ...seats.value, [id]: picks }
@@ -42,7 +46,7 @@ function clear() {
     <div ref="root" class="space-y-4" @keydown="ignoreHeldEnter">
       <section v-for="(ride, index) in rides" :key="ride.id">
         <h3 class="mb-2 font-semibold">{{ ride.leg.service }} · {{ placeName(ride.leg.from) }} → {{ placeName(ride.leg.to) }}</h3>
-        <SeatPicker :model-value="seats[ride.id] ?? []" :leg="ride.leg" :class-code="ride.place.class" :wanted="wanted" version="" @update:model-value="pick(ride, index, $event)" />
+        <SeatPicker ref="pickers" :model-value="seats[ride.id] ?? []" :leg="ride.leg" :class-code="ride.place.class" :wanted="wanted" version="" @update:model-value="pick(ride, index, $event)" />
       </section>
       <div class="flex flex-wrap justify-end gap-2">
         <UiButton @click="clear">{{ $t('c.counter.seats.any') }}</UiButton>

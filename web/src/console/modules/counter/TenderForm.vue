@@ -17,8 +17,10 @@ import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
 import TenderChoice from './TenderChoice.vue'
 import { cashTender, tenderName, useTenders, type Tender } from './tenders'
+import { useRequestWait } from './typeAhead'
 import { isRefusal } from './useDurableRequest'
 import { ignoreHeldEnter, isPlainEnter } from './useShortcuts'
+import { useUnseenAmount } from './useUnseenAmount'
 
 const props = defineProps<{ order: Order }>()
 // `tender` comes before the request, so that the cash tendered, if any, can outlive a reload.
@@ -68,6 +70,10 @@ const { run, pending, problem } = useAsyncAction(async (step: (id: string) => Pr
     emit('changed', now)
   }
 })
+
+useRequestWait(() => request.pending, () => !request.problem)
+useRequestWait(() => pending.value, () => !problem.value)
+const { isUnseen, guardEnter } = useUnseenAmount(() => due.value.amount)
 
 async function askVoucher() {
   if (!takesVoucher.value) return
@@ -126,7 +132,7 @@ onMounted(focus)
 </script>
 
 <template>
-  <form ref="root" class="space-y-3" novalidate @submit.prevent="pay" @keydown="ignoreHeldEnter" @keydown.esc.prevent="run(counterApi.cancel)" @keydown.f6.prevent="split" @keydown.f7.prevent="askVoucher">
+  <form ref="root" class="space-y-3" novalidate :data-unseen="isUnseen || undefined" @submit.prevent="pay" @keydown.capture="guardEnter" @keydown="ignoreHeldEnter" @keydown.esc.prevent="run(counterApi.cancel)" @keydown.f6.prevent="split" @keydown.f7.prevent="askVoucher">
     <p v-if="order.paid_by_voucher" class="flex items-baseline justify-between gap-4">
       <span class="text-muted">{{ pt('voucher.paid') }}</span>
       <span class="font-semibold" data-amount="voucher">{{ money(order.paid_by_voucher) }}</span>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // Stations, date, train and class. Enter leads from each to the next, and then emits `next`.
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Journey, Station } from '@/api/types'
 import { dayText } from '@/i18n/format'
@@ -12,6 +12,7 @@ import LoadingRows from '../../ui/LoadingRows.vue'
 import { trainsOf, type Offer } from './offer'
 import OfferGrid from './OfferGrid.vue'
 import StationField from './StationField.vue'
+import { useLoadWait } from './typeAhead'
 import { isPlainEnter } from './useShortcuts'
 import { useTypedDate } from './useTypedDate'
 
@@ -49,13 +50,12 @@ watch(queryText, () => (offer.value = undefined), { flush: 'sync' })
 watch(trains, (now) => (offer.value = now?.flatMap(({ offers }) => offers).find(({ id }) => id === offer.value?.id)))
 
 // The clerk may press Enter before the stations and trains have arrived.
-const awaitsTrains = ref(false)
-watch([awaitsTrains, trains], async () => {
-  if (!awaitsTrains.value || !trains.value) return
-  awaitsTrains.value = false
-  await nextTick()
+const afterTrains = useLoadWait(() => Boolean(fromField.value?.isSettling || toField.value?.isSettling) || (found.pending && !trains.value))
+
+async function focusTrains(): Promise<boolean> {
   await grid.value?.focus()
-})
+  return Boolean(grid.value)
+}
 
 function focusDate() {
   dateField.value?.querySelector('input')?.focus()
@@ -63,7 +63,7 @@ function focusDate() {
 }
 
 function pressInDate(event: KeyboardEvent) {
-  awaitsTrains.value = isPlainEnter(event)
+  if (isPlainEnter(event)) afterTrains(focusTrains)
   if (event.key === 'Enter') event.preventDefault()
 }
 
@@ -84,7 +84,6 @@ defineExpose({ focus: () => (from.value && !to.value ? toField : fromField).valu
           :error="date ? undefined : $t('c.counter.dateInvalid')"
           autocomplete="off"
           @keydown="pressInDate"
-          @blur="awaitsTrains = false"
         />
       </div>
     </div>

@@ -3,6 +3,11 @@ import type zh from './zh'
 export default {
   title: 'Counter',
   newSale: 'New sale',
+  droppedKeys: {
+    heading: 'Some keys were not applied',
+    text: 'Part of what you typed while waiting could not be used. Check the form and type what is missing.',
+    back: 'Back to the form',
+  },
   finishFirst: 'Finish or cancel the current sale first',
 
   trip: 'Trip',

@@ -1,6 +1,11 @@
 export default {
   title: '窗口售票',
   newSale: '新订单',
+  droppedKeys: {
+    heading: '部分按键未生效',
+    text: '等待期间输入的部分内容未能生效。请核对表单，并补上缺少的内容。',
+    back: '返回表单',
+  },
   finishFirst: '请先完成或取消当前订单',
 
   trip: '行程',
