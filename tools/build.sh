@@ -25,6 +25,9 @@ if [[ ! -e $folder/packages.txt ]] || grep -qvxF "$versions" "$folder/packages.t
 fi
 echo "$versions" >"$folder/packages.txt"
 
+# A heap of huge pages makes the compilers about a tenth faster.
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=$((64 << 20))
+
 build() { ninja -C "$folder" -j "$(nproc)" -k 0 "${@:-build.ninja}"; }
 if [[ -t 2 ]]; then
   build "$@" >&2

@@ -2,9 +2,9 @@
 # Compiler launcher of the presets for tests: clang in three steps (docs/internals/adr/0024).
 # Usage: tools/quick-compile.sh none|address|thread [CACHE...] CLANG ARGUMENT...
 set -euo pipefail
-sanitizer=$1
-shift
 parse=() generate=()
+[[ $1 == none ]] || generate+=("-fsanitize=$1")
+shift
 while (($#)); do
   case $1 in
     -o) object=$2 && shift ;;
@@ -15,16 +15,12 @@ while (($#)); do
   esac
   shift
 done
-passes='function(sroa,simplifycfg),cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce'
-optimise=(-inline-threshold=25 -inlinehint-threshold=25)
-if [[ $sanitizer != none ]]; then
-  passes=forceattrs,$passes
-  optimise+=("-force-attribute=sanitize_$sanitizer")
-  generate+=("-fsanitize=$sanitizer")
-fi
 
-# Parsing takes most of the time. It does not depend on the sanitizer, so builds share it through the cache.
+# The first two steps take most of the time. They do not depend on the sanitizer, so builds share them through
+# the cache. ccache would split the path of its prefix at spaces, so that is found through PATH.
+tools=$(dirname "$0")
+export PATH=$PATH:$tools CCACHE_PREFIX=quick-bitcode.sh CCACHE_EXTRAFILES=$tools/quick-bitcode.sh
+[[ ${parse[0]} == env ]] || parse=("$CCACHE_PREFIX" "${parse[@]}")
 trap 'rm -f "$object.bc"' EXIT
 "${parse[@]}" -Xclang -disable-llvm-passes -emit-llvm -o "$object.bc"
-# clang has no flag for a list of passes.
-opt-19 -passes="$passes" "${optimise[@]}" "$object.bc" | clang-19 "${generate[@]}" -O0 -x ir -c - -o "$object"
+clang-19 "${generate[@]}" -O0 -fno-verify-intermediate-code -x ir -c "$object.bc" -o "$object"
