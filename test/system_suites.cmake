@@ -34,6 +34,8 @@ foreach(drill IN LISTS drills)
 endforeach()
 set_tests_properties(drill/agency-deaths drill/kafka drill/migrate PROPERTIES COST 90)
 set_tests_properties(drill/disk drill/history drill/overload drill/stores drill/watch-jobs drill/wire-forms PROPERTIES COST 50)
+# These are about a real disk: its flushes, its space and its page cache.
+set_tests_properties(drill/disk drill/kill drill/memory-limits drill/overload drill/record-day PROPERTIES ENVIRONMENT TMPDIR=/tmp)
 # Alone, because its crowd comes in real time, and a server that shares its cores must turn people away.
 set_tests_properties(drill/sale-start PROPERTIES RUN_SERIAL TRUE COST 150)
 # Alone, because other suites would stall its leases and add faults of their own.
@@ -104,7 +106,9 @@ chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
 chepiao_unit_command(platform/base)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               ${target} SECONDS 180 COMMAND node test/dev/commands.mjs)
-# Alone, because the loads of its benchmark last a second at most, in which a starved server answers nothing.
-set_tests_properties(tools/commands PROPERTIES RUN_SERIAL TRUE)
+chepiao_suite(tools/slow-commands TIER full SECONDS 270 COMMAND node test/dev/commands.mjs --slow)
+# Alone, because a cluster's leases must not stall, and the loads of the benchmark last a second at most, in which a
+# starved server answers nothing.
+set_tests_properties(tools/commands tools/slow-commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
 chepiao_suite(tools/libfuzzer TIER full INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)

@@ -10,6 +10,13 @@ mkdir -p "$(dirname "$log")"
 export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 # clang turns this check on by default. It moves every frame to the heap, which slows the suites down.
 export ASAN_OPTIONS=detect_stack_use_after_return=0:${ASAN_OPTIONS:-}
+# On a disk, files take up to a third of a suite's CPU time. Some suites run programs from their folders.
+read -r free_bytes mount_options < <(findmnt -bno AVAIL,OPTIONS /dev/shm | tail -n 1)
+if [[ -z ${TMPDIR:-} && $mount_options != *noexec* && $free_bytes -gt $((4 << 30)) ]] && scratch=$(mktemp -d /dev/shm/XXXX); then
+  trap 'rm -rf "$scratch"' EXIT
+  chmod 1777 "$scratch" # PostgreSQL has a user of its own
+  export TMPDIR=$scratch
+fi
 TIMEFORMAT='%0R %0U %0S'
 { time "$@" >"$log.log" 2>&1 </dev/null; } 2>"$log.times"
 status=$?

@@ -73,6 +73,8 @@ export default defineConfig({
       // The client tells errors of Node's Response by their class, which differs between contexts.
       { extends: true, test: { name: 'api', include: ['src/api/**/*.spec.ts'] } },
     ],
+    // Each file loads its libraries anew, which is faster from a bundle.
+    deps: { optimizer: { web: { enabled: true, include: ['vue', 'vue-i18n', 'vue-router', 'pinia', '@vue/test-utils', '@vueuse/core', 'reka-ui', 'lucide-vue-next', '@tanstack/vue-table'] } } },
     restoreMocks: true,
     // Only against a hang: compiling every message takes seconds on a busy machine.
     testTimeout: 60_000,

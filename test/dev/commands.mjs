@@ -1,4 +1,5 @@
 // Smoke test of every command in `./dev help`, on the programs that `./dev test` has built.
+// With --slow it tries the few that take minutes, and otherwise the rest.
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -94,10 +95,12 @@ const commands = {
   fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^full +dev +tools\/libfuzzer$/m),
 }
 
+const slow = ['bench', 'mutants']
+
 await runCases({
   'every command has a smoke test'() {
     const listed = new Set([...dev('help').matchAll(/^ {2}([a-z-]+) /gm)].map((match) => match[1]))
     assert.deepEqual([...listed].sort(), Object.keys(commands).sort())
   },
-  ...commands,
+  ...Object.fromEntries(Object.entries(commands).filter(([name]) => slow.includes(name) === process.argv.includes('--slow'))),
 })
