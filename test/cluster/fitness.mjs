@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { Clock, hour, removeClockFiles } from '../compat/lib/clock.mjs'
 import { runCases } from '../dev/cases.mjs'
 import { program, run, Server } from '../drill/server.mjs'
+import { freeze } from '../support/freeze.mjs'
 import { reservePorts } from './ports.mjs'
 import { startTrialCluster } from './trial-cluster.mjs'
 import { statusOf, until } from './wait.mjs'
@@ -155,7 +156,7 @@ await runCases({
     const reconnect = () => cluster.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'chepiao'")
     // The lease lasts, as after the loss of the primary with the leader.
     await leader.kill()
-    witness.process.kill('SIGSTOP')
+    await freeze(witness.process)
     reconnect()
     cluster.sql(`CREATE TABLE lost AS SELECT * FROM ${journal} ORDER BY seq DESC LIMIT 1; DELETE FROM ${journal} WHERE seq = (SELECT seq FROM lost);
       UPDATE chepiao_sales_journal.durable SET seq = seq - 1`)

@@ -14,6 +14,7 @@ import { withStoreLocked } from '../drill/postgres.mjs'
 import { retryOverloaded } from '../drill/retry-overloaded.mjs'
 import { run, Server, writeLine } from '../drill/server.mjs'
 import { zip } from '../drill/zip-writer.mjs'
+import { freeze } from '../support/freeze.mjs'
 import { Proxy } from './proxy.mjs'
 import { startTrialCluster } from './trial-cluster.mjs'
 import { statusOf, until } from './wait.mjs'
@@ -184,7 +185,7 @@ await runCases({
 
   async 'keeps the old version while the database cannot give it the new one'() {
     const call = (method, path, body, etag) => atLeader.call(method, path, { token, body, headers: etag ? { 'if-match': etag } : {} })
-    follower.process.kill('SIGSTOP')
+    await freeze(follower.process)
     const activation = await activateLine(3, { server: leader, token, call })
     renameFilesColumn('name', 'hidden')
     const logged = follower.log.length
@@ -302,7 +303,7 @@ await runCases({
     await until('the database has been silent for long', async () => (await metric('chepiao_follower_data_age_seconds')) > 6)
     const forwarded = await hold(atFollower)
     assert.equal(forwarded.status, 201, forwarded.text)
-    leader.process.kill('SIGSTOP')
+    await freeze(leader.process)
     await until('it leaves the pool without the leader too', async () => (await statusOf(follower.port, '/readyz')) === 503)
     assert.equal((await atFollower.call('GET', search)).text, before.text)
     leader.process.kill('SIGCONT')
@@ -314,7 +315,7 @@ await runCases({
   async 'a write that waits for a frozen leader ends when the leader is gone, and is not sent again'() {
     const before = free(await localAfter(atFollower, search, await atLeader.call('GET', search)))
     await atFollower.call('GET', '/api/v1/orders', { token }) // leaves a connection open
-    leader.process.kill('SIGSTOP')
+    await freeze(leader.process)
     const longPolls = await metric('chepiao_forwarded_requests_in_flight')
     const write = { body: order(departure, 'AAA', 'CCC', ++passengers), token, key: 'in-doubt' }
     const waiting = atFollower.callOnce('POST', '/api/v1/orders', { ...write, timeout: 120_000 })

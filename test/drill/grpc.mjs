@@ -6,6 +6,7 @@ import { writeSelfSigned } from '../support/self_signed.mjs'
 import { reservePorts } from '../cluster/ports.mjs'
 import { startTrialCluster } from '../cluster/trial-cluster.mjs'
 import { until } from '../cluster/wait.mjs'
+import { freeze } from '../support/freeze.mjs'
 import { Client, day, order } from './client.mjs'
 import { compileProtos, GrpcClient, grpcPortOf, openSilentCalls, rawCall } from './grpc-client.mjs'
 import { importLine, newFolder, removeFolder, run, Server } from './server.mjs'
@@ -169,7 +170,7 @@ async function checkLimits(check, { call }, port, short) {
 
 async function checkDeadline(check, { call, departureOn }, server) {
   const request = hold(await departureOn(8), 9)
-  server.process.kill('SIGSTOP')
+  await freeze(server.process)
   const late = await call('Inventory.TryHold', request, { key: 'late', timeout: 0.2 })
   server.process.kill('SIGCONT')
   const retried = await call('Inventory.TryHold', request, { key: 'late' })

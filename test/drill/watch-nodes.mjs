@@ -1,6 +1,7 @@
 // Two watch nodes are killed in turn, in the middle of an order, while both edit the same jobs.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../cluster/wait.mjs'
+import { freeze } from '../support/freeze.mjs'
 import { day, traveller } from './client.mjs'
 import { storedBytes } from './postgres.mjs'
 import { accountPassword, startWatchCluster } from './watch-cluster.mjs'
@@ -38,7 +39,7 @@ function startEditing(nodes) {
 
 const faults = {
   kill: { begin: (node) => node.kill(), end: (node) => node.start() },
-  freeze: { begin: (node) => node.process.kill('SIGSTOP'), end: (node) => node.process.kill('SIGCONT') },
+  freeze: { begin: (node) => freeze(node.process), end: (node) => node.process.kill('SIGCONT') },
   partition: { begin: (node) => node.link.block(), end: (node) => node.link.heal() },
 }
 

@@ -1,5 +1,6 @@
 // Faults of chepiao's nodes. Each gets the drill's context and the current leader, and ends when sales have resumed.
 import { setTimeout as sleep } from 'node:timers/promises'
+import { freeze } from '../../support/freeze.mjs'
 import { until } from '../wait.mjs'
 
 /** Lets every client start a write, and returns at a random moment of those writes. */
@@ -40,7 +41,7 @@ export async function freezeLeader(drill, leader) {
   const { actions, gateways, workload, report, stack } = drill
   const token = await actions.openSession()
   await duringWrites(drill)
-  leader.signal('SIGSTOP')
+  await freeze(leader.process)
   for (let i = 0; i < 3; ++i) workload.spawn(() => actions.hold({ first: leader.name }))
   report.measure('takeover', await workload.timeToNextSale())
   await actions.revoke(token, stack.nodes.find((node) => node !== leader).name)
