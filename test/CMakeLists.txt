@@ -17,8 +17,12 @@ set(catalog/timetable SLOW planning_by_exact_search.*:planning_nationwide.*)
 set(cli/commands LINKS emulators bench)
 set(identity/accounts INPUTS src/identity/accounts)
 set(platform/i18n INPUTS src)
-set(retail/payment LINKS emulators SLOW money_of_*)
+set(platform/journal SLOW damage.a_flipped_byte_*)
+set(retail/payment LINKS emulators SLOW money_of_*:money.is_neither_lost_*)
+set(retail/waiting_room SLOW waiting_rooms.are_fair_on_any_day)
+set(retail/watch SLOW one_order.for_each_job_*)
 set(planning/realtime LINKS proto)
+set(back_office/reports SLOW report_totals.equal_the_ledger_*)
 set(back_office/shop INPUTS web/src/styles)
 set(sales/engine SOURCES scenarios/after_sale_case.cc)
 set(sales/event LINKS proto)
@@ -26,7 +30,8 @@ set(sales/inventory SLOW wished_seats.leave_no_child_alone_*:wished_seats.serve_
 set(sales/pipeline SLOW crowd.of_ten_thousand_*)
 set(sales/quota LINKS bid_prices INPUTS docs)
 set(sales/verify INPUTS test/compat)
-set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
+set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4
+    SLOW seeds/search_cache.equals_a_new_search_*:every_route/authz.*)
 
 chepiao_shared_program(platform platform/base platform/cluster platform/db platform/http_client platform/http_proxy
   platform/i18n platform/ip platform/journal platform/render platform/runtime platform/text)

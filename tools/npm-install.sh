@@ -8,6 +8,7 @@ exec 9<package-lock.json
 flock 9
 stamp=node_modules/.installed-lock.json
 if ! cmp -s package-lock.json $stamp; then
+  [[ -z ${REGISTRY_CA_CERTS:-} ]] || export NODE_EXTRA_CA_CERTS=$REGISTRY_CA_CERTS # from tools/run-suite.sh
   npm ci --ignore-scripts --no-progress --no-fund --no-audit --no-update-notifier --loglevel=error
   cp package-lock.json $stamp
 fi

@@ -4,6 +4,8 @@
 set -euo pipefail
 parse=() generate=()
 [[ $1 == none ]] || generate+=("-fsanitize=$1")
+# This check moves every frame to the heap, which slows the build and the suites down.
+[[ $1 != address ]] || generate+=(-fsanitize-address-use-after-return=never)
 shift
 while (($#)); do
   case $1 in

@@ -8,8 +8,9 @@ shift 2
 mkdir -p "$(dirname "$log")"
 # fontconfig, Pango and Cairo keep memory until the end that is not ours to free.
 export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
-# clang turns this check on by default. It moves every frame to the heap, which slows the suites down.
-export ASAN_OPTIONS=detect_stack_use_after_return=0:${ASAN_OPTIONS:-}
+# With extra certificates, Node takes a third of a second longer to start. Only tools/npm-install.sh needs them.
+export REGISTRY_CA_CERTS=${NODE_EXTRA_CA_CERTS:-${REGISTRY_CA_CERTS:-}}
+unset NODE_EXTRA_CA_CERTS
 # On a disk, files take up to a third of a suite's CPU time. Some suites run programs from their folders.
 read -r free_bytes mount_options < <(findmnt -bno AVAIL,OPTIONS /dev/shm | tail -n 1)
 if [[ -z ${TMPDIR:-} && $mount_options != *noexec* && $free_bytes -gt $((4 << 30)) ]] && scratch=$(mktemp -d /dev/shm/XXXX); then

@@ -12,6 +12,12 @@ export const devices = {
   phone: { locale: 'en-GB', viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true },
 }
 
+// A page of a story lives too briefly to repay V8's optimising compilers, or helper threads and processes.
+export const lowCpuFlags = [
+  '--js-flags=--max-optimized-bytecode-size=0 --no-maglev --min-semi-space-size=16 --single-threaded-gc --no-flush-bytecode',
+  '--in-process-gpu',
+]
+
 export const launch = ({ flags = [], program = 'chromium-headless-shell' } = {}) =>
   chromium.launch({
     executablePath: process.env.CHROMIUM ?? `/usr/bin/${program}`,

@@ -63,7 +63,7 @@ async function inDarkMode(page, action) {
 }
 
 // A browser of its own, signed in as `username` if that is given.
-export async function openPerson({ application, browser, url, name, language, device, t }, { username, password, options } = {}) {
+export async function openPerson({ application, browser, url, name, language, device, t, skipsConsoleAxe }, { username, password, options } = {}) {
   const locale = languages[language].tag
   const { context, page, complaints, picture, failurePicture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
 
@@ -90,7 +90,7 @@ export async function openPerson({ application, browser, url, name, language, de
       await fitWidth(page)
       assert.deepEqual((await page.locator('body').innerText()).match(application === 'shop' ? shopKey : consoleKey) ?? [], [], 'messages are missing')
       assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|^An unknown error occurred when fetching the script|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
-      await checkAccessibility(page, isForPassengers)
+      if (isForPassengers || !skipsConsoleAxe) await checkAccessibility(page, isForPassengers)
       if (dark) await inDarkMode(page, () => picture(`${what}-dark`).then(() => checkAccessibility(page, isForPassengers)))
     },
   }

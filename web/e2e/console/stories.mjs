@@ -4,7 +4,7 @@
 // CMake finds the stories without other variants by their text, so `variants` must be a literal list on one line.
 import { readdirSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { launch } from '../browser.mjs'
+import { launch, lowCpuFlags } from '../browser.mjs'
 import { Checks } from '../checks.mjs'
 import { openPerson } from './harness.mjs'
 import { translator } from './messages.mjs'
@@ -25,11 +25,12 @@ export async function runStories(application, startServer) {
     const story = await import(new URL(`${storyName}.story.mjs`, folder))
     const variants = variantsToPlay(storyName, story, values)
     if (variants.length === 0) continue
-    const browser = await launch(story.browser)
+    const skipsConsoleAxe = process.env.CONSOLE_AXE_STORIES?.split(',').includes(storyName) === false
+    const browser = await launch({ ...story.browser, flags: [...lowCpuFlags, ...(story.browser?.flags ?? [])] })
     try {
       for (const variant of variants) {
         const server = await (story.startServer ?? startServer)(story.server)
-        await play({ application, browser, checks, server }, story, `${application}-${storyName}-${variant}`, variant).finally(server.stop)
+        await play({ application, browser, checks, server, skipsConsoleAxe }, story, `${application}-${storyName}-${variant}`, variant).finally(server.stop)
       }
     } finally {
       await browser.close()
@@ -38,7 +39,7 @@ export async function runStories(application, startServer) {
   return checks.report()
 }
 
-async function play({ application, browser, checks, server }, story, name, variant) {
+async function play({ application, browser, checks, server, skipsConsoleAxe }, story, name, variant) {
   const [language, device] = variant.split('-')
   const t = await translator(language)
   const people = []
@@ -48,7 +49,7 @@ async function play({ application, browser, checks, server }, story, name, varia
       server, language, device, t,
       step: (text, action) => checks.step(text, action),
       async open(who) {
-        const setting = { application: who?.application ?? application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t }
+        const setting = { application: who?.application ?? application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t, skipsConsoleAxe }
         if (who?.language) Object.assign(setting, { language: who.language, t: await translator(who.language) })
         people.push(await openPerson(setting, who))
         return people.at(-1)
