@@ -103,7 +103,6 @@ export async function closeShift(clerk, { counted, tenders = {}, note = '' }) {
   await page.keyboard.type(counted)
   for (const [tender, total] of Object.entries(tenders)) {
     const field = clerk.field(t('c.counter.tender.counted', { tender }))
-    await field.waitFor()
     await page.keyboard.press('Tab')
     await focused(clerk, field)
     await page.keyboard.type(total)

@@ -14,6 +14,7 @@ import FormField from '../../ui/FormField.vue'
 import MoneyField from '../../ui/MoneyField.vue'
 import { counterApi, type Shift } from './api'
 import { tenderName } from './tenders'
+import { useLoadWait } from './typeAhead'
 
 const props = defineProps<{ shift: Shift }>()
 const emit = defineEmits<{ close: []; closed: [shift: Shift] }>()
@@ -46,13 +47,36 @@ async function submit() {
   await until(() => current.pending).toBe(false)
   if (current.data) await form.submit()
 }
+
+const afterLoading = useLoadWait(() => current.pending)
+
+// Tab goes to the next field, and Enter to the next empty count.
+function focusNext(field: HTMLInputElement, key: string): boolean {
+  const fields = [...(field.form?.querySelectorAll('input') ?? [])]
+  const next = fields.slice(fields.indexOf(field) + 1).find((each) => key === 'Tab' || (each.matches('[data-count]') && !each.value))
+  next?.focus()
+  next?.select()
+  return next !== undefined
+}
+
+// The tenders' fields appear late. Without the wait, a total that is typed ahead would be appended to the cash.
+function leaveCount(event: KeyboardEvent): void {
+  if (event.isComposing) return
+  const field = event.target as HTMLInputElement
+  if (current.pending) {
+    event.preventDefault()
+    afterLoading(() => current.data !== undefined && focusNext(field, event.key))
+  } else if (focusNext(field, event.key)) {
+    event.preventDefault()
+  }
+}
 </script>
 
 <template>
   <FormDialog :heading="$t('c.counter.shift.close')" :action="$t('c.counter.shift.close')" :pending="form.pending" :problem="form.problem" @submit="submit" @close="$emit('close')">
     <UiNotice v-if="!isOwn" tone="warn">{{ $t('c.counter.shift.closeOther', { clerk: shift.clerk.username ?? '–' }) }}</UiNotice>
     <p>{{ $t('c.counter.shift.countFirst') }}</p>
-    <MoneyField v-model="form.values.counted" :label="$t('c.counter.shift.counted')" :hint="$t('c.counter.shift.countedHint')" :error="form.errors.counted" autofocus />
+    <MoneyField v-model="form.values.counted" :label="$t('c.counter.shift.counted')" :hint="$t('c.counter.shift.countedHint')" :error="form.errors.counted" autofocus @keydown.enter.tab.exact="leaveCount" />
     <MoneyField
       v-for="tender in tenders"
       :key="tender.code"
@@ -61,6 +85,8 @@ async function submit() {
       :hint="$t(tender.code === 'card' ? 'c.counter.tender.cardCountHint' : 'c.counter.tender.countHint')"
       :error="counts.get(tender.code) === undefined ? form.errors.counts : undefined"
       signed
+      data-count
+      @keydown.enter.tab.exact="leaveCount"
       @update:model-value="counts.set(tender.code, $event)"
     />
     <UiProblem :problem="current.problem" :retry="current.reload" />

@@ -7,7 +7,8 @@ import type { ClassOffer, Journey, Order, Stations } from '@/api/types'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
 import { sampleCatalog, sampleLeg, sampleOrder, yuan } from '@/test-samples'
-import { counterApi } from './api'
+import { counterApi, type Shift } from './api'
+import CloseShiftDialog from './CloseShiftDialog.vue'
 import { replayKey } from './keyReplay'
 import SaleFlow from './SaleFlow.vue'
 import { cashTender } from './tenders'
@@ -126,4 +127,19 @@ it('gives the keyboard back on Esc', async () => {
   await openCounter()
   await type('a', 'Enter', 'Enter', 'G', 'Escape', '+', '1')
   expect([focused().value, isWarned()]).toEqual(['+1', false])
+})
+
+it.each(['Enter', 'Tab'])('keeps the counts of a shift apart at %s while its tenders load', async (key) => {
+  await signInWith('getShift')
+  const shift = { shift_id: '1', clerk: {}, tenders: ['card', 'cheque'].map((code) => ({ tender: { code, name: code, name_en: code } })) } as Shift
+  const loading = delayed<Shift>()
+  vi.spyOn(counterApi, 'shift').mockReturnValue(loading.promise)
+  const close = vi.spyOn(counterApi, 'closeShift').mockResolvedValue(shift)
+  await mountPage({ render: () => h(CloseShiftDialog, { shift }) })
+  document.querySelector('input')!.focus()
+  await type(...'100', key, ...'17.40', key, '5', 'Enter')
+  await loading.answer(shift)
+  expect(close).not.toHaveBeenCalled()
+  await type('Enter')
+  expect(close.mock.calls[0]?.[2]).toEqual({ counted: 10_000, note: '', tenders: [{ code: 'card', amount: 1740 }, { code: 'cheque', amount: 500 }] })
 })
