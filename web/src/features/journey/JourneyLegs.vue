@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import type { Journey, Leg } from '@/api/types'
+import type { ClassOffer, Journey, Leg } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { atFare } from '@/features/product/fareChoice'
 import { clockTime, dayShift, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import ChangeNote from './ChangeNote.vue'
@@ -12,8 +13,11 @@ import { staysOnBoard } from './throughService'
 const { journey } = defineProps<{ journey: Journey; brief?: boolean }>()
 
 const className = useClassName()
-const cheapest = (index: number) =>
-  legOffers(journey, index).find((offer) => offer.class === journey.cheapest?.classes[index])
+function cheapest(index: number): ClassOffer | undefined {
+  const offer = legOffers(journey, index).find((each) => each.class === journey.cheapest?.classes[index])
+  const fare = offer?.products?.find(({ code }) => code === journey.cheapest?.products?.[index])
+  return offer && atFare(offer, fare)
+}
 const shift = (time: string) => dayShift(departsAt(journey), time)
 const before = (index: number) => journey.legs[index - 1] as Leg
 </script>
