@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import { ApiError, networkProblem, problemOf } from '@/api/problem'
-import type { ClassOffer, PlaceMatch, Settings } from '@/api/types'
+import type { Alert, ClassOffer, PlaceMatch, Settings } from '@/api/types'
 import JourneyCard from '@/features/journey/JourneyCard.vue'
 import SearchSummary from '@/features/search/SearchSummary.vue'
 import { useSettingsStore } from '@/stores/settings'
@@ -14,16 +14,21 @@ import JourneysView from './JourneysView.vue'
 const beijing: PlaceMatch = { code: '北京', name: '北京', name_en: 'Beijing', kind: 'city' }
 const suggestions = ['苏州', '宿州'].map((name): PlaceMatch => ({ code: name, name, name_en: 'Suzhou', kind: 'city' }))
 
-async function openResults() {
+function withSeats(available: number) {
+  const classes = [{ class: 'second', name: '', name_en: 'Second', available, price: yuan(5) } as ClassOffer]
+  return { date: '2026-12-31', journeys: [{ legs: [{ ...sampleLeg(), classes }], classes, duration_minutes: 60, fares_assumed: false, formation_assumed: false }] }
+}
+
+async function openResults(alerts = Promise.resolve<Alert[]>([]), date = '2026-12-31') {
   setActivePinia(createPinia())
   useSettingsStore().settings = { today: '2026-12-30', first_date: '2026-12-30', last_date: '2027-01-13', passengers_max: 5, legs_max: 4 } as Settings
   vi.spyOn(api, 'lowestFares').mockResolvedValue([])
-  vi.spyOn(api, 'alerts').mockResolvedValue([])
+  vi.spyOn(api, 'alerts').mockReturnValue(alerts)
   vi.spyOn(api, 'stations').mockImplementation(async (q) => ({
     stations: [], more: false, match: q === '北京' ? beijing : null, ambiguous: false, suggestions: [],
   }))
   const router = createRouter({ history: createMemoryHistory(), routes: [{ name: 'journeys', path: '/', component: JourneysView }] })
-  await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date: '2026-12-31' } })
+  await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date } })
   const view = mount(JourneysView, { global: { plugins: [router] } })
   await flushPromises()
   return { view, router }
@@ -54,16 +59,12 @@ it('loads the trains and the lowest fares together, for another day of the week 
   }
 })
 
-it.each(['visibilitychange', 'focus'])('refreshes results that are a minute old on %s, and keeps them meanwhile and after a failure', async (event) => {
+it.each(['visibilitychange', 'focus', 'online'])('refreshes results that are a minute old on %s, and keeps them meanwhile and after a failure', async (event) => {
   vi.useFakeTimers({ toFake: ['Date'] })
   onTestFinished(() => void vi.useRealTimers())
-  function withSeats(available: number) {
-    const classes = [{ class: 'second', name: '', name_en: 'Second', available, price: yuan(5) } as ClassOffer]
-    return { date: '2026-12-31', journeys: [{ legs: [{ ...sampleLeg(), classes }], classes, duration_minutes: 60, fares_assumed: false, formation_assumed: false }] }
-  }
   async function returnAfter(ms: number): Promise<void> {
     vi.setSystemTime(Date.now() + ms)
-    for (let times = 0; times < 2; ++times) (event === 'focus' ? window : document).dispatchEvent(new Event(event))
+    for (let times = 0; times < 2; ++times) (event === 'visibilitychange' ? document : window).dispatchEvent(new Event(event))
     await flushPromises()
   }
   const direct = vi.spyOn(api, 'direct').mockResolvedValue(withSeats(7))
@@ -79,4 +80,16 @@ it.each(['visibilitychange', 'focus'])('refreshes results that are a minute old 
   await returnAfter(0)
   expect(view.getComponent(JourneyCard).element).toBe(card.element)
   expect(card.props('journey').classes[0]?.available).toBe(3)
+})
+
+it('lists the trains although the alerts are late, and adds those when they come', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  vi.spyOn(api, 'direct').mockResolvedValue(withSeats(7))
+  const snow = { severity: 'warning', header: [{ language: 'en', text: 'Snow' }], description: [], url: [] } as unknown as Alert
+  const { view } = await openResults(new Promise((resolve) => setTimeout(resolve, 10_000, [snow])), '2027-01-09')
+  await vi.advanceTimersByTimeAsync(500)
+  expect(view.findAllComponents(JourneyCard)).toHaveLength(1)
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(view.text()).toContain('Snow')
 })

@@ -1,4 +1,4 @@
-import { computed, onScopeDispose, watch, type ComputedRef, type ShallowRef } from 'vue'
+import { computed, onScopeDispose, shallowReactive, watch, type ComputedRef, type ShallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Problem } from '@/api/problem'
 import type { Alert, Journey, JourneyQuery } from '@/api/types'
@@ -16,12 +16,15 @@ interface Loaded extends JourneyResults {
   at: number
 }
 
+// Alerts that come later move the list down. They need the leader, which may be away.
+const alertsWaitMs = 300
 const staleMs = 60_000
 const recentCount = 4
 const recentMs = 5 * 60_000
 
 // Back shows these at once, so that the browser can restore the scroll position, while fresh ones load.
 let recent: Loaded[] = []
+const findRecent = (key: string): Loaded | undefined => recent.find((each) => each.key === key && Date.now() - each.at < recentMs)
 
 // The server lists at most 50 journeys with changes. The cheapest must be among ours, as the date strip shows its price.
 async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promise<Omit<JourneyResults, 'alerts'>> {
@@ -32,20 +35,28 @@ async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promi
   return { journeys: [...unique.values()].filter(({ legs }) => legs.length > 1), more }
 }
 
-async function fetchResults(query: JourneyQuery, signal: AbortSignal): Promise<JourneyResults> {
+async function fetchJourneys(query: JourneyQuery, signal: AbortSignal): Promise<Omit<JourneyResults, 'alerts'>> {
   const { from, to, date, depart_after, arrive_by, not_before, child_prices } = query
-  const [direct, planned, alerts] = await Promise.all([
+  const [direct, planned] = await Promise.all([
     api.direct({ from, to, date, depart_after, arrive_by, not_before, child_prices }, signal),
     fetchWithChanges(query, signal),
-    api.alerts({ from, to, date }, signal).catch(() => []), // trains are shown without them
   ])
   // A return that is only late enough because of its delay cannot be in one order with the outward journey.
   const journeys = [...direct.journeys, ...planned.journeys].filter((journey) => !not_before || Date.parse(departsAt(journey)) >= Date.parse(not_before))
-  return { journeys, more: direct.more === true || planned.more, alerts }
+  return { journeys, more: direct.more === true || planned.more }
+}
+
+async function fetchResults(key: string, query: JourneyQuery, signal: AbortSignal): Promise<Loaded> {
+  const { from, to, date } = query
+  const loaded = shallowReactive<Loaded>({ key, at: Date.now(), journeys: [], more: false, alerts: findRecent(key)?.alerts ?? [] })
+  const alerts = api.alerts({ from, to, date }, signal).then((found) => (loaded.alerts = found), () => {}) // trains are shown without them
+  Object.assign(loaded, await fetchJourneys(query, signal))
+  await Promise.race([alerts, new Promise((resolve) => setTimeout(resolve, alertsWaitMs))])
+  return loaded
 }
 
 // All direct trains for the query, the journeys with changes that beat them, and the alerts. `results` is undefined while loading.
-// Stale results are refreshed in place when the user returns to the page, which calls `onRefresh`.
+// Stale results are refreshed in place when the user or the network returns, which calls `onRefresh`.
 export function useJourneyResults(query: () => JourneyQuery | undefined, onRefresh?: () => void): {
   results: ComputedRef<JourneyResults | undefined>
   problem: ShallowRef<Problem | undefined>
@@ -55,7 +66,7 @@ export function useJourneyResults(query: () => JourneyQuery | undefined, onRefre
   const { data, problem, pending, load, loadQuietly } = useLoad(async (signal): Promise<Loaded | undefined> => {
     const criteria = query()
     if (!criteria) return undefined
-    const loaded = { key: key.value, at: Date.now(), ...(await fetchResults(criteria, signal)) }
+    const loaded = await fetchResults(key.value, criteria, signal)
     recent = [loaded, ...recent.filter((each) => each.key !== loaded.key)].slice(0, recentCount)
     return loaded
   })
@@ -68,11 +79,9 @@ export function useJourneyResults(query: () => JourneyQuery | undefined, onRefre
   }
   const listeners = new AbortController()
   document.addEventListener('visibilitychange', refreshIfStale, { signal: listeners.signal })
-  window.addEventListener('focus', refreshIfStale, { signal: listeners.signal })
+  for (const event of ['focus', 'online']) window.addEventListener(event, refreshIfStale, { signal: listeners.signal })
   onScopeDispose(() => listeners.abort())
 
-  const results = computed(() =>
-    data.value?.key === key.value ? data.value : recent.find((each) => each.key === key.value && Date.now() - each.at < recentMs),
-  )
+  const results = computed(() => (data.value?.key === key.value ? data.value : findRecent(key.value)))
   return { results, problem, load }
 }
