@@ -117,6 +117,22 @@ export default async function ({ open, step, t, language }) {
     assert.deepEqual(refunded, total)
   })
 
+  await step("is warned on the shift's page when a count that was typed ahead is dropped", async () => {
+    await clerk.goto('/counter')
+    await page.locator('[data-amount=drawer]').click()
+    await page.locator('[data-amount=drawer]').waitFor({ state: 'detached' })
+    await clerk.loaded()
+    let fail
+    const failure = new Promise((resolve) => (fail = resolve))
+    await page.route(/\/admin\/shifts\/\d+$/, (route) => failure.then(() => route.fulfill({ status: 500, body: '' })))
+    await page.getByRole('button', { name: t('c.counter.shift.close') }).click()
+    await focused(clerk, clerk.field(t('c.counter.shift.counted')))
+    await keyboard.type('75\n12')
+    fail()
+    await page.getByText(t('c.counter.droppedKeys.text')).waitFor()
+    await page.unrouteAll()
+  })
+
   await step('counts each tender, and finds the card short', async () => {
     const id = await closeShift(clerk, { counted: '75', tenders: { [card]: '-1' } })
     const { difference, tenders, voids } = await clerk.api('GET', `/admin/shifts/${id}`)

@@ -14,6 +14,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import { counterApi, type Shift } from './api'
 import CashTransferDialog from './CashTransferDialog.vue'
 import CloseShiftDialog from './CloseShiftDialog.vue'
+import DroppedKeysDialog from './DroppedKeysDialog.vue'
 import FindOrderDialog from './FindOrderDialog.vue'
 import KeyHint from './KeyHint.vue'
 import { cardsOf } from './offer'
@@ -69,5 +70,7 @@ useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(
     <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />
     <CashTransferDialog v-if="dialog === 'transfer' && shift.data" :shift-id="shift.data.shift_id" @close="dialog = undefined" />
     <CloseShiftDialog v-if="dialog === 'close' && shift.data" :shift="shift.data" @close="dialog = undefined" @closed="closed" />
+    <!-- SaleFlow has its own. -->
+    <DroppedKeysDialog v-if="!flow" />
   </ConsolePage>
 </template>

@@ -21,6 +21,7 @@ import StatTile from '../../ui/StatTile.vue'
 import { counterApi, type CashMovement, type Shift } from './api'
 import CashTransferDialog from './CashTransferDialog.vue'
 import CloseShiftDialog from './CloseShiftDialog.vue'
+import DroppedKeysDialog from './DroppedKeysDialog.vue'
 import KeyHint from './KeyHint.vue'
 import PaperSelect from './PaperSelect.vue'
 import ShiftStatus from './ShiftStatus.vue'
@@ -132,6 +133,7 @@ useShortcuts({ F8: () => canPrint.value && report.print(), F10: () => (isClosing
       </div>
       <CashTransferDialog v-if="isTransferring" :shift-id="id" @recorded="shift.reload" @close="isTransferring = false" />
       <CloseShiftDialog v-if="isClosing" :shift="data" @close="isClosing = false" @closed="closed" />
+      <DroppedKeysDialog />
     </AsyncContent>
   </ConsolePage>
 </template>
