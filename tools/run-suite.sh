@@ -11,15 +11,22 @@ export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 # With extra certificates, Node takes a third of a second longer to start. Only tools/npm-install.sh needs them.
 export REGISTRY_CA_CERTS=${NODE_EXTRA_CA_CERTS:-${REGISTRY_CA_CERTS:-}}
 unset NODE_EXTRA_CA_CERTS
+scratch='' session=''
+trap '[[ -z $session ]] || kill -- "-$session" 2>/dev/null; rm -rf "$scratch"' EXIT
 # On a disk, files take up to a third of a suite's CPU time. Some suites run programs from their folders.
 read -r free_bytes mount_options < <(findmnt -bno AVAIL,OPTIONS /dev/shm | tail -n 1)
 if [[ -z ${TMPDIR:-} && $mount_options != *noexec* && $free_bytes -gt $((4 << 30)) ]] && scratch=$(mktemp -d /dev/shm/XXXX); then
-  trap 'rm -rf "$scratch"' EXIT
   chmod 1777 "$scratch" # PostgreSQL has a user of its own
   export TMPDIR=$scratch
 fi
 TIMEFORMAT='%0R %0U %0S'
-{ time "$@" >"$log.log" 2>&1 </dev/null; } 2>"$log.times"
+# With automatic grouping, niceness counts only within a session. In a shared one, other suites would starve the server's
+# low-priority threads. A background job ignores SIGINT and SIGQUIT unless they are reset.
+{ time {
+  setsid env --default-signal=INT,QUIT "$@" >"$log.log" 2>&1 </dev/null &
+  session=$!
+  wait "$session"
+}; } 2>"$log.times"
 status=$?
 echo "$status" >"$log.status"
 cat "$log.log"

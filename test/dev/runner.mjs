@@ -1,10 +1,12 @@
 // Tests of the test runner: no failure may be counted as a pass, and no change may be overlooked.
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { PassRecord } from '../../tools/test/changes.mjs'
+import { root } from '../../tools/test/suites.mjs'
 import { countTests, excerpt, skippedTests } from '../../tools/test/tally.mjs'
 import { choose, tiersByPreset } from '../../tools/test/tiers.mjs'
 import { runCases } from './cases.mjs'
@@ -33,7 +35,26 @@ const tiered = [{ name: 'drill/kill', tier: 'quick' }, { name: 'drill/disk', tie
 const planOf = (options, ...words) => Object.entries(tiersByPreset(options, words))
   .flatMap(([preset, tiers]) => choose(tiered, tiers, words, options).map(({ name }) => `${preset} ${name}`))
 
+const asSuite = (script) => [join(root, 'tools/run-suite.sh'), join(project, 'build'), 'a', 'bash', '-c', script]
+
 await runCases({
+  'a suite has a session of its own, and its status is kept'() {
+    const { stdout, status } = spawnSync('bash', asSuite('cat /proc/$$/stat; exit 3'), { encoding: 'utf8' })
+    const [pid, , , , , session] = stdout.split(' ')
+    assert.equal(session, pid)
+    assert.equal(status, 3)
+    assert.equal(readFileSync(join(project, 'build/log/a.status'), 'utf8'), '3\n')
+  },
+  'a suite does not ignore SIGINT'() {
+    assert.equal(spawnSync('bash', asSuite('kill -INT $$; exit 0')).status, 130)
+  },
+  async 'Ctrl-C ends a suite and its children'() {
+    const runner = spawn('bash', asSuite('(echo >&3; sleep 60; echo survived >&3) & wait'), { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
+    let output = ''
+    runner.stdio[3].on('data', (chunk) => (output += chunk)).once('data', () => runner.kill('SIGINT'))
+    await once(runner, 'close')
+    assert.equal(output, '\n')
+  },
   'the last closing line counts'() {
     assert.deepEqual(countTests('1 passed, 0 failed\n7 passed, 2 failed\n', 1), { passed: 7, failed: 2, skipped: 0 })
   },
