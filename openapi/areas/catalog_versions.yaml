@@ -228,7 +228,7 @@ schemas:
             fields: {type: array, description: "What changed, such as `times`, `stops` or `days`.", items: {type: string}}
             amount_before: {type: integer, description: "Of a fare between two stations or a product, in minor units."}
             amount_after: {type: integer}
-            name_en: {type: string, description: "Of a product or a passenger type, whose `name` is the Chinese one."}
+            name_en: {type: string, description: "Of a station, a fare between stations, a product or a passenger type."}
             percent_before: {type: integer, description: "Of a product, a passenger type or a discount."}
             percent_after: {type: integer}
 

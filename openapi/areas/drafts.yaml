@@ -622,6 +622,10 @@ schemas:
         type: object
         description: The names of the stations that it refers to, by code.
         additionalProperties: {type: string}
+      station_names_en:
+        type: object
+        description: Their English names, and its own if it is a station.
+        additionalProperties: {type: string}
 
   DraftValue:
     description: The fields of an entity, by collection. Those of its key may be left out.

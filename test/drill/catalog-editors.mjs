@@ -87,6 +87,21 @@ async function diagrams(check, office, inForce) {
   check('and so is an unknown service', (await inForce.get('/diagram?service=C99')).body.field === 'service')
 }
 
+async function englishReview(check, office) {
+  const draft = await office.draft('English')
+  await draft.put('/stations/A', { name: '东站', name_en: 'Eastgate' })
+  await draft.put('/stations/B', { name: '北京南', pinyin: 'beijingnan', initials: 'bjn', city: '北京' })
+  const [{ key: placeClass }] = (await draft.get('/classes')).body.items
+  await draft.call('POST', '/edits', { edits: [{ collection: 'fares', key: `A,B,${placeClass},`, value: { amount: 500 } }] })
+  const changes = await draft.get('/changes')
+  const names = changes.body.items.map((item) => Object.values(item.station_names_en ?? {}).join(' – ')).sort()
+  check('a change has the English names of its stations, given or derived', names.join() === 'Beijing South,Eastgate,Eastgate – Beijing South', said(changes))
+  const review = await draft.get('/difference')
+  const { stations, fares } = review.body.difference
+  check('so has the difference', stations.items.map((item) => item.name_en).join() === 'Eastgate,Beijing South' &&
+    fares.items[0].name_en === `Eastgate – Beijing South, ${placeClass}`, said(review))
+}
+
 async function reports(check, office) {
   const folder = join(office.folder, 'feed')
   writeLine(folder, { seats: 100 })
@@ -105,7 +120,7 @@ export async function drill(check) {
     await office.start()
     office.token = await office.client.signIn('planner')
     run('staff', 'appoint', 'planner', '--data', office.server.data)
-    for (const part of [batches, lists, diagrams, reports]) await part(check, office, new Draft(office, 'in-force'))
+    for (const part of [batches, lists, diagrams, englishReview, reports]) await part(check, office, new Draft(office, 'in-force'))
   } finally {
     office.client?.close()
     await office.server.kill()

@@ -48,8 +48,11 @@ std::string source_text(version_origin const& origin) {
              : std::string{name_of(origin.source)};
 }
 
-std::string item_details(changed_item const& item, currency before, currency after) {
-  if (!item.name_en.empty() || (!item.amount_before && !item.amount_after)) {
+std::string item_details(changed_item const& item,
+                         bool is_product,
+                         currency before,
+                         currency after) {
+  if (is_product || (!item.amount_before && !item.amount_after)) {
     return fmt::format("{}", fmt::join(item.fields, ", "));
   }
   return fmt::format("{}{}{}", item.amount_before ? amount_text(*item.amount_before, before) : "",
@@ -75,10 +78,11 @@ void print_difference(catalog_difference const& d, currency before, currency aft
                  items->changed);
     }
     for (auto const& each : items->listed) {
-      auto const details = item_details(each, before, after);
+      // Stations keep the names that the operator's files have.
+      auto const is_product = items != &d.stations && items != &d.fares && !each.name_en.empty();
+      auto const details = item_details(each, is_product, before, after);
       fmt::print("  {} {}{}{}\n", kSigns[std::to_underlying(each.change)],
-                 each.name_en.empty() ? each.name : each.name_en, details.empty() ? "" : ": ",
-                 details);
+                 is_product ? each.name_en : each.name, details.empty() ? "" : ": ", details);
     }
   }
   if (!d.texts.empty()) {

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "catalog/feed/import_report.h"
+#include "catalog/timetable/english_name.h"
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/draft_error.h"
@@ -53,6 +54,28 @@ draft_result<void> check_new_key(collection const& of, entity_key const& key) {
     }
   }
   return {};
+}
+
+// The old side of an edit may name a station that the draft deletes.
+entity_value last_known_station(draft_view const& view, std::string_view code) {
+  auto const& stations = collection_named("stations");
+  auto const key = entity_key{std::string{code}};
+  auto edited = view.find(stations, key);
+  return edited ? std::move(edited) : stations.read(view.base(), key);
+}
+
+void add_english_station_name(draft_view const& view,
+                              std::string_view code,
+                              boost::json::object& names) {
+  auto const found = last_known_station(view, code);
+  if (!found) return;
+  auto named = station{};
+  named.name = text_in(*found, "name");
+  named.name_en = text_in(*found, "name_en");
+  named.pinyin = text_in(*found, "pinyin");
+  named.initials = text_in(*found, "initials");
+  named.city = text_in(*found, "city");
+  names[code] = english_name(named);
 }
 
 }  // namespace
@@ -121,17 +144,13 @@ std::string_view draft_view::change_of(collection const& of, entity_key const& k
 void draft_view::add_station_names(collection const& of,
                                    boost::json::value entity,
                                    boost::json::object& names) const {
-  auto const& stations = collection_named("stations");
   auto const add = [&](boost::json::string const& code, std::string const&) {
-    auto const key = entity_key{std::string{code}};
-    auto const edited = find(stations, key);
-    // The old side of an edit may name a station that the draft deletes.
-    if (auto const found = edited ? edited : stations.read(base_, key)) {
+    if (auto const found = last_known_station(*this, code)) {
       names[code] = found->at("name");
     }
   };
   for (auto const& [target, path] : of.is.references) {
-    if (target == stations.is.name) {
+    if (target == "stations") {
       visit_references(entity, path, {}, add);
     }
   }
@@ -213,7 +232,11 @@ boost::json::object draft_view::show_edit(draft_edits::value_type const& entry) 
   };
   add("before", of.read(base_, name.second));
   add("after", value_of_edit(edit));
+  auto english = boost::json::object{};
+  for (auto const& each : names) add_english_station_name(*this, each.key(), english);
+  if (name.first == "stations") add_english_station_name(*this, name.second.front(), english);
   out["station_names"] = std::move(names);
+  out["station_names_en"] = std::move(english);
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "catalog/timetable/english_name.h"
 #include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/timetable_wire.h"
 #include "planning/catalog_versions/bundle_files.h"
@@ -21,7 +22,7 @@ bool same_by(Range const& a, Range const& b, Projection projection) {
   return std::ranges::equal(a, b, {}, projection, projection);
 }
 
-// Compares the items of two maps. `label` gives an item's name and key.
+// Compares the items of two maps. `label` gives an item's names and key.
 template <typename Key, typename Item, typename Label, typename Compare>
 changed_items compare_items(std::map<Key, Item const*> const& before,
                             std::map<Key, Item const*> const& after,
@@ -29,11 +30,10 @@ changed_items compare_items(std::map<Key, Item const*> const& before,
                             Compare compare) {
   auto out = changed_items{};
   auto const add = [&](changed_item::kind change, Item const& item, field_list&& fields) {
-    auto [name, key] = label(item);
-    out.add({.change = change,
-             .name = std::move(name),
-             .key = std::move(key),
-             .fields = std::move(fields)});
+    auto entry = label(item);
+    entry.change = change;
+    entry.fields = std::move(fields);
+    out.add(std::move(entry));
   };
   for (auto const& [key, item] : before) {
     if (!after.contains(key)) {
@@ -61,7 +61,10 @@ changed_items station_difference(timetable const& from, timetable const& to) {
     return out;
   };
   return compare_items(
-      by_id(from), by_id(to), [](station const& s) { return std::pair{s.name, s.code}; },
+      by_id(from), by_id(to),
+      [](station const& s) {
+        return changed_item{.name = s.name, .key = s.code, .name_en = english_name(s)};
+      },
       [](station const& a, station const& b) {
         return differing({{"code", a.code == b.code},
                           {"name", a.name == b.name && a.name_en == b.name_en},
@@ -92,7 +95,7 @@ changed_items service_difference(timetable const& from, timetable const& to) {
   auto const times = [](call const& c) { return std::pair{c.arrives_s, c.departs_s}; };
   return compare_items(
       by_id(from), by_id(to),
-      [](service const& s) { return std::pair{train_title(s.numbers), s.key}; },
+      [](service const& s) { return changed_item{.name = train_title(s.numbers), .key = s.key}; },
       [&](service const& a, service const& b) {
         return differing(
             {{"key", a.key == b.key},
@@ -123,7 +126,8 @@ changed_items formation_difference(timetable const& from, timetable const& to) {
   };
   auto const coach_of = [](coach const& c) { return std::tie(c.number, c.type_name); };
   return compare_items(
-      by_name(from), by_name(to), [](formation const& f) { return std::pair{f.name, f.name}; },
+      by_name(from), by_name(to),
+      [](formation const& f) { return changed_item{.name = f.name, .key = f.name}; },
       [&](formation const& a, formation const& b) {
         return differing({{"coaches", same_by(a.coaches, b.coaches, coach_of)},
                           {"seats", std::ranges::equal(a.classes, b.classes, same_seats)}});
@@ -141,7 +145,7 @@ changed_items rule_difference(rulebook const& from, rulebook const& to) {
   return compare_items(
       by_id(from), by_id(to),
       [](after_sale_rules const& set) {
-        return std::pair{set.name, std::to_string(std::to_underlying(set.id))};
+        return changed_item{.name = set.name, .key = std::to_string(std::to_underlying(set.id))};
       },
       [](after_sale_rules const& a, after_sale_rules const& b) {
         return differing({{"name", a.name == b.name},
@@ -202,7 +206,7 @@ void changed_items::add(changed_item item) {
       ++changed;
       break;
   }
-  if (listed.size() < kListedMax) {
+  if (!is_full()) {
     listed.push_back(std::move(item));
   }
 }

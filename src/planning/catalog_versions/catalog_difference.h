@@ -21,9 +21,9 @@ struct changed_item {
   // Of a fare between two stations, or a product.
   std::optional<minor_units> amount_before{};
   std::optional<minor_units> amount_after{};
-  // Of a product or a passenger type, whose `name` is the Chinese one.
+  // Of a station, a fare between stations, a product or a passenger type.
   std::string name_en{};
-  // Of those, and of a discount.
+  // Of a product, a passenger type or a discount.
   std::optional<std::int32_t> percent_before{};
   std::optional<std::int32_t> percent_after{};
 };
@@ -38,6 +38,7 @@ struct changed_items {
 
   void add(changed_item);
   bool empty() const { return listed.empty(); }
+  bool is_full() const { return listed.size() >= kListedMax; }
 };
 
 // What differs between two catalogs that share their ids.

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/english_name.h"
 #include "catalog/timetable/position.h"
 #include "planning/catalog_versions/bundle_files.h"
 
@@ -19,15 +20,16 @@ std::string class_and_kind(timetable const& schedule, place_class_id id, std::st
   return kind.empty() ? code : fmt::format("{} ({})", code, kind);
 }
 
-changed_item pair_item(changed_item::kind change,
-                       timetable const& schedule,
-                       pair_fare const& fare) {
+changed_item pair_item(timetable const& schedule, pair_fare const& fare) {
   auto const& from = schedule.stations.at(position(fare.from));
   auto const& to = schedule.stations.at(position(fare.to));
-  return {.change = change,
-          .name = fmt::format("{} – {}, {}", from.name, to.name,
-                              class_and_kind(schedule, fare.place_class, fare.kind)),
-          .key = fmt::format("{}/{}", from.code, to.code)};
+  auto const label = [&](std::string const& origin, std::string const& destination) {
+    return fmt::format("{} – {}, {}", origin, destination,
+                       class_and_kind(schedule, fare.place_class, fare.kind));
+  };
+  return {.name = label(from.name, to.name),
+          .key = fmt::format("{}/{}", from.code, to.code),
+          .name_en = label(english_name(from), english_name(to))};
 }
 
 // Both lists are sorted by pair_key.
@@ -41,8 +43,11 @@ void compare_pairs(catalog_bundle const& from, catalog_bundle const& to, changed
     auto const in_before = a != before.end() && (b == after.end() || pair_key(*a) <= pair_key(*b));
     auto const in_after = b != after.end() && (a == before.end() || pair_key(*b) <= pair_key(*a));
     if (!in_before || !in_after || a->amount != b->amount) {
-      auto item = in_after ? pair_item(in_before ? changed : added, *to.schedule, *b)
-                           : pair_item(removed, *from.schedule, *a);
+      auto item = changed_item{};
+      if (!out.is_full()) {  // an import may change a million fares, and the rest are only counted
+        item = in_after ? pair_item(*to.schedule, *b) : pair_item(*from.schedule, *a);
+      }
+      item.change = !in_after ? removed : in_before ? changed : added;
       item.amount_before = in_before ? std::optional{a->amount} : std::nullopt;
       item.amount_after = in_after ? std::optional{b->amount} : std::nullopt;
       if (item.change == changed) {

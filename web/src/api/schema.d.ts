@@ -10134,7 +10134,7 @@ export interface components {
                 key: string;
                 /** @description A station's name, a train's numbers, a fare's stations and class. */
                 name: string;
-                /** @description Of a product or a passenger type, whose `name` is the Chinese one. */
+                /** @description Of a station, a fare between stations, a product or a passenger type. */
                 name_en?: string;
                 percent_after?: number;
                 /** @description Of a product, a passenger type or a discount. */
@@ -11191,6 +11191,10 @@ export interface components {
             key: string;
             /** @description The names of the stations that it refers to, by code. */
             station_names: {
+                [key: string]: string;
+            };
+            /** @description Their English names, and its own if it is a station. */
+            station_names_en?: {
                 [key: string]: string;
             };
         };

@@ -1,5 +1,6 @@
 import { h } from 'vue'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { setLocale } from '@/i18n'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
 import contract from '../../../../../../openapi/chepiao.json'
@@ -25,6 +26,29 @@ it('shows codes in the words of their editors', async () => {
     .toEqual(['Change › After departure: Until the day ends', 'Change › Deadline before departure: 30 minutes'])
   vi.spyOn(settingsApi, 'get').mockResolvedValue({ settings: [{ name: 'hold-seconds', unit: 'seconds', title: { en: 'Time to pay', zh: '支付时限' } }] } as Settings)
   expect(await linesOf('selling-settings', { 'hold-seconds': 600 })).toEqual(['Time to pay: 600 seconds'])
+})
+
+it.each([
+  ['en', 'fares', 'A,B', { from: 'A', to: 'B' }, 'Eastgate · Westgate'],
+  ['zh', 'fares', 'A,B', { from: 'A', to: 'B' }, '东站 · 西站'],
+  ['en', 'stations', 'A', { name: '东站' }, 'Eastgate'],
+  ['en', 'areas', 'centre', { stations: ['B'] }, 'Westgate'],
+] as const)('names the stations in %s for %s', async (language, collection, key, after, text) => {
+  setLocale(language)
+  onTestFinished(() => setLocale('en'))
+  await signInWith('getOperatorSettings')
+  const names = { station_names: { A: '东站', B: '西站' }, station_names_en: { A: 'Eastgate', B: 'Westgate' } }
+  const change: DraftChange = { collection, key, edit: 'added', conflict: false, before: null, after, ...names }
+  const { view } = await mountPage({ render: () => h(ChangeItem, { change }) })
+  expect(view.text()).toContain(text)
+})
+
+it('shows a change between two stations of one name', async () => {
+  await signInWith('getOperatorSettings')
+  const names = { station_names: { SZH: '苏州', OXH: '宿州' }, station_names_en: { SZH: 'Suzhou', OXH: 'Suzhou' } }
+  const change: DraftChange = { collection: 'areas', key: 'a', edit: 'changed', conflict: false, before: { stations: ['SZH'] }, after: { stations: ['OXH'] }, ...names }
+  const { view } = await mountPage({ render: () => h(ChangeItem, { change }) })
+  expect(view.text()).toContain('Suzhou (SZH) → Suzhou (OXH)')
 })
 
 it('has a label for every field that the contract gives an entity', async () => {

@@ -19,11 +19,23 @@ const wordingOf = useChangeWording()
 const access = useAccessStore()
 const settings = useResource(async (signal) => (change.collection === 'selling-settings' && access.may('getOperatorSettings') ? (await settingsApi.get(signal)).settings : []))
 
-const lines = computed(() => changeLines(change, wordingOf(change, settings.data)))
+// Lines are compared as text, so stations that share a name need their codes.
+const stationNames = computed(() => {
+  const entries = Object.entries((locale.value === 'en' && change.station_names_en) || change.station_names)
+  const counts = new Map<string, number>()
+  for (const [, name] of entries) counts.set(name, (counts.get(name) ?? 0) + 1)
+  return Object.fromEntries(entries.map(([code, name]) => [code, counts.get(name) === 1 ? name : `${name} (${code})`]))
+})
+const lines = computed(() => {
+  const localized = { ...change, station_names: stationNames.value }
+  return changeLines(localized, wordingOf(localized, settings.data))
+})
 const title = computed(() => {
   const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = change.after ?? change.before ?? {}
   if (Array.isArray(numbers)) return numbers.join('/')
-  return typeof name === 'string' ? name : keyParts(change.key).map((part) => change.station_names[part] ?? part).filter(Boolean).join(' · ')
+  const parts = keyParts(change.key)
+  if (typeof name === 'string') return (change.collection === 'stations' && stationNames.value[parts[0] ?? '']) || name
+  return parts.map((part) => stationNames.value[part] ?? part).filter(Boolean).join(' · ')
 })
 const collection = computed(() => (te(`c.catalog.collections.${change.collection}`) ? t(`c.catalog.collections.${change.collection}`) : change.collection))
 </script>
