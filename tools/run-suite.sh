@@ -11,8 +11,8 @@ export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 # With extra certificates, Node takes a third of a second longer to start. Only tools/npm-install.sh needs them.
 export REGISTRY_CA_CERTS=${NODE_EXTRA_CA_CERTS:-${REGISTRY_CA_CERTS:-}}
 unset NODE_EXTRA_CA_CERTS
-scratch='' session=''
-trap '[[ -z $session ]] || kill -- "-$session" 2>/dev/null; rm -rf "$scratch"' EXIT
+scratch=''
+trap 'kill -- "-${!:-}" 2>/dev/null; rm -rf "$scratch"' EXIT
 # On a disk, files take up to a third of a suite's CPU time. Some suites run programs from their folders.
 read -r free_bytes mount_options < <(findmnt -bno AVAIL,OPTIONS /dev/shm | tail -n 1)
 if [[ -z ${TMPDIR:-} && $mount_options != *noexec* && $free_bytes -gt $((4 << 30)) ]] && scratch=$(mktemp -d /dev/shm/XXXX); then
@@ -24,8 +24,7 @@ TIMEFORMAT='%0R %0U %0S'
 # low-priority threads. A background job ignores SIGINT and SIGQUIT unless they are reset.
 { time {
   setsid env --default-signal=INT,QUIT "$@" >"$log.log" 2>&1 </dev/null &
-  session=$!
-  wait "$session"
+  wait $!
 }; } 2>"$log.times"
 status=$?
 echo "$status" >"$log.status"
