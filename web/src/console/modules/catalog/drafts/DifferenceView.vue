@@ -39,7 +39,9 @@ function detailOf(part: string, item: Item): string {
   const others = item.fields.filter((name) => name !== 'amount' && name !== 'price')
   const isPriceSame = item.change === 'changed' && others.length === item.fields.length
   const prices = isPriceSame ? [] : [priceOf(part, item.percent_before, item.amount_before), priceOf(part, item.percent_after, item.amount_after)]
-  return [prices.filter(Boolean).join(' → '), ...others.map(word)].filter(Boolean).join(' · ')
+  // Different stations can share a name, above all in English.
+  const codes = (part === 'stations' || part === 'fares') && item.key
+  return [codes, prices.filter(Boolean).join(' → '), ...others.map(word)].filter(Boolean).join(' · ')
 }
 </script>
 
