@@ -354,6 +354,7 @@ class book {
   struct loaded_tickets;
   void load_tickets(byte_reader&, std::uint32_t slot, loaded_tickets&);
   void occupy_loaded(loaded_tickets&);
+  void count_loaded_orders();
   void index_loaded(std::vector<std::uint32_t> const& live_tickets);
   void load_side_tables(byte_reader&);
   void load_departure_routes(byte_reader&, std::vector<std::shared_ptr<itinerary const>> const&);

@@ -250,8 +250,36 @@ void book::occupy_loaded(loaded_tickets& loaded) {
       t.place_class = each.place_class;
       t.place = each.place;
       require(fits(t), "a seat sold twice, or that is not there");
-      occupy(t);
+      if (t.place == ticket_place::seat) {
+        d.stock->take_uncounted(*d.stock->class_position(t.place_class), t.seat, {t.from, t.to});
+      } else {
+        occupy(t);
+      }
     }
+  }
+  for (auto slot = std::uint32_t{0}; slot < departures_.slots(); ++slot) {
+    if (auto& d = departures_[slot]; d.stock && d.live_tickets > 0) {
+      d.stock->recount();
+    }
+  }
+}
+
+// In a loop of its own, the cache misses on the accounts overlap.
+void book::count_loaded_orders() {
+  struct order_counts {
+    std::uint32_t all = 0;
+    std::uint32_t open = 0;
+  };
+  auto counts = std::vector<order_counts>(accounts_.slots());
+  for (auto slot = std::uint32_t{0}; slot < orders_.slots(); ++slot) {
+    if (auto const& o = order(slot); o.used) {
+      ++counts[o.account].all;
+      counts[o.account].open += holds_seats(o.status) || o.status == order_status::init ? 1 : 0;
+    }
+  }
+  for (auto slot = std::size_t{0}; slot < accounts_.slots(); ++slot) {
+    require(accounts_[slot].orders == counts[slot].all, "an account's orders miscounted");
+    accounts_[slot].open = counts[slot].open;
   }
 }
 
@@ -286,7 +314,6 @@ void book::load_orders(byte_reader& bytes) {
   require(slots <= bytes.left() / kOrderBytes, "fewer orders than it says");
   auto next_refunded = refunds_.begin();
   auto held = std::vector<hold_queue::entry>{};
-  auto of_account = std::vector<std::uint32_t>(accounts_.slots());
   for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
     auto const raw = bytes.get_bytes(kOrderBytes);
     auto row = byte_reader{raw};
@@ -316,21 +343,17 @@ void book::load_orders(byte_reader& bytes) {
     }
     require(order_row::can_keep(created_at, expires_at), "times out of range");
     o.set_times(created_at, expires_at);
-    require(o.account < accounts_.slots() && accounts_[o.account].orders != 0,
-            "an order of no account");
+    require(o.account < accounts_.slots(), "an order of no account");
     require(money < currencies_.size(), "an order without a currency");
     require(o.tickets <= kTicketsPerOrderMax, "an order of too many tickets");
     require(o.tickets > 0 || !o.has_refunds, "a refund of no ticket");
     o.money = money & 0x7FU;
     orders_.load_row(o);
     load_tickets(bytes, slot, loaded);
-    auto& account = accounts_[o.account];
-    ++of_account[o.account];
     if (o.status == order_status::reserved || o.status == order_status::init) {
       held.push_back({expires_at, slot});
-      ++account.unpaid;
+      ++accounts_[o.account].unpaid;
     }
-    account.open += holds_seats(o.status) || o.status == order_status::init ? 1 : 0;
   }
   orders_.load_free(bytes, [](order_row const& o) { return !o.used; });
   tickets_.set_all(loaded.unstored);
@@ -338,9 +361,7 @@ void book::load_orders(byte_reader& bytes) {
   index_loaded(loaded.live);
   require(refunds_.empty() || refunds_.rbegin()->first < slots, "a refund of no order");
   require(std::ranges::count(loaded.expected, true) == 0, "tickets of no order");
-  for (auto slot = std::size_t{0}; slot < accounts_.slots(); ++slot) {
-    require(accounts_[slot].orders == of_account[slot], "an account's orders miscounted");
-  }
+  count_loaded_orders();
   std::ranges::sort(held);
   for (auto const& one : held) {
     unpaid_.add(one);

@@ -52,6 +52,7 @@ class basic_slot_index {
     if (auto const cells = entries / kShards * 10 / 7; cells > kCellsMin) {
       for (auto& each : shards_) {
         each.cells.assign(cells, kEmpty);
+        each.slot_mask |= kNone >> std::countl_zero(static_cast<std::uint32_t>(entries));
       }
     }
   }

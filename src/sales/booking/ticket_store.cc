@@ -30,6 +30,10 @@ std::uint64_t ticket_store::fare::hash() const {
                std::uint64_t{offer} << 32U);
 }
 
+ticket_store::seat ticket_store::seat::of(ticket_row const& t) {
+  return {.printed = t.printed(), .index = t.seat, .place_class = t.place_class, .place = t.place};
+}
+
 std::uint64_t ticket_store::seat::hash() const {
   return mixed(std::bit_cast<std::uint64_t>(*this));
 }
@@ -43,8 +47,7 @@ void ticket_store::add_slots(std::size_t count) {
 void ticket_store::set(std::size_t slot, ticket_row const& t) {
   clear(slot);
   auto const fare_number = fares_.acquire(fare::of(t));
-  auto const seat_number = seats_.acquire(
-      {.printed = t.printed(), .index = t.seat, .place_class = t.place_class, .place = t.place});
+  auto const seat_number = seats_.acquire(seat::of(t));
   auto row = packed_ticket{.passenger = t.passenger,
                            .document = t.document,
                            .departure = t.departure & ((1U << kDepartureBits) - 1),
@@ -66,9 +69,11 @@ void ticket_store::set(std::size_t slot, ticket_row const& t) {
 void ticket_store::set_all(std::span<std::pair<std::uint32_t, ticket_row> const> tickets) {
   for (auto const& each : tickets) {
     fares_.prefetch_number(fare::of(each.second));
+    seats_.prefetch_number(seat::of(each.second));
   }
   for (auto const& each : tickets) {
     fares_.prefetch_entry(fare::of(each.second));
+    seats_.prefetch_entry(seat::of(each.second));
   }
   for (auto const& [slot, ticket] : tickets) {
     set(slot, ticket);

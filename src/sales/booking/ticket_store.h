@@ -39,6 +39,7 @@ class ticket_store {
     place_class_id place_class{};
     ticket_place place{};
 
+    static seat of(ticket_row const&);
     std::uint64_t hash() const;
     friend bool operator==(seat const&, seat const&) = default;
   };

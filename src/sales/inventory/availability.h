@@ -22,6 +22,8 @@
 
 namespace chepiao {
 
+class seat_bits;
+
 struct departure_status;  // sales/event/departure_status.h
 
 class free_counts {
@@ -56,6 +58,8 @@ class free_counts {
   // changes by one.
   void take(std::size_t class_position, stretch gap, stretch taken);
   void give(std::size_t class_position, stretch gap, stretch given);
+  // Writer only: counts all pairs of the class anew.
+  void recount(std::size_t class_position, seat_bits const&);
 
   // Writer only: so many more may stand on each segment of the departure, after a change within
   // `changed`. Requires a class with room to stand.

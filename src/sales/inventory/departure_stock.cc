@@ -215,6 +215,17 @@ void departure_stock::take(std::size_t class_position, seat_index seat, stretch 
   counts_->take(class_position, bits.gap_around(seat, s), s);
 }
 
+void departure_stock::take_uncounted(std::size_t class_position, seat_index seat, stretch s) {
+  CHECK(class_position < classes_.size());
+  classes_[class_position].bits.take(seat, s);
+}
+
+void departure_stock::recount() {
+  for (auto position = std::size_t{0}; position < classes_.size(); ++position) {
+    counts_->recount(position, classes_[position].bits);
+  }
+}
+
 void departure_stock::give(std::size_t class_position, seat_index seat, stretch s) {
   CHECK(class_position < classes_.size());
   auto& bits = classes_[class_position].bits;

@@ -70,6 +70,9 @@ class departure_stock {
   // CHECK that the seat is free (taken) on all of the stretch.
   void take(std::size_t class_position, seat_index, stretch);
   void give(std::size_t class_position, seat_index, stretch);
+  // As take(), for loading many seats: the readers' counts are wrong until recount().
+  void take_uncounted(std::size_t class_position, seat_index, stretch);
+  void recount();
 
   // How many more may stand on all of the stretch: the class's cap, less the most who stand on any
   // of its segments.

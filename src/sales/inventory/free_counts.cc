@@ -1,9 +1,12 @@
 #include <algorithm>
+#include <bit>
 #include <utility>
+#include <vector>
 
 #include "platform/base/check.h"
 #include "sales/inventory/availability.h"
 #include "sales/inventory/counts_version.h"
+#include "sales/inventory/seat_bits.h"
 
 namespace chepiao {
 namespace {
@@ -190,6 +193,25 @@ void free_counts::change(std::size_t class_position,
   } else {
     count_change();
   }
+}
+
+void free_counts::recount(std::size_t class_position, seat_bits const& bits) {
+  CHECK(bits.segments() == segments_);
+  auto taken = std::vector<std::uint64_t>(bits.words());
+  for (auto from = std::uint16_t{0}; from < segments_; ++from) {
+    std::ranges::fill(taken, 0);
+    auto* const row =
+        &cells_[cell(seated_matrix(class_position), from, static_cast<std::uint16_t>(from + 1U))];
+    for (auto last = std::size_t{from}; last < segments_; ++last) {
+      auto left = int{bits.seats()};
+      for (auto word = std::size_t{0}; word < taken.size(); ++word) {
+        taken[word] |= bits.taken(last, word);
+        left -= std::popcount(taken[word]);
+      }
+      row[last - from].store(static_cast<std::uint16_t>(left), std::memory_order_relaxed);
+    }
+  }
+  count_change();
 }
 
 void free_counts::stand(std::size_t class_position,

@@ -249,5 +249,37 @@ TEST(availability, keeps_counts_that_a_reader_may_hold_when_thousands_are_replac
   EXPECT_TRUE(held.expired());
 }
 
+TEST(departure_stock, recounts_as_if_each_seat_had_been_counted) {
+  auto random = std::mt19937{7};
+  auto const below = [&](int n) { return std::uniform_int_distribution{0, n - 1}(random); };
+  for (auto const segments : {1, 2, 9}) {
+    auto const shapes = std::vector<departure_stock::class_shape>{
+        {.place_class = kFirst, .seats = 64, .standing = 5},
+        {.place_class = kSecond, .seats = 130}};
+    auto counted = departure_stock{{}, static_cast<std::uint16_t>(segments), shapes};
+    auto loaded = departure_stock{{}, static_cast<std::uint16_t>(segments), shapes};
+    for (auto tries = 0; tries < 300; ++tries) {
+      auto const position = static_cast<std::size_t>(below(2));
+      auto const chosen = seat(below(shapes[position].seats));
+      auto const from = below(segments);
+      auto const stops = between(from, from + 1 + below(segments - from));
+      if (counted.is_free(position, chosen, stops)) {
+        counted.take(position, chosen, stops);
+        loaded.take_uncounted(position, chosen, stops);
+      }
+    }
+    loaded.recount();
+    for (auto first = 0; first < segments; ++first) {
+      for (auto last = first + 1; last <= segments; ++last) {
+        auto const [from, to] = between(first, last);
+        for (auto const each : {kFirst, kSecond}) {
+          EXPECT_EQ(loaded.counts()->free(each, from, to), counted.counts()->free(each, from, to));
+        }
+        EXPECT_EQ(loaded.counts()->standing(kFirst, from, to), 5);
+      }
+    }
+  }
+}
+
 }  // namespace
 }  // namespace chepiao::departure_stock_tests
