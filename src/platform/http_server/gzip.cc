@@ -1,7 +1,6 @@
 #include "platform/http_server/gzip.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -20,10 +19,8 @@ namespace {
 
 constexpr auto kEmptyFinalBlock = std::string_view{"\x01\0\0\xff\xff", 5};
 
-struct deflate_memory {
-  isal_zstream stream;
-  std::array<std::uint8_t, ISAL_DEF_LVL1_MEDIUM> level;
-};
+// Fitting Huffman codes to shorter text takes longer than compressing it with the fixed ones.
+constexpr auto kFixedCodesSizeMax = std::size_t{32} * 1024;
 
 // Text that does not compress is stored, with 5 bytes a block.
 constexpr std::size_t compressed_size_max(std::size_t plain_size) {
@@ -33,6 +30,15 @@ constexpr std::size_t compressed_size_max(std::size_t plain_size) {
 // ISA-L takes its input as mutable, but only reads it.
 std::uint8_t* isal_bytes(std::span<char const> text) {
   return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
+}
+
+// Every symbol gets a code, also those that the sample lacks.
+std::unique_ptr<isal_hufftables> fitted_codes(std::string_view sample) {
+  auto const histogram = std::make_unique<isal_huff_histogram>();
+  isal_update_histogram(isal_bytes(sample), static_cast<int>(sample.size()), histogram.get());
+  auto codes = std::make_unique<isal_hufftables>();
+  CHECK(isal_create_hufftables(codes.get(), histogram.get()) == 0);
+  return codes;
 }
 
 bool is_compressible(std::string_view type) {
@@ -90,12 +96,16 @@ void text_checksum::append(text_checksum next) {
 }
 
 text_checksum append_gzip_section(std::string& out, std::string_view plain) {
-  thread_local auto const memory = std::make_unique<deflate_memory>();
-  auto& stream = memory->stream;
+  thread_local auto const memory = std::make_unique<isal_zstream>();
+  auto& stream = *memory;
   isal_deflate_stateless_init(&stream);
-  stream.level = 1;
-  stream.level_buf = memory->level.data();
-  stream.level_buf_size = static_cast<std::uint32_t>(memory->level.size());
+  // Higher levels encode with AVX-512, which slows everything else on some Xeons.
+  stream.level = 0;
+  auto const codes = plain.size() > kFixedCodesSizeMax
+                         ? fitted_codes(plain.substr(0, kFixedCodesSizeMax))
+                         : nullptr;
+  auto const kind = codes ? IGZIP_HUFFTABLE_CUSTOM : IGZIP_HUFFTABLE_STATIC;
+  CHECK(isal_deflate_set_hufftables(&stream, codes.get(), kind) == COMP_OK);
   stream.flush = FULL_FLUSH;  // ends on a byte boundary
   stream.next_in = isal_bytes(plain);
   stream.avail_in = static_cast<std::uint32_t>(plain.size());

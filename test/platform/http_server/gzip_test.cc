@@ -21,16 +21,22 @@ using chepiao::test::gunzip;
 
 TEST(gzip_coding, is_read_by_another_implementation) {
   auto random = chepiao::test::seeded_rng{1};
-  for (auto const size : {0U, 1U, 1024U, 65'535U, 65'536U, 700'000U}) {
+  for (auto const size : {0U, 1U, 1024U, 32'768U, 32'769U, 65'535U, 65'536U, 700'000U}) {
     auto noise = std::string(size, '\0');
     random.fill(std::as_writable_bytes(std::span{noise}));
     auto text = std::string{};
     while (text.size() < size) {
       text += R"({"name":"二等座","available":)" + std::to_string(random.next_u64() % 1000) + "},";
     }
-    for (auto const& plain : {noise, text}) {
+    for (auto const& plain : {noise, text, std::string(size, '\0') + text}) {
       auto const compressed = gzip(plain);
       EXPECT_TRUE(gunzip(compressed, plain.size()) == plain) << size;
+      auto sections = std::string{kGzipHeader};
+      auto checksum = append_gzip_section(sections, plain);
+      EXPECT_TRUE(inflate_section(sections.substr(kGzipHeader.size()), plain.size()) == plain);
+      checksum.append(append_gzip_section(sections, text));
+      append_gzip_trailer(sections, checksum);
+      EXPECT_TRUE(gunzip(sections, checksum.size) == plain + text) << size;
     }
   }
 }
