@@ -23,8 +23,8 @@ import { startProvider } from './provider.mjs'
  */
 
 const SEARCHES_PER_HOLD = 100
-// The baseline refuses payments beyond 256 calls to the provider at a time.
-const BUYERS = 250
+// Well below the 256 calls to the provider at a time beyond which the baseline refuses payments.
+const BUYERS = 160
 const REFUSED_SHARE_MAX = 0.01
 // Protection challenges an account that orders several times sooner than this after viewing a departure.
 const READING_MS = 700
