@@ -52,7 +52,7 @@ function detailOf(part: string, item: Item): string {
       <summary class="px-3 py-2">
         <span class="me-2 font-semibold">{{ $t(`c.catalog.difference.parts.${part.name}`) }}</span>
         <template v-for="kind in ['added', 'changed', 'removed'] as const" :key="kind">
-          <span v-if="part[kind]" class="me-3 whitespace-nowrap text-muted">{{ $t(`c.catalog.difference.${kind}`, { count: format.number(part[kind]) }) }}</span>
+          <span v-if="part[kind]" class="me-3 inline-block text-muted">{{ $t(`c.catalog.difference.${kind}`, { count: format.number(part[kind]) }) }}</span>
         </template>
       </summary>
       <ul class="divide-y divide-line border-t border-line">
