@@ -92,6 +92,7 @@ watch(
         v-else
         ref="list"
         :journeys="results.journeys"
+        :date="when.date"
         :party="party"
         :arrive-by="isArriveBy(when)"
         :each-way="Boolean(trip.inbound)"

@@ -54,6 +54,7 @@ const { results, problem, load } = useJourneyResults(() => {
       <p class="text-sm text-muted">{{ $t('change.fullFares') }}</p>
       <JourneyList
         :journeys="results.journeys"
+        :date="date"
         :party="{ passengers, mayStand: false, mayWait: false }"
         @choose="(journey, classes) => $emit('choose', legsOfResult(journey, classes, seatCount))"
       />

@@ -8,7 +8,7 @@ import JourneyCard from './JourneyCard.vue'
 function card(changes: Partial<Leg>) {
   const classes = [{ class: 'second', name: '二等座', name_en: 'Second class', available: 0, price: yuan(553) }]
   const journey = { legs: [sampleLeg(changes)], classes, duration_minutes: 325, fares_assumed: false, formation_assumed: false }
-  return mount(JourneyCard, { props: { journey, party: { passengers: 1, mayStand: true, mayWait: true }, open: false }, global: { plugins: [createPinia()] } }).text()
+  return mount(JourneyCard, { props: { journey, date: '2026-12-31', party: { passengers: 1, mayStand: true, mayWait: true }, open: false }, global: { plugins: [createPinia()] } }).text()
 }
 
 it('offers a waitlist only for a train that is sold', () => {

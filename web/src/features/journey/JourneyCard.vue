@@ -5,22 +5,26 @@ import { useLiveAvailability } from '@/composables/useLiveAvailability'
 import { useSaleStart } from '@/composables/useSaleStart'
 import WatchOffer from '@/features/watch/WatchOffer.vue'
 import { commonMode } from '@/i18n/catalog'
+import { dayOf, dayText, weekdayText } from '@/i18n/format'
 import UiChevron from '@/ui/UiChevron.vue'
 import CheapestTile from './CheapestTile.vue'
 import ClassTile from './ClassTile.vue'
+import { departsAt } from './journeyFilter'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
 import { isSold, partyTotal, type Party } from './legOffers'
 import LegState from './LegState.vue'
 import StopList from './StopList.vue'
 
-const { journey, party, open } = defineProps<{ journey: Journey; party: Party; open: boolean }>()
+// `date` is the day searched. A search by arrival, or a delay past midnight, also finds trains of earlier days.
+const { journey, party, open } = defineProps<{ journey: Journey; date: string; party: Party; open: boolean }>()
 defineEmits<{ toggle: []; choose: [classes: string[]] }>()
 
 const stopsId = useId()
 const opensAt = useSaleStart(() => journey.legs)
 const { live, classesOf, legsOf } = useLiveAvailability(() => (open ? journey : undefined))
 const legs = computed(() => legsOf(journey))
+const day = computed(() => dayOf(departsAt(journey)))
 const trains = computed(() => journey.legs.map((leg) => leg.service).join(' · '))
 const mode = computed(() => commonMode(journey.legs.map((leg) => leg.mode)))
 const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
@@ -37,6 +41,9 @@ const soldOutClasses = computed(() => {
   <article class="card px-3 py-2 sm:p-4" :aria-label="trains">
     <div class="grid items-center gap-x-6 gap-y-1.5 md:grid-cols-[minmax(0,5fr)_minmax(0,6fr)]">
       <div class="min-w-0">
+        <p v-if="day !== date" class="text-sm font-semibold text-warn">
+          {{ $t('journey.departsOn', { date: $t('trip.date', { day: dayText(day), weekday: weekdayText(day) }) }) }}
+        </p>
         <JourneyTimes :journey="journey" :class="{ 'text-muted [&_.board-time]:line-through': cancelled }">
           <button
             type="button"

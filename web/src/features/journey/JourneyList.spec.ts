@@ -21,7 +21,7 @@ async function mountList(journeys = sampleJourneys()) {
   const router = createRouter({ history: createMemoryHistory(), routes: [{ path: '/', component: JourneyList }] })
   await router.push('/')
   const party = { passengers: 1, mayStand: false, mayWait: false }
-  const view = mount(JourneyList, { props: { journeys, party }, attachTo: document.body, global: { plugins: [createPinia(), router] } })
+  const view = mount(JourneyList, { props: { journeys, party, date: '2026-12-31' }, attachTo: document.body, global: { plugins: [createPinia(), router] } })
   return { view, router, trains: () => view.findAll('article').map((card) => card.attributes('aria-label')) }
 }
 
@@ -58,4 +58,12 @@ it('skips to the first train with seats before its turn to be rendered', async (
   const { view } = await mountList()
   await view.vm.focusFirst()
   expect(document.activeElement?.closest('article')?.getAttribute('aria-label')).toBe('G7')
+})
+
+it('gives the date of a train that leaves on another day than the one searched', async () => {
+  const departures = ['2026-12-30T23:40:00+08:00', '2026-12-31T00:10:00+08:00']
+  const { view } = await mountList(sampleJourneys().slice(0, 2).map((journey, index) => ({
+    ...journey, legs: [sampleLeg({ departure_id: String(index), departs_at: departures[index] })],
+  })))
+  expect(view.findAll('article').map((card) => card.text())).toEqual([expect.stringContaining('Departs Wed'), expect.not.stringContaining('Departs')])
 })

@@ -14,7 +14,7 @@ import type { Party } from './legOffers'
 import { useListOptions } from './useListOptions'
 import { useRowLimit } from './useRowLimit'
 
-const { journeys, party, arriveBy } = defineProps<{ journeys: readonly Journey[]; party: Party; arriveBy?: boolean; eachWay?: boolean }>()
+const { journeys, party, arriveBy } = defineProps<{ journeys: readonly Journey[]; date: string; party: Party; arriveBy?: boolean; eachWay?: boolean }>()
 defineEmits<{ choose: [journey: Journey, classes: string[]] }>()
 
 const { t } = useI18n()
@@ -80,6 +80,7 @@ defineExpose({ focusFirst })
         v-for="journey in shown.slice(0, limit)"
         :key="journeyKey(journey)"
         :journey="journey"
+        :date="date"
         :party="party"
         :open="opened === journeyKey(journey)"
         @toggle="toggle(journeyKey(journey))"
