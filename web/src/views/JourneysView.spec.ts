@@ -93,3 +93,16 @@ it('lists the trains although the alerts are late, and adds those when they come
   await vi.advanceTimersByTimeAsync(10_000)
   expect(view.text()).toContain('Snow')
 })
+
+it('says that there is no service only after a search with changes', async () => {
+  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2026-12-31', journeys: [] })
+  vi.spyOn(api, 'planned').mockResolvedValue({ date: '2026-12-31', journeys: [] })
+  const { view, router } = await openResults()
+  vi.mocked(api.lowestFares).mockResolvedValue([{ date: '2027-01-01', status: 'no_service', price: null }])
+  for (const [changes, heading, day] of [[undefined, 'No direct trains found', 'No direct'], ['1', 'No trains found', 'No trains']]) {
+    await router.replace({ query: { ...router.currentRoute.value.query, date: '2027-01-01', changes } })
+    await flushPromises()
+    expect(view.text()).toContain(heading)
+    expect(view.find('[data-date="2027-01-01"]').text()).toContain(day)
+  }
+})

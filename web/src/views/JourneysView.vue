@@ -87,7 +87,7 @@ watch(
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
-      <UiEmpty v-if="!results.journeys.length" :heading="$t('journey.empty')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
+      <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList
         v-else
         ref="list"

@@ -49,7 +49,7 @@ const { results, problem, load } = useJourneyResults(() => {
     <DateStrip v-model="date" :first="settings.first_date" :last="settings.last_date" :today="settings.today" />
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
-    <UiEmpty v-else-if="!results.journeys.length" :heading="$t('journey.empty')" :text="$t('journey.emptyText')" />
+    <UiEmpty v-else-if="!results.journeys.length" :heading="$t(withChanges ? 'journey.empty' : 'journey.emptyDirect')" :text="$t('journey.emptyText')" />
     <template v-else>
       <p class="text-sm text-muted">{{ $t('change.fullFares') }}</p>
       <JourneyList

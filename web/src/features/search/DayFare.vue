@@ -1,10 +1,9 @@
 <script setup lang="ts">
 // The lowest fare of a day, or why it has none. It keeps its height while the fare is unknown.
-import type { LowestFare } from '@/api/types'
 import { money } from '@/i18n/format'
-import { shortPrice } from './fares'
+import { shortPrice, type FareOfDay } from './fares'
 
-defineProps<{ fare: LowestFare | undefined; cheapest: boolean; short?: boolean }>()
+defineProps<{ fare: FareOfDay | undefined; cheapest: boolean; short?: boolean }>()
 </script>
 
 <template>

@@ -1,7 +1,9 @@
 import type { LowestFare } from '@/api/types'
 import { money, type Amount } from '@/i18n/format'
 
-export type Fares = ReadonlyMap<string, LowestFare> // by date
+// `no_direct`: the search left out journeys with changes, so the day may still have a service.
+export type FareOfDay = Omit<LowestFare, 'status'> & { status: LowestFare['status'] | 'no_direct' }
+export type Fares = ReadonlyMap<string, FareOfDay> // by date
 
 export interface DayRange {
   first: string

@@ -1,8 +1,8 @@
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
 import { api } from '@/api/endpoints'
-import type { JourneyQuery, LowestFare } from '@/api/types'
+import type { JourneyQuery } from '@/api/types'
 import { addDays, daysBetween } from '@/i18n/format'
-import type { DayRange, Fares } from './fares'
+import type { DayRange, FareOfDay, Fares } from './fares'
 
 // What the server accepts in one request.
 const daysMax = 42
@@ -19,7 +19,8 @@ export function useLowestFares(query: () => JourneyQuery | undefined, range: () 
     for (let date = first; date <= last; date = addDays(date, step)) {
       const days = await api.lowestFares({ ...criteria, date, days: Math.min(step, daysBetween(date, last) + 1) }, signal).catch(() => undefined)
       if (!days || signal.aborted) return
-      fares.value = new Map([...fares.value, ...days.map((day): [string, LowestFare] => [day.date, day])])
+      const shown = days.map((day): FareOfDay => (day.status === 'no_service' && !criteria.changes ? { ...day, status: 'no_direct' } : day))
+      fares.value = new Map([...fares.value, ...shown.map((day) => [day.date, day] as const)])
     }
   }
 
