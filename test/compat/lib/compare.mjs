@@ -5,8 +5,9 @@ const brief = (value) => JSON.stringify(value).slice(0, 200)
 // Returns one line for each difference. The rules take a path such as ".orders[].status":
 // `varies` is true where only the field's presence counts, `grows` where a list may gain elements anywhere.
 export function differences(recorded, current, rules = {}, path = '') {
-  const pattern = path.replace(/\[\d+\]/g, '[]')
   if (current === undefined) return [`${path} is missing`]
+  if (recorded === current) return []
+  const pattern = path.replace(/\[\d+\]/g, '[]')
   if (rules.varies?.(pattern)) return []
   const kind = kindOf(recorded)
   if (kind === 'object' && kindOf(current) === kind) {
@@ -15,12 +16,15 @@ export function differences(recorded, current, rules = {}, path = '') {
   if (kind === 'array' && kindOf(current) === kind) {
     const compare = (index, element) => differences(recorded[index], element, rules, `${path}[${index}]`)
     if (rules.grows?.(pattern)) {
-      return recorded.flatMap((element, index) => (current.some((each) => compare(index, each).length === 0) ? [] : [`${path} lacks ${brief(element)}`]))
+      // The lists are long and mostly keep their order, so each search starts after the last match.
+      let next = 0
+      const isPresent = (index) => current.some(() => compare(index, current[next++ % current.length]).length === 0)
+      return recorded.flatMap((element, index) => (isPresent(index) ? [] : [`${path} lacks ${brief(element)}`]))
     }
     if (recorded.length !== current.length) return [`${path} had ${recorded.length} elements and has ${current.length}`]
     return current.flatMap((element, index) => compare(index, element))
   }
-  return recorded === current ? [] : [`${path} was ${brief(recorded)} and is ${brief(current)}`]
+  return [`${path} was ${brief(recorded)} and is ${brief(current)}`]
 }
 
 export function assertNone(problems) {

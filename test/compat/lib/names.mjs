@@ -11,10 +11,10 @@ import { run } from './process.mjs'
 import { port12306 } from './server.mjs'
 
 // No route has the method PROPFIND, so the 405 response lists those that the path has, and no handler runs.
-function allowedMethods(transport, host, port, pattern) {
+function allowedMethods(transport, host, port, pattern, agent) {
   return new Promise((resolve, reject) => {
-    const options = { host, port, method: 'PROPFIND', path: pattern.replace(/\{\w+\}/g, 'x'), agent: false, rejectUnauthorized: false }
-    transport.request(options, (response) => resolve((response.resume().headers.allow ?? '').split(/,\s*/))).on('error', reject).end()
+    const options = { host, port, method: 'PROPFIND', path: pattern.replace(/\{\w+\}/g, 'x'), agent, rejectUnauthorized: false }
+    transport.request(options, (response) => response.resume().on('end', () => resolve((response.headers.allow ?? '').split(/,\s*/)))).on('error', reject).end()
   })
 }
 
@@ -22,9 +22,13 @@ function allowedMethods(transport, host, port, pattern) {
 async function servedRoutes(routes, server, watch) {
   const listeners = { main: [http, '127.0.0.1', server.port], 12306: [https, server.address12306, port12306], watch: [http, '127.0.0.1', watch.port] }
   const served = []
-  for (const route of routes) {
-    const [listener, method, path] = route.split(' ')
-    if ((await allowedMethods(...listeners[listener], path)).includes(method)) served.push(route)
+  for (const [listener, [transport, host, port]] of Object.entries(listeners)) {
+    const agent = new transport.Agent({ keepAlive: true })
+    for (const route of routes.filter((each) => each.startsWith(`${listener} `))) {
+      const [, method, path] = route.split(' ')
+      if ((await allowedMethods(transport, host, port, path, agent)).includes(method)) served.push(route)
+    }
+    agent.destroy()
   }
   return served
 }
