@@ -35,6 +35,7 @@ async function record(release, scratch) {
   const fixture = new Fixture(release, scratch)
   release.writeJson('reports', {
     verify: await fixture.verify(fixture.unpack('server')),
+    verify_all: await fixture.verify(fixture.unpack('server'), '--all'),
     verify_postgres: await dumpPostgres(fixture),
     watch: await readWatchState(fixture.clock, fixture.unpack('watch')),
   })

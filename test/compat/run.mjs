@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { onPostgres } from '../drill/postgres.mjs'
 import { newFolder, removeFolder } from '../drill/server.mjs'
+import * as archive from './checks/archive.mjs'
 import * as clients from './checks/clients.mjs'
 import * as customers from './checks/customers.mjs'
 import * as events from './checks/events.mjs'
@@ -11,6 +12,7 @@ import * as names from './checks/names.mjs'
 import * as operations from './checks/operations.mjs'
 import * as orders from './checks/orders.mjs'
 import * as postgres from './checks/postgres.mjs'
+import * as products from './checks/products.mjs'
 import * as recovery from './checks/recovery.mjs'
 import * as reports from './checks/reports.mjs'
 import * as stores from './checks/stores.mjs'
@@ -20,7 +22,7 @@ import { dumpFile } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const modules = onPostgres ? [postgres] : [clients, customers, events, operations, orders, recovery, reports, stores, usage, names]
+const modules = onPostgres ? [postgres] : [clients, archive, customers, events, operations, orders, products, recovery, reports, stores, usage, names]
 const scenarios = modules.flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15

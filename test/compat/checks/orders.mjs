@@ -22,7 +22,7 @@ export async function orderSearch(fixture, check) {
   await check('each is found by its reference, and has a timeline', async () => {
     for (const { order_id, reference } of orders) {
       assert.deepEqual(await search(reference), [order_id])
-      assert.match((await admin('GET', `orders/${order_id}/timeline`)).entries[0].kind, /held|waitlisted/)
+      assert.match((await admin('GET', `orders/${order_id}/timeline`)).entries[0].kind, /held|waitlisted|extras_requested|card_ordered/)
     }
   })
   await check('an order is found by passenger name', async () => {

@@ -5,6 +5,9 @@ import { sellTicket } from '../lib/orders.mjs'
 import { Cluster } from '../lib/postgres.mjs'
 import { replay } from '../lib/responses.mjs'
 
+// The responses are a single server's. A cluster has the archive job only with --archive.
+const withoutArchiveJob = (entry) => (entry.path === 'admin/jobs' ? { ...entry, body: { jobs: entry.body.jobs.filter(({ name }) => name !== 'archive') } } : entry)
+
 export async function postgres(fixture, check) {
   const { release, manifest } = fixture
   const cluster = new Cluster(fixture)
@@ -12,9 +15,8 @@ export async function postgres(fixture, check) {
   const totals = release.readJson('reports').verify_postgres
   await check('verify reports the recorded totals', async () => assertNone(differences(totals, await cluster.verify())))
 
-  // The node has the fixture's clock, and the database the real one.
-  const server = await cluster.serve('--clock-skew-seconds', '0')
-  const recorded = release.readJson('responses')
+  const server = await cluster.serve()
+  const recorded = release.readJson('responses').map(withoutArchiveJob)
   await check(`${recorded.length} responses are as recorded`, async () => {
     assert(recorded.length > 0)
     assertNone(await replay(server, manifest, recorded))

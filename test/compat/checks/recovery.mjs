@@ -9,7 +9,11 @@ import { query } from '../lib/sqlite.mjs'
 // Each of these folders holds a journal.db and its snapshots.
 const journals = { sales: '.', agency: 'agency' }
 
-const removeSnapshots = (data, journal) => rmSync(join(data, journal, 'snapshots'), { recursive: true })
+// The archive's bases hold snapshots too.
+function removeSnapshots(data, journal) {
+  rmSync(join(data, journal, 'snapshots'), { recursive: true })
+  rmSync(join(data, journal, 'archive', 'bases'), { recursive: true, force: true })
+}
 
 // A start reads this row to recognise the journal. Folders of 003bb6a have no list of stores.
 function identifyingRow(data, journal) {
@@ -63,9 +67,10 @@ export async function snapshots(fixture, check) {
   const damage = (data, journal) => {
     const newest = Math.max(...readdirSync(join(data, journal, 'snapshots')).map((name) => parseInt(name, 10)))
     const file = join(data, journal, 'journal.db')
-    const [upgraded] = query(file, "SELECT count(*) FROM sqlite_schema WHERE name = 'journal_old_rows';")
+    // The first of journal, journal_old_rows and journal_rows that is a table has the release's rows.
+    const [table] = query(file, "SELECT min(name) FROM sqlite_schema WHERE type = 'table' AND name IN ('journal', 'journal_old_rows', 'journal_rows');")
     const counts = query(file, `
-      UPDATE ${upgraded > 0 ? 'journal_old_rows' : 'journal'} SET payload = zeroblob(length(payload)) WHERE seq > ${identifyingRow(data, journal)} AND seq < ${newest} AND records > 0;
+      UPDATE ${table} SET payload = zeroblob(length(payload)) WHERE seq > ${identifyingRow(data, journal)} AND seq < ${newest} AND records > 0;
       SELECT changes();
       SELECT count(*) FROM journal WHERE seq > ${newest} AND records > 0;`)
     assert(counts.every((count) => count > 0), `${journal}: the fixture needs records before and after the snapshot, and has ${counts}`)

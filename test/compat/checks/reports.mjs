@@ -22,7 +22,8 @@ export async function reports(fixture, check) {
   await check('every sale and waitlist request has its stations and train', async () => {
     const [pairs, waitlist, trains] = await Promise.all([report('origin-destination'), report('unmet-demand'), report('sales', '&by=train')])
     assert(pairs.rows.length > 0 && waitlist.rows.length > 0)
-    assert.deepEqual([...pairs.rows, ...waitlist.rows].filter(({ origin, destination }) => !origin.code || !destination.code), [])
+    const rides = pairs.rows.filter(({ origin }) => origin.name_en !== 'Passes') // their revenue has a row without stations
+    assert.deepEqual([...rides, ...waitlist.rows].filter(({ origin, destination }) => !origin.code || !destination.code), [])
     assert.deepEqual(trains.rows.filter(({ train }) => !train), [])
     assert.equal(pairs.rows.reduce((sum, { revenue }) => sum + revenue.amount, 0), pairs.totals.revenue.amount)
     assert.equal((await report('segment-load')).totals.tickets, pairs.totals.tickets)

@@ -44,7 +44,8 @@ function withCancelledLeg(body) {
 // Neither release told the administrator that bob's application was waiting.
 const withApplicationAlert = (body) => ({ ...body, notices: [{ kind: 'alert_application', subject: 'bob', count: 1 }, ...body.notices], unread: body.unread + 1 })
 
-export function correctedBody({ path, user, body: asRecorded }, recorded) {
+export function correctedBody({ path, user, body: asRecorded }, recorded, manifest) {
+  if (manifest.release) return asRecorded // all of the above concern the first two releases, whose manifests have no name
   const body = withCancelledLeg(asRecorded)
   if (path.startsWith('admin/reports/segment-load?from=2026-12-17&')) return withEmptyDepartures(body)
   if (path === 'admin/catalog/settings' && body.settings) return withNeutralHelp(withRaisedLimits(body))

@@ -22,8 +22,8 @@ export class Fixture {
     return run(this.clock, ...args)
   }
 
-  async verify(data) {
-    return JSON.parse(await this.run('verify', '--data', data, '--json', '--checkpoint', this.manifest.checkpoint))
+  async verify(data, ...flags) {
+    return JSON.parse(await this.run('verify', '--data', data, '--json', '--checkpoint', this.manifest.checkpoint, ...flags))
   }
 
   // Without --callback-network the server refuses the loopback addresses that are stored for callbacks and push messages.

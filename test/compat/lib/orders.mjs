@@ -12,6 +12,15 @@ export async function findDeparture(server, date, service = 'X1') {
   return journeys.find((journey) => journey.legs[0].service === service).legs[0].departure_id
 }
 
+export async function returnLeg(server, date) {
+  const back = { from: route.to, to: route.from }
+  const { journeys } = await server.call(undefined, 'GET', `journeys?${new URLSearchParams({ ...back, date })}`)
+  return leg(journeys[0].legs[0].departure_id, back)
+}
+
+// Of the tickets that are valid.
+export const ticketIds = (order) => order.tickets.filter(({ status }) => status === 'TICKETED').map((ticket) => ticket.ticket_id)
+
 export async function sellTicket(server, token) {
   const departure = await findDeparture(server, server.clock.date(2), 'X2')
   const order = await server.call(token, 'POST', 'orders', { legs: [leg(departure)], passengers: [passenger(990)] })

@@ -39,9 +39,9 @@ export class Cluster {
     chmodSync(this.key, 0o600)
   }
 
-  // The lease is long, so that a stalled machine does not end the node.
-  async serve(...flags) {
-    const server = await this.fixture.serve(join(this.folder, 'node'), [...this.#flags(), '--allow-no-standby', '--lease-seconds', '600', ...flags])
+  // The lease is long, so that a stalled machine does not end the node. The node has the fixture's clock, and the database the real one.
+  async serve() {
+    const server = await this.fixture.serve(join(this.folder, 'node'), [...this.#flags(), '--allow-no-standby', '--lease-seconds', '600', '--clock-skew-seconds', '0'])
     await waitFor('the node to lead', async () => (await server.request(undefined, 'GET', '/leaderz')).status === 200)
     return server
   }

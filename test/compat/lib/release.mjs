@@ -2,6 +2,10 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { gunzipSync, gzipSync } from 'node:zlib'
+
+// A longer text is stored as FILE.gz.
+const plainLengthMax = 64_000
 
 export class Release {
   constructor(folder) {
@@ -14,7 +18,17 @@ export class Release {
   }
 
   has(file) {
-    return existsSync(this.path(file))
+    return existsSync(this.path(file)) || existsSync(this.path(`${file}.gz`))
+  }
+
+  #read(file) {
+    const path = this.path(file)
+    return String(existsSync(`${path}.gz`) ? gunzipSync(readFileSync(`${path}.gz`)) : readFileSync(path))
+  }
+
+  #write(file, text) {
+    if (text.length > plainLengthMax) writeFileSync(this.path(`${file}.gz`), gzipSync(text, { level: 9 }))
+    else writeFileSync(this.path(file), text)
   }
 
   pack(name, source) {
@@ -29,18 +43,18 @@ export class Release {
   }
 
   readJson(name) {
-    return JSON.parse(readFileSync(join(this.folder, `${name}.json`), 'utf8'))
+    return JSON.parse(this.#read(`${name}.json`))
   }
 
   writeJson(name, value) {
-    writeFileSync(join(this.folder, `${name}.json`), `${JSON.stringify(value, null, 1)}\n`)
+    this.#write(`${name}.json`, `${JSON.stringify(value, null, 1)}\n`)
   }
 
   readList(name) {
-    return readFileSync(join(this.folder, `${name}.txt`), 'utf8').split('\n').filter(Boolean)
+    return this.#read(`${name}.txt`).split('\n').filter(Boolean)
   }
 
   writeList(name, lines) {
-    writeFileSync(join(this.folder, `${name}.txt`), `${[...new Set(lines)].sort().join('\n')}\n`)
+    this.#write(`${name}.txt`, `${[...new Set(lines)].sort().join('\n')}\n`)
   }
 }

@@ -24,7 +24,10 @@ const growing = [
   [/^admin\/reports\/sales\?/, /^\.columns$/],
 ]
 
-const matches = (rules, path) => (field) => rules.some(([pathPattern, fieldPattern]) => pathPattern.test(path) && fieldPattern.test(field))
+function matches(rules, path) {
+  const applicable = rules.filter(([pathPattern]) => pathPattern.test(path))
+  return (field) => applicable.some(([, fieldPattern]) => fieldPattern.test(field))
+}
 
 // Reports and indexes catch up in the background after a start, and their responses say when they have.
 export async function send(server, manifest, { user, path, request }) {
@@ -41,7 +44,7 @@ export async function replay(server, manifest, recorded) {
   for (const entry of recorded) {
     const { status, body } = await send(server, manifest, entry)
     const rules = { varies: matches(varying, entry.path), grows: matches(growing, entry.path) }
-    const lines = status === entry.status ? differences(correctedBody(entry, recorded), body, rules) : [`status was ${entry.status} and is ${status}`]
+    const lines = status === entry.status ? differences(correctedBody(entry, recorded, manifest), body, rules) : [`status was ${entry.status} and is ${status}`]
     found.push(...lines.map((line) => `${entry.path} as ${entry.user}: ${line}`))
   }
   return found

@@ -25,6 +25,7 @@ export class Server {
   }
 
   async start() {
+    this.startedAt = Date.parse(this.clock.timestamp())
     this.process = new Process(this.clock, ['serve', '--data', this.data, '--wire12306', `${this.address12306}:${port12306}`, ...commonFlags, ...this.flags])
     this.port = Number((await this.process.prints(/http:\/\/127\.0\.0\.1:(\d+)\D/))[1])
     this.client = new Client(this.port, 4)

@@ -1,4 +1,4 @@
-// What staff keep in the console: order notes, a report schedule, customer states and the shop's appearance.
+// What staff keep in the console: order notes, a report schedule, customer states, a connection, and the shop's appearance and wording.
 import { png } from '../../drill/png.mjs'
 import { confirmEmail } from './identity.mjs'
 import { Shop } from './sales.mjs'
@@ -24,4 +24,10 @@ export async function seedShopAppearance(context) {
   await admin.call('PATCH', 'admin/shop/appearance', { color: '#0a7d55', images: { logo } }, { headers: { 'if-match': appearance.etag } })
   await admin.call('PUT', 'admin/shop/pages/terms', { title: { zh: '购票须知', en: 'Terms' }, text: { zh: '## 退票\n按规则收费。', en: '## Refunds\nFees apply.' } })
   await admin.call('PUT', 'admin/shop/pages/luggage', { title: { zh: '行李', en: 'Luggage' }, text: { zh: '每人两件。', en: 'Two bags each.' }, order: 1 })
+  await admin.call('PUT', 'admin/languages', { languages: ['zh', 'en', 'de'] })
+  await admin.call('PUT', 'admin/texts/de/errors.sold_out', { text: 'Leider ausgebucht' })
+}
+
+export function seedConnection(context) {
+  return new Shop(context, 'admin').call('PUT', 'admin/connections/sandbox', { values: { enabled: 'true' } })
 }

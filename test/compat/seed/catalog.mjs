@@ -41,7 +41,7 @@ class Draft {
 const anHourLater = (time) => time && time.replace(/^\d+/, (hours) => String(Number(hours) + 1))
 
 export async function seedSellingSettings(context) {
-  const values = { 'guest-checkout': 'on', 'identity-documents': 'optional', 'fee-free-delay-minutes': 45 }
+  const values = { 'guest-checkout': 'on', 'identity-documents': 'optional', 'fee-free-delay-minutes': 45, 'passengers-per-order': 6 }
   await new Shop(context, 'admin').call('PATCH', 'admin/catalog/settings', { values, comment: 'Open the shop to guests' })
 }
 

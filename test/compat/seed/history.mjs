@@ -6,17 +6,21 @@ import { mockProviders } from '../../drill/mock-providers.mjs'
 import { Clock, day, hour, minute } from '../lib/clock.mjs'
 import { EventEndpoints } from '../lib/event-endpoints.mjs'
 import { HttpMock } from '../lib/http-mock.mjs'
+import { awaitJob, runJob } from '../lib/jobs.mjs'
 import { run } from '../lib/process.mjs'
 import { password, randomLoopback, Server } from '../lib/server.mjs'
 import { waitFor } from '../lib/wait.mjs'
 import { awaitSilentTerminals, seedAgency, seedTasks, seedUnassignedTasks } from './agency.mjs'
 import { seedAirOffice, seedFlightTasks, seedPendingFlightTask } from './agency-air.mjs'
-import { seedBackOffice, seedShopAppearance } from './back-office.mjs'
+import { seedBackOffice, seedConnection, seedShopAppearance } from './back-office.mjs'
+import { seedBookings, seedFaresAndExtras } from './bookings.mjs'
+import { seedCards, seedCardUse } from './cards.mjs'
 import { seedCatalogVersions, seedDrafts, seedSellingSettings } from './catalog.mjs'
 import { seedGuestOrder, seedPromoCodes } from './checkout.mjs'
-import { seedClosedShift, seedOpenShift } from './counter.mjs'
+import { seedClosedShift, seedOpenShift, seedTenders } from './counter.mjs'
 import { seedDepartureStatus } from './departure-status.mjs'
-import { createAccounts, seedIdentity, seedRenewableSession, signInAll } from './identity.mjs'
+import { seedBoarding, seedDriver } from './drivers.mjs'
+import { createAccounts, seedIdentity, seedInvitation, seedRenewableSession, signInAll } from './identity.mjs'
 import { importNetwork } from './network.mjs'
 import { seedProviderPayments, seedTopUps } from './providers.mjs'
 import * as sales from './sales.mjs'
@@ -63,8 +67,8 @@ async function seedOutbox(context) {
   }
 }
 
-async function seedDailyJobs({ server, clock, tokens }) {
-  await run(clock, 'jobs', 'run', 'checkpoint', '--data', server.data)
+async function seedDailyJobs({ server, tokens }) {
+  await runJob(server, tokens.admin, 'checkpoint')
   await server.call(tokens.admin, 'POST', 'admin/jobs/agencies/pause')
 }
 
@@ -79,25 +83,29 @@ export async function seed(release, scratch) {
   const receiver = await new HttpMock(({ url }) => httpReplies[url.split('/')[1]]).start(8443, address)
   const mail = await Object.assign(new Inbox(), { replyTo: (to) => mailReplies[to] ?? 250 }).start()
   const provider = await new SignOnProvider(clock).start(join(scratch, 'sign-on.toml'))
-  const server = new Server(clock, data, [...mail.flags(), '--callback-network', address, '--sign-on', join(scratch, 'sign-on.toml')])
-  const context = { server, clock, scratch, receiver, mail, tokens: {}, secrets: {} }
+  const server = new Server(clock, data, [...mail.flags(), '--callback-network', address, '--sign-on', join(scratch, 'sign-on.toml'), '--archive-base-days', '0'])
+  const context = { server, clock, scratch, receiver, mail, tokens: {}, secrets: { bookings: {} } }
 
   await server.start()
-  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency, seedSellingSettings, seedShopAppearance, seedClosedShift, sales.seedEndedSale]) await step(context)
+  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency, seedSellingSettings, seedShopAppearance, seedClosedShift, seedCards, sales.seedEndedSale]) await step(context)
   await provider.signIn(server)
   await run(clock, 'keys', 'rotate', '--data', data)
 
   await restart(context, 10 * day)
-  for (const step of [signInAll, sales.seedOrders, sales.seedDisruptions, sales.seedWaitlist, sales.seedWatchJobs, sales.seedWaitingRoom]) await step(context)
-  for (const step of [seedCatalogVersions, seedDepartureStatus, seedPromoCodes, seedGuestOrder, seedOpenShift, seedBackOffice, seedAirOffice]) await step(context)
+  await signInAll(context)
+  await awaitJob(server, context.tokens.admin, 'archive')
+  for (const step of [sales.seedOrders, sales.seedDisruptions, sales.seedWaitlist, sales.seedWatchJobs, sales.seedWaitingRoom]) await step(context)
+  for (const step of [seedCatalogVersions, seedDepartureStatus, seedPromoCodes, seedGuestOrder, seedBackOffice, seedAirOffice]) await step(context)
+  for (const step of [seedFaresAndExtras, seedBookings, seedCardUse, seedTenders, seedOpenShift, seedDriver, seedInvitation]) await step(context)
   await seedWithProviders(context)
+  await runJob(server, context.tokens.admin, 'archive') // with this base, the first day's rows are pruned
   await seedFlightTasks(context)
   release.pack('agent', await seedTasks(context))
   await awaitSilentTerminals(context)
   await seedOutbox(context)
 
   // Both journals have a snapshot from the last stop. What follows is in their tails only.
-  for (const step of [sales.seedCheckIn, sales.seedIdempotentOrder, seedUnassignedTasks, seedPendingFlightTask, seedDrafts, seedRenewableSession, seedDailyJobs]) await step(context)
+  for (const step of [seedBoarding, sales.seedCheckIn, sales.seedIdempotentOrder, seedUnassignedTasks, seedPendingFlightTask, seedDrafts, seedConnection, seedRenewableSession, seedDailyJobs]) await step(context)
   release.pack('watch', await seedWatchFolder(context))
   // The outbox and the agency databases stay under the old key until the next start.
   await run(clock, 'keys', 'rotate', '--data', data)
@@ -106,5 +114,5 @@ export async function seed(release, scratch) {
   release.pack('backup', join(scratch, 'backup'))
   await server.stop('SIGKILL')
   release.pack('server', data)
-  release.writeJson('manifest', { frozen_at: clock.timestamp(minute), checkpoint, tokens: context.tokens, ...context.secrets })
+  release.writeJson('manifest', { release: release.name, frozen_at: clock.timestamp(minute), checkpoint, tokens: context.tokens, ...context.secrets })
 }

@@ -1,4 +1,4 @@
-// Accounts and what belongs to them: sessions, travellers, a second factor, roles, grants and an API client.
+// Accounts and what belongs to them: sessions, travellers, a second factor, roles, grants, an invitation and an API client.
 import { day } from '../lib/clock.mjs'
 import { passenger } from '../lib/orders.mjs'
 import { run } from '../lib/process.mjs'
@@ -6,7 +6,7 @@ import { password } from '../lib/server.mjs'
 import { totp } from '../lib/totp.mjs'
 import { waitFor } from '../lib/wait.mjs'
 
-const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer', 'carol', 'cashier']
+const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer', 'carol', 'cashier', 'dora', 'driver']
 
 export async function createAccounts({ server, clock }) {
   for (const username of [...users, 'guarded', 'erased', 'bounced', 'deferred', 'suspended']) {
@@ -14,6 +14,7 @@ export async function createAccounts({ server, clock }) {
   }
   await run(clock, 'staff', 'appoint', 'admin', '--data', server.data)
   for (const clerk of ['publisher', 'cashier']) await run(clock, 'staff', 'appoint', clerk, '--role', 'clerk', '--data', server.data)
+  await run(clock, 'staff', 'appoint', 'driver', '--role', 'driver', '--data', server.data)
 }
 
 // Sessions last half a day, so this follows every long step of the clock.
@@ -50,4 +51,10 @@ export async function confirmEmail({ server, tokens, mail }, username) {
 export async function seedRenewableSession({ server, secrets }) {
   const session = await server.call(undefined, 'POST', 'sessions', { username: 'alice', password, renewable: true })
   secrets.refresh_token = (await server.call(undefined, 'POST', 'sessions/refresh', { refresh_token: session.refresh_token })).refresh_token
+}
+
+export async function seedInvitation({ server, tokens, secrets }) {
+  const { invitation } = await server.call(tokens.admin, 'POST', 'admin/invitations', { email: 'invited@example.org', role: 'clerk' })
+  const { link } = await server.call(tokens.admin, 'POST', `admin/invitations/${invitation.invitation_id}/resend`, { as_link: true })
+  secrets.invitation = /[\w-]+$/.exec(link)[0]
 }

@@ -28,6 +28,32 @@ from = 2019-04-01
 permille = 90
 `
 
+const passengers = `type,percent,name_en,age_min,proof_en
+adult,100,,,
+child,50,,,
+senior,80,Senior,65,Proof of age
+`
+
+const products = `product = [
+  { code = "flex", name_en = "Flex", default = true },
+  { code = "saver", name_en = "Saver", percent = 70, capacity = 1, days_ahead_min = 3, numbers = ["X3"] },
+  { code = "bicycle", kind = "extra", category = "bicycle", name_en = "Bicycle", amount = 900, capacity = 1 },
+  { code = "bag", kind = "extra", category = "luggage", name_en = "Bag", amount = 500, per_ticket_max = 2 },
+  { code = "two-rides", kind = "pass", name_en = "Two rides", amount = 30000, rides = 2, valid_days = 60, stations = ["AAA", "EEE"] },
+  { code = "day-pass", kind = "pass", name_en = "Day pass", amount = 35000, valid_days = 1 },
+  { code = "gift", kind = "gift_card", name_en = "Gift card", amount = 25000 },
+]
+
+[discounts]
+return_percent = 10
+group = [{ passengers_min = 6, percent = 25 }]
+`
+
+function addReturnService(feed) {
+  appendFileSync(join(feed, 'services.csv'), 'R1,R1,X,drill,daily\n')
+  appendFileSync(join(feed, 'stops.csv'), 'R1,1,EEE,,17:00:00,0\nR1,2,AAA,18:20:00,,200\n')
+}
+
 // X4 continues as X5 with its passengers on board, and the other trains connect to it under a transfer rule.
 function addBranchLine(feed) {
   const rows = {
@@ -43,13 +69,13 @@ function addBranchLine(feed) {
 }
 
 export async function importNetwork(clock, feed, data) {
-  writeLine(feed, { seats: 10, rows: 2, services: 4, departs: '12:00:00', code: stationCodes })
-  // A second formation to restock a departure with, and a second passenger type.
+  writeLine(feed, { seats: 10, rows: 2, services: 4, departs: '12:00:00', code: stationCodes, files: { 'passengers.csv': passengers, 'products.toml': products } })
+  // A second formation to restock a departure with.
   appendFileSync(join(feed, 'formations.toml'), '[[formation]]\nname = "long"\ncoaches = ["D", "D"]\n')
   const services = join(feed, 'services.csv')
   writeFileSync(services, readFileSync(services, 'utf8').replace('X4,X4,X,drill', 'X4,X4,X,long'))
-  appendFileSync(join(feed, 'passengers.csv'), 'child,50\n')
   addBranchLine(feed)
+  addReturnService(feed)
   await run(clock, 'import', 'native', feed, '--data', data)
   writeFileSync(join(data, 'quotas.toml'), quotas)
   writeFileSync(join(data, 'invoices.toml'), invoices)

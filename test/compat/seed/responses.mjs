@@ -56,7 +56,7 @@ async function recordCatalog(get, clock) {
 }
 
 async function recordShop(get, manifest) {
-  for (const path of ['settings', 'shop/images/logo']) await get(null, path)
+  for (const path of ['settings', 'shop/images/logo', 'texts/de']) await get(null, path)
   for (const { slug } of (await get(null, 'shop')).pages) await get(null, `shop/pages/${slug}`)
   for (const user of ['guest', 'guest_link']) await get(user, `orders/${manifest.guest_order}`)
   for (const id of manifest.payments) await get('carol', `payments/${id}`)
@@ -65,10 +65,10 @@ async function recordShop(get, manifest) {
 
 async function recordBackOffice(get, clock) {
   const period = `from=${clock.date(-11)}&until=${clock.date(15)}`
-  for (const path of ['promo-codes', 'report-schedules', 'failed-payments', 'customers?limit=100', `cash-reconciliation?from=${clock.date(-11)}&until=${clock.date()}`, `departures?date=${clock.date(13)}&until=${clock.date(14)}`]) await get('admin', `admin/${path}`)
-  for (const name of ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax']) await get('admin', `admin/reports/${name}?${period}&period=month`)
+  for (const path of ['promo-codes', 'invitations', 'invoices', 'report-schedules', 'failed-payments', 'customers?limit=100', `cash-reconciliation?from=${clock.date(-11)}&until=${clock.date()}`, `departures?date=${clock.date(13)}&until=${clock.date(14)}`]) await get('admin', `admin/${path}`)
+  for (const name of ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax', 'products', 'vouchers', 'tenders']) await get('admin', `admin/reports/${name}?${period}&period=month`)
   for (const { shift_id: id } of (await get('admin', 'admin/shifts')).shifts) {
-    for (const part of ['', '/movements']) await get('admin', `admin/shifts/${id}${part}`)
+    for (const part of ['', '/movements', '/movements?tenders=all']) await get('admin', `admin/shifts/${id}${part}`)
   }
   const { orders } = await get('admin', 'admin/orders?limit=100')
   for (const { order_id: id, channel } of orders) {
@@ -78,9 +78,20 @@ async function recordBackOffice(get, clock) {
 }
 
 async function recordAirOffice(get, manifest) {
-  for (const path of ['me', 'keys', 'entries', 'notices', 'notice-preferences', 'price-list', ...manifest.top_ups.map((id) => `top-ups/${id}`)]) await get('airagent', `agency/${path}`)
-  for (const path of ['announcements', 'members/airagent', 'terminal-events', `terminals/${manifest.deleted_terminal}?deleted=true`, `terminals/${manifest.simple_terminal.id}/pnrs`]) await get('admin', `admin/agency/${path}`)
+  for (const path of ['me', 'keys', 'entries', 'notices', 'notice-preferences', 'price-list', 'branches', ...manifest.top_ups.map((id) => `top-ups/${id}`)]) await get('airagent', `agency/${path}`)
+  for (const path of ['announcements', 'members/airagent', 'terminal-events', 'offices/PEK099/pnrs/HX3K7', `terminals/${manifest.deleted_terminal}?deleted=true`, `terminals/${manifest.simple_terminal.id}/pnrs`]) await get('admin', `admin/agency/${path}`)
   for (const { task_id: id } of (await get('airagent', 'tasks')).tasks) await get('admin', `admin/agency/tasks/${id}`)
+}
+
+// Carol's bookings are left out: release 28f498b7 offered credit for her payments that the provider had taken back.
+async function recordProducts(get, { vouchers, bookings, pass, driver_departures: { assigned } }) {
+  for (const path of ['products', `departures/${assigned}/extras?from=${route.from}&to=${route.to}&class=second`]) await get(null, path)
+  for (const path of ['passes', `orders/${pass.pass_id}/pass`]) await get('dora', path)
+  const { orders } = await get('dora', 'orders?limit=100')
+  for (const id of new Set(orders.map((order) => order.booking_id))) await get('dora', `bookings/${id}`)
+  for (const code of Object.values(vouchers)) await get('dora', 'voucher-checks', { request: { code }, anyStatus: code === vouchers.voided })
+  for (const path of ['counter/tenders', `bookings/${bookings.split_tenders}`, `departures/${assigned}/drivers`]) await get('admin', `admin/${path}`)
+  await get('driver', `admin/driver/departures/${assigned}`)
 }
 
 export async function recordResponses(server, manifest) {
@@ -99,6 +110,7 @@ export async function recordResponses(server, manifest) {
   await recordAirOffice(get, manifest)
   await recordCatalog(get, server.clock)
   await recordShop(get, manifest)
+  await recordProducts(get, manifest)
   await recordBackOffice(get, server.clock)
   await get('admin', `admin/orders/${manifest.annotated_order}/notes`)
   return recorded

@@ -5,7 +5,7 @@ import { waitFor } from '../lib/wait.mjs'
 import { readBarcode } from './barcode.mjs'
 
 let passengerCount = 0
-export const party = (size) => Array.from({ length: size }, () => passenger(++passengerCount))
+export const party = (size, extra) => Array.from({ length: size }, () => ({ ...passenger(++passengerCount), ...extra }))
 
 export class Shop {
   constructor({ server, clock, tokens }, user) {
@@ -34,6 +34,11 @@ export class Shop {
 
   async buy(departure, size = 1, method = 'sandbox') {
     return this.pay(await this.hold(departure, party(size)), method)
+  }
+
+  async book(legs, passengers = party(1), extra = {}) {
+    const order = await this.call('POST', 'orders', { legs, passengers, ...extra })
+    return order.status === 'RESERVED' ? this.pay(order) : order
   }
 
   async joinWaitlist(departure) {
