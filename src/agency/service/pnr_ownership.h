@@ -21,7 +21,7 @@ struct pnr_owner {
   std::vector<account_id> shared_with;
 };
 
-// The one rule for who may use a PNR, in tasks and at the host (docs/agencies/pnrs.md). A snapshot
+// The one rule for who may use a PNR, in tasks and at the host (docs/agencies/tasks.md). A snapshot
 // for one request. Reads databases, and throws when it cannot.
 class pnr_ownership {
  public:
