@@ -66,7 +66,7 @@ chepiao_suite(metrics PROGRAMS chepiao COMMAND node test/metrics/run.mjs)
 chepiao_suite(monitoring PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 20
               COMMAND bash tools/with-postgres.sh node test/monitoring/run.mjs)
 chepiao_suite(deploy PROGRAMS chepiao INPUTS deploy SECONDS 5 COMMAND node test/deploy/run.mjs)
-chepiao_suite(deploy/https PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 10 COMMAND node test/deploy/https.mjs)
+chepiao_suite(deploy/https PROGRAMS chepiao INPUTS deploy docs/console SECONDS 10 COMMAND node test/deploy/https.mjs)
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 

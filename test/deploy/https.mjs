@@ -17,7 +17,7 @@ const processes = new Processes()
 const root = processes.folder
 const nextPort = await reservePorts()
 const ports = { http: nextPort(), https: nextPort() }
-const recipe = /```sh\n([^`]+)```/.exec(readFileSync(new URL('../../docs/operations/https.md', import.meta.url), 'utf8'))[1]
+const recipe = /```sh\n([^`]+)```/.exec(readFileSync(new URL('../../docs/console/go-live.md', import.meta.url), 'utf8'))[1]
 const site = /^site=(.*)/.exec(recipe)[1]
 
 async function send(client, { body, ...options }) {
