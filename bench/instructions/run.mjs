@@ -1,4 +1,4 @@
-// ./dev bench instructions: fails if a request takes 5 % more instructions than recorded. See docs/benchmarks.md.
+// ./dev bench instructions: fails if a request takes 5 % more instructions than recorded. See bench/README.md.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { Client } from '../../test/drill/client.mjs'

@@ -14,7 +14,7 @@
 #include "bench/load/report.h"
 #include "bench/load/worker.h"
 
-// An HTTP load generator that knows how tickets are bought; docs/benchmarks.md says how to use it.
+// An HTTP load generator that knows how tickets are bought; bench/README.md says how to use it.
 
 namespace chepiao::load {
 namespace {

@@ -1,4 +1,4 @@
-// The realistic benchmark: this build and the baseline take turns at each measurement. See docs/benchmarks.md.
+// The realistic benchmark: this build and the baseline take turns at each measurement. See bench/README.md.
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { median, shown } from '../figures.mjs'

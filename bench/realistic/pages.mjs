@@ -1,4 +1,4 @@
-// The requests of the shop's results pages, as files for `chepiao_load --pages`. See docs/benchmarks.md.
+// The requests of the shop's results pages, as files for `chepiao_load --pages`. See bench/README.md.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, day } from '../../test/drill/client.mjs'

@@ -45,7 +45,7 @@ export async function drill(check, { short, skip }) {
       for (const name of ['tested', 'control']) groups[name] = new Cgroup(name, limits)
       groups.generator = new Cgroup('generator', { cores: 1, memoryBytes: 1 << 30 })
     } catch (error) {
-      if (!short) throw new Error(`the drill needs control groups (docs/benchmarks.md#overload): ${error.message}`, { cause: error })
+      if (!short) throw new Error(`the drill needs control groups (bench/README.md#overload): ${error.message}`, { cause: error })
       skip('limits on CPU and memory', error.message)
     }
     const cores = readFileSync('/proc/self/status', 'utf8').match(/Cpus_allowed_list:(.*)/)[1].match(/\d+/g)

@@ -1,5 +1,5 @@
 // A national railway's record day over HTTP, as fast as the server takes it; then steady sales, a kill, a restart and verify.
-// docs/benchmarks.md describes the set-up.
+// bench/README.md describes the set-up.
 import assert from 'node:assert/strict'
 import { execFile, execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
