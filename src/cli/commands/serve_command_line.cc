@@ -88,7 +88,7 @@ void add_daily(CLI::App& command, serve_arguments& a) {
       ->needs(backups);
   command.add_option("--archive", a.archive,
                      "folder for old journal rows and bases; the nodes of a cluster share it (see "
-                     "docs/operations/archive.md)");
+                     "docs/operations/backup-and-recovery.md)");
   command
       .add_option("--archive-base-days", a.archive_base_days,
                   "days between two bases; 0: one at every run of the job")
@@ -97,7 +97,7 @@ void add_daily(CLI::App& command, serve_arguments& a) {
   command
       .add_option("--retention-years", a.retention_years,
                   "years to keep the audit log, invoices, agency tasks and other records; "
-                  "0 keeps them for ever (see docs/operations/data-retention.md)")
+                  "0 keeps them for ever (see docs/operations/backup-and-recovery.md)")
       ->check(CLI::Range(0, 100))
       ->capture_default_str();
 }

@@ -7,7 +7,7 @@
 #include "platform/base/instant.h"
 #include "platform/journal/archived_log.h"
 
-// The daily job "archive": docs/operations/archive.md.
+// The daily job "archive": docs/operations/backup-and-recovery.md.
 
 namespace chepiao::app {
 
