@@ -1,26 +1,32 @@
 // The table of a command's arguments and options.
 import { code, table } from './markdown.mjs'
 
-function valueOf({ type, constraint, repeatable }) {
+const isPositional = ({ name }) => !name.startsWith('-')
+
+// As it is typed: `--port 0..65535`, `--proxy TEXT ...`, or `USERNAME` for a positional argument.
+export function usageOf(option) {
+  const { name, type, constraint, repeatable } = option
   const range = constraint?.match(/^INT in \[(\d+) - (\d+)\]$/)
-  const choices = constraint?.match(/^\{(.*)\}$/)?.[1].split(',')
-  let value = (constraint ?? type ?? '').toLowerCase().replace(/^u?int$/, 'integer')
-  if (range) value = `${range[1]} to ${range[2]}`
-  if (choices) value = choices.map(code).join(', ')
-  return repeatable ? `${value}, one or more` : value
+  const value = range ? `${range[1]}..${range[2]}` : (constraint ?? type)
+  const usage = isPositional(option) ? name.toUpperCase() : [name, value].filter(Boolean).join(' ')
+  return repeatable ? `${usage} ...` : usage
 }
 
-function defaultOf({ required, fallback }) {
-  if (required) return 'required'
-  return fallback ? code(fallback) : ''
-}
-
-function descriptionOf({ description, needs }) {
-  return [description, needs.length > 0 && `needs ${needs.map(code).join(', ')}`].filter(Boolean).join('; ')
+function descriptionOf(option) {
+  const { description, type, constraint, needs, required, fallback } = option
+  return [
+    description,
+    isPositional(option) && (constraint ?? type) !== 'TEXT' && `type: ${constraint ?? type}`,
+    required && !isPositional(option) && 'required',
+    fallback && `default: ${code(fallback)}`,
+    needs.length > 0 && `needs ${needs.map(code).join(', ')}`,
+  ]
+    .filter(Boolean)
+    .join('; ')
 }
 
 export const optionTable = (options) =>
   table(
-    ['name', 'value', 'default', 'description'],
-    options.map((option) => [code(option.name), valueOf(option), defaultOf(option), descriptionOf(option)]),
+    ['option', 'description'],
+    options.map((option) => [code(usageOf(option)), descriptionOf(option)]),
   )
