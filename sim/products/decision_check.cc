@@ -1,6 +1,7 @@
 #include "sim/products/decision_check.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -103,9 +104,6 @@ class calculator {
                                     std::string const& fare) const {
     auto const segments = std::to_underlying(leg.to) - std::to_underlying(leg.from);
     auto const adult = who.on_lap ? 0 : list_.railway.minor_per_segment * segments;
-    auto const percent = who.type == passenger_type::child ? kChildPercent
-                         : who.category == "senior"        ? list_.senior_percent
-                                                           : 100;
     auto t = held_ticket{};
     t.document = who.document;
     t.departure = leg.departure;
@@ -113,9 +111,8 @@ class calculator {
     t.to = leg.to;
     t.place = who.on_lap ? ticket_place::lap : ticket_place::seat;
     t.public_price = minor_units{adult};
-    t.price = minor_units{adult * percent / 100};
     if (who.pass && is_valid(*who.pass, leg)) {
-      set_fare(t, list_.default_fare);
+      set_fare(t, who, list_.default_fare);
       t.offer = shared_offer{
           {.pass = pass_use{.pass = *who.pass, .name = {}, .fare = std::exchange(t.price, {})}}};
       return t;
@@ -123,7 +120,7 @@ class calculator {
     if (!fare.empty() && (list_.find(fare) == nullptr || (!who.on_lap && !is_on_sale(fare, leg)))) {
       return std::nullopt;
     }
-    set_fare(t, fare.empty() ? list_.default_fare : fare);
+    set_fare(t, who, fare.empty() ? list_.default_fare : fare);
     return t;
   }
 
@@ -151,12 +148,12 @@ class calculator {
            sales_.has_room(std::vector(party.size(), wanted), party);
   }
 
-  void set_fare(held_ticket& t, std::string const& code) const {
-    if (auto const* const fare = list_.find(code)) {
-      auto const is_lap = t.place == ticket_place::lap;
-      t.price = minor_units{count(t.price) * fare->percent / 100 + (is_lap ? 0 : fare->amount)};
+  void set_fare(held_ticket& t, passenger_ref const& who, std::string const& code) const {
+    auto const segments = std::to_underlying(t.to) - std::to_underlying(t.from);
+    t.price = minor_units{who.on_lap ? 0 : list_.fare(code, who.type, who.category, segments)};
+    if (list_.find(code) != nullptr) {
       t.offer.edit().product.code = code;
-      t.offer.edit().is_outside_contingent = is_lap;
+      t.offer.edit().is_outside_contingent = who.on_lap;
     }
   }
 
@@ -285,10 +282,21 @@ class granted_check {
     }
     auto const expected = calculator_.change(asked);
     auto const& sold = compare_offers(expected, false);
-    for (auto i = std::size_t{0}; i < sold.size() && !booking.has_promo; ++i) {
+    auto fares = cents{0};
+    auto promo = cents{0};
+    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
+      fares += undiscounted_fare(expected.value()[i]) - discounts_of(sold[i]);
+      promo += undiscounted_fare(expected.value()[i]) - undiscounted_fare(sold[i]);
+    }
+    auto const kept = kept_promo(asked, fares);
+    demand(promo == kept, "changed tickets are {} below their fares instead of {}", promo, kept);
+    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
       auto const fare = undiscounted_fare(expected.value()[i]);
-      demand(undiscounted_fare(sold[i]) == fare, "a changed ticket's fare is {} instead of {}",
-             undiscounted_fare(sold[i]), fare);
+      auto const off = fare - undiscounted_fare(sold[i]);
+      // Less than a cent from its exact share.
+      demand(std::abs(off * fares - promo * (fare - discounts_of(sold[i]))) <
+                 std::max(fares, cents{1}),
+             "a changed ticket is {} below its fare of {}", off, fare);
     }
   }
 
@@ -345,6 +353,28 @@ class granted_check {
   }
 
  private:
+  // The percentage of the new fares, or the old tickets' share of the amount.
+  cents kept_promo(change_tickets const& asked, cents fares) const {
+    auto const& old = sales_.order(asked.order);
+    if (!old.promo) return 0;
+    auto const paid = [](sold_ticket const& t) {
+      return undiscounted_fare(t.held) - discounts_of(t.held);
+    };
+    auto const is_free =
+        std::ranges::all_of(old.tickets, [&](auto const& t) { return paid(t) == 0; });
+    auto own = cents{0};
+    auto all = cents{0};
+    for (auto i = std::size_t{0}; i < old.tickets.size(); ++i) {
+      auto const weight = is_free ? count(old.tickets[i].held.public_price) : paid(old.tickets[i]);
+      all += weight;
+      own += std::ranges::count(asked.tickets, i) > 0 ? weight : 0;
+    }
+    auto const share = (count(old.promo->discount) * own + all / 2) / std::max(all, cents{1});
+    return share > 0 && old.promo->code == "TENTH"
+               ? promo_discount_on(fares, promo_claim{old.promo->code})
+               : std::min(share, fares);
+  }
+
   std::vector<held_ticket> const& compare_offers(expected_tickets const& expected,
                                                  bool with_seat_fee) const {
     auto const& sold = find_event<order_reserved>(record_)->tickets;

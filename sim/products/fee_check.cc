@@ -111,7 +111,7 @@ cents unearned_discounts(price_list const& sold_from, std::span<sold_ticket cons
   auto sum = cents{0};
   for (auto const& t : live) {
     if (auto const discount = discounts_of(t.held); discount > 0) {
-      auto const given = t.lowest_fare * discount / undiscounted_fare(t.held);
+      auto const given = t.lowest_fare * discount / t.fare;
       auto const earned = t.lowest_fare * earned_percent(sold_from, t, live) / 100;
       sum += std::max(given - earned - kRoundingSlack, cents{0});
     }

@@ -45,6 +45,14 @@ std::vector<funds> take_funds(std::vector<funds>& from, cents amount) {
   return out;
 }
 
+sold_ticket sold_from(price_list const& list, held_ticket const& t) {
+  auto const is_free = t.place == ticket_place::lap || t.offer->pass;
+  auto const segments = std::to_underlying(t.to) - std::to_underlying(t.from);
+  auto const fare =
+      is_free ? 0 : list.fare(t.offer->product.code, t.type, t.offer->passenger.code, segments);
+  return {.held = t, .sold_leg = t.leg, .fare = fare, .lowest_fare = fare};
+}
+
 }  // namespace
 
 cents sum_of(std::span<held_ticket const> tickets) {
@@ -268,7 +276,8 @@ void model::inherit(sold_order& fresh, exchange const& change) {
     t.sold_leg = old.sold_leg;
     t.is_on_its_way = old.is_on_its_way && is_same_way(old.held, t.held);
     t.is_with_group = old.is_with_group && (is_group || old.held.departure == t.held.departure);
-    t.lowest_fare = std::min(t.lowest_fare, old.lowest_fare);
+    t.fare = change.keeps_places ? old.fare : t.fare;
+    t.lowest_fare = std::min(t.fare, old.lowest_fare);
     check_extras_follow(old.held, t.held, change.keeps_places);
   }
   fresh.reclaimed = count(change.reclaimed);
@@ -283,11 +292,11 @@ void model::on(order_reserved const& e) {
   demand(has_room(e.tickets, replaced), "{} overuses a contingent, an extra or a pass", e.order);
   auto& o = add_order(e.order, e.replaces ? order(e.replaces->order).booking : e.order);
   for (auto const& t : e.tickets) {
-    o.tickets.push_back({.held = t, .sold_leg = t.leg, .lowest_fare = undiscounted_fare(t)});
+    o.tickets.push_back(sold_from(in_force(), t));
   }
   o.replaces = e.replaces;
   o.price = sum_of(e.tickets);
-  edit_booking(e.order).has_promo |= e.promo.has_value();
+  o.promo = e.promo;
   if (e.replaces) {
     inherit(o, *e.replaces);
     auto const fees = count(e.replaces->fee + e.replaces->difference_fee);
@@ -299,7 +308,7 @@ void model::on(order_waitlisted const& e) {
   auto& o = add_order(e.order, e.order);
   o.status = order_status::init;
   o.price = count(e.deposit);
-  edit_booking(e.order).has_promo = e.promo.has_value();
+  o.promo = e.promo;
 }
 
 // The scenario's requests have one wish, so the deposit is its price before the group discount.
@@ -315,7 +324,7 @@ void model::on(order_granted const& e) {
   auto discounts = cents{0};
   for (auto const& t : e.tickets) {
     discounts += undiscounted_fare(t) - undiscounted_fare(t) * (100 - percent) / 100;
-    o.tickets.push_back({.held = t, .lowest_fare = undiscounted_fare(t)});
+    o.tickets.push_back(sold_from(lists_->at(booking_of(e.order).serial), t));
   }
   demand(count(e.returned) == discounts, "{} gets a group discount of {} instead of {}", e.order,
          count(e.returned), discounts);
@@ -602,7 +611,7 @@ void model::check_booking(sold_booking const& booking, bool is_after_refund) con
   demand(!is_after_refund || booking.reclaimed <= discounts,
          "what is left of the booking {} is {} dearer than its full fares", booking.orders.front(),
          booking.reclaimed - discounts);
-  if (!booking.is_disrupted && !booking.is_excused && !booking.has_promo) {
+  if (!booking.is_disrupted && !booking.is_excused) {
     auto const unearned = unearned_discounts(lists_->at(booking.serial), live);
     demand(booking.reclaimed >= unearned,
            "what is left of the booking {} is {} cheaper than buying it alone",

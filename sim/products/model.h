@@ -25,7 +25,8 @@ struct sold_ticket {
   int sold_leg = 0;           // in the booking's first order
   bool is_on_its_way = true;  // false once it is changed to other stations
   bool is_with_group = true;
-  cents lowest_fare = 0;  // of itself and its predecessors, before discounts
+  cents fare = 0;         // by the price list, before discounts and promo codes
+  cents lowest_fare = 0;  // of itself and its predecessors
 };
 
 // Money that paid for an order and can still go back.
@@ -40,6 +41,7 @@ struct sold_order {
   std::vector<sold_ticket> tickets{};
   std::optional<exchange> replaces{};
   std::optional<card_terms> card{};
+  std::optional<promo_use> promo{};
   cents price = 0;  // what is to be paid, vouchers included
   cents redeemed = 0;
   cents reclaimed = 0;  // the part of a change's fee that is for lost discounts
@@ -64,7 +66,6 @@ struct sold_booking {
   cents paid_in_sandbox = 0;  // and not returned
   cents returned = 0;         // as money or credit
   cents reclaimed = 0;
-  bool has_promo = false;
   bool is_disrupted = false;  // so its fees may be lower; sim/catalog checks those rights
   bool is_excused = false;    // a fee was waived, or a refund was too small to reclaim from
 };

@@ -168,6 +168,18 @@ product_plan const* price_list::find(std::string const& code) const {
   return found == products.end() ? nullptr : &found->second;
 }
 
+cents price_list::fare(std::string const& product,
+                       passenger_type type,
+                       std::string const& category,
+                       int segments) const {
+  auto const percent = type == passenger_type::child ? kChildPercent
+                       : category == "senior"        ? senior_percent
+                                                     : 100;
+  auto const standard = railway.minor_per_segment * segments * percent / 100;
+  auto const* const planned = find(product);
+  return planned == nullptr ? standard : standard * planned->percent / 100 + planned->amount;
+}
+
 int price_list::group_percent(int passengers) const {
   auto const above = group_percents.upper_bound(passengers);
   return above == group_percents.begin() ? 0 : std::prev(above)->second;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "platform/base/passenger_type.h"
 #include "sim/catalog/plan.h"
 #include "sim/dice.h"
 
@@ -48,6 +49,11 @@ struct price_list {
 
   product_plan const* find(std::string const& code) const;
   int group_percent(int passengers) const;
+  // Of a seat, before discounts and promo codes.
+  cents fare(std::string const& product,
+             passenger_type,
+             std::string const& category,
+             int segments) const;
 };
 
 // In percent. They depend only on the fare or pass, and are the same in every version.

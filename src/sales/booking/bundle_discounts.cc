@@ -6,6 +6,7 @@
 
 #include "catalog/fare/passenger_fare.h"
 #include "sales/booking/check_connections.h"
+#include "sales/booking/kept_promo.h"
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
@@ -306,7 +307,8 @@ void carry_bundle_discounts(pricing const& at,
   auto old = replaced.live;
   add_to(old, ticket_ids_in(replaced.lost));
   auto bundles = bundle_states{};
-  auto old_fares = minor_units{};  // before the discounts that have not been carried yet
+  // Like the new prices: before the promo code, and the discounts that have not been carried yet.
+  auto old_fares = promo_after_bundles(at.state, old);
   for (auto const id : ticket_ids_in(old)) {
     auto const t = at.state.ticket(id);
     add_bundles(bundles, *at.state.offer(t));

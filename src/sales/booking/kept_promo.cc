@@ -26,6 +26,15 @@ minor_units fares_that_stay(book const& b, ticket_set const& replaced) {
   return b.worth(staying) + promo_share(b, staying).value_or(promo_use{}).discount;
 }
 
+// A change of extras keeps the fares.
+bool has_waitlist_fares(book const& b, order_id order) {
+  auto slot = b.slot_of(order);
+  while (slot != book::kNone && b.supplement(slot).keeps_places) {
+    slot = b.slot_of(b.changes().find(slot)->old_order);
+  }
+  return slot != book::kNone && b.waitlist().find(slot) != nullptr;
+}
+
 }  // namespace
 
 std::optional<promo_use> promo_share(book const& b, ticket_set const& tickets) {
@@ -53,6 +62,15 @@ std::optional<promo_use> promo_share(book const& b, ticket_set const& tickets) {
         minor_units{static_cast<std::int64_t>((own * count(use->discount) + all / 2) / all)};
   }
   return out.discount > minor_units{} ? std::optional{out} : std::nullopt;
+}
+
+minor_units promo_after_bundles(book const& b, ticket_set const& tickets) {
+  auto const use = promo_share(b, tickets);
+  if (!use) return {};
+  // The waitlist applies a code before the group discount, which a percentage has so reduced too.
+  auto const is_percentage = b.promos().find(use->code)->definition.terms.percent_off > 0;
+  return is_percentage && has_waitlist_fares(b, tickets.front().order) ? minor_units{}
+                                                                       : use->discount;
 }
 
 std::optional<promo_use> keep_promo(book const& b,
