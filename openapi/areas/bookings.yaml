@@ -335,7 +335,7 @@ schemas:
         items: {$ref: RefundShare}
         description: Where the refunds went, apart from those as credit. Absent without any, and for some bookings of earlier releases.
       due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff have yet to pay out. Absent with it."}
-      no_credit: {type: boolean, description: "True if one of the operator's own tenders paid, so that `as_credit` is refused."}
+      no_credit: {type: boolean, description: "True if `as_credit` is refused: one of the operator's own tenders paid, or a payment is disputed or reversed."}
 
   RefundShare:
     type: object

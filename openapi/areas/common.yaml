@@ -503,6 +503,7 @@ schemas:
             pnr_not_yours,
             refund_under_way,
             refund_outcome_unknown,
+            refund_held,
             shift_required,
             fare_in_review,
             deduction_too_large,

@@ -94,7 +94,8 @@ operations:
     route: POST /api/v1/admin/payouts/{id}/settle
     summary: Record a manual refund
     description: The refund is no longer sent to the provider. Repeating the request has no effect. Refused while the provider has the refund
-      (`refund_under_way`) or may have it (`refund_outcome_unknown`), and for an order of the caller (`own_order`).
+      (`refund_under_way`) or may have it (`refund_outcome_unknown`), while it waits for a dispute or an earlier refund
+      (`refund_held`), and for an order of the caller (`own_order`).
     permission: {zh: 登记人工退款, en: Record a manual refund, roles: [finance]}
     audit: with_response
     askedAgain: same
@@ -187,7 +188,7 @@ schemas:
       payout_id: {type: string}
       order_id: {type: string}
       method: {$ref: PaymentMethod}
-      total: {$ref: Money}
+      total: {$ref: Money, description: Without what the buyer already has from a lost dispute or a refund at the provider.}
       since: {type: string, format: date-time}
       provider_state:
         oneOf: [{type: string, enum: [unknown, under_way, refused]}, {type: "null"}]

@@ -18,6 +18,8 @@ inline constexpr auto kPayment = std::to_array<refusal_row>({
      "The provider is processing this refund. Paying it by hand would pay it twice"},
     {"refund_outcome_unknown", 409, "尚不确定支付平台是否已受理这笔退款，请先到其后台核实",
      "The provider may have accepted this refund. Check in its dashboard first"},
+    {"refund_held", 409, "这笔支付还有争议或更早的退款未结束，暂不能人工退款",
+     "This refund must wait until the payment's dispute or earlier refund has ended"},
 });
 
 inline constexpr auto notice_invalid = refusal_id{kPayment, "notice_invalid"};
@@ -26,5 +28,6 @@ inline constexpr auto invalid_top_up_amount = refusal_id{kPayment, "invalid_top_
 inline constexpr auto too_many_top_ups = refusal_id{kPayment, "too_many_top_ups"};
 inline constexpr auto refund_under_way = refusal_id{kPayment, "refund_under_way"};
 inline constexpr auto refund_outcome_unknown = refusal_id{kPayment, "refund_outcome_unknown"};
+inline constexpr auto refund_held = refusal_id{kPayment, "refund_held"};
 
 }  // namespace chepiao::refusal_code

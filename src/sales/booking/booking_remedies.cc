@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/credit_rule.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/journey_rights.h"
 #include "sales/booking/outlook.h"
@@ -78,6 +79,7 @@ result<booking_view> view_booking(book const& b, sale const& s, std::uint32_t sl
   auto out = booking_view{.orders = booking_orders(b, slot), .journeys = {}};
   if (out.orders.empty()) return refuse(refusal_code::unknown_order);
   std::ranges::stable_sort(out.orders, {}, &order_view::created_at);
+  out.no_credit = !allows_credit(b, slot);
   auto& first = out.orders.front();
   first.outlook = outlook_of(b, b.slot_of(first.order));
   out.journeys = booking_journeys(out.orders, s.rules.schedule, s.rules.limits);

@@ -5,6 +5,7 @@
 #include "sales/booking/booking_orders.h"
 #include "sales/booking/card_refund.h"
 #include "sales/booking/check_children.h"
+#include "sales/booking/credit_rule.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/journey_rights.h"
 #include "sales/booking/lost_discounts.h"
@@ -14,7 +15,6 @@
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
 #include "sales/command/counter_refusals.h"
-#include "sales/event/tender_names.h"
 
 namespace chepiao {
 namespace {
@@ -83,23 +83,10 @@ void add_refunded_ticket(refund_plan& to, ticket_id id, minor_units price, minor
   to.cost.to_return += price - fee;
 }
 
-// A tender such as a travel warrant may be somebody else's money, and a voucher is its bearer's.
-result<void> check_credit_allowed(book const& b, std::uint32_t slot) {
-  for (auto const each : booking_slots(b, slot)) {
-    for (auto const id : b.payments().funders_of(b.order(each).id)) {
-      auto const& paid = *b.payments().find(id);
-      if (paid.method == payment_method::counter && is_operator_tender(paid.reference)) {
-        return refuse(refusal_code::credit_not_available, "as_credit");
-      }
-    }
-  }
-  return {};
-}
-
 result<std::uint32_t> order_to_refund(book const& b, refund_tickets const& asked) {
   auto slot = asked.waived ? any_order(b, asked.order) : own_order(b, asked.order, asked.account);
-  if (slot && asked.as_credit) {
-    TRY(check_credit_allowed(b, *slot));
+  if (slot && asked.as_credit && !allows_credit(b, *slot)) {
+    return refuse(refusal_code::credit_not_available, "as_credit");
   }
   return slot;
 }

@@ -65,6 +65,7 @@ struct party_journey {
 struct booking_view {
   std::vector<order_view> orders;       // the first order, then the others by time; never empty
   std::vector<party_journey> journeys;  // by departure
+  bool no_credit = false;               // a refund as credit would be refused
 };
 
 }  // namespace chepiao

@@ -269,6 +269,16 @@ bool order_reader::is_test(order_record const& latest) {
   }
 }
 
+minor_units order_reader::withdrawn_from(order_id order) {
+  auto const key = key_of(order);
+  auto rows = db_.prepare("SELECT amount FROM reversals WHERE order_id = ? AND state IN (?, ?)");
+  auto sum = minor_units{};
+  for (fill(rows, key, reversal_state::open, reversal_state::completed); rows.step();) {
+    sum += minor_units{rows.integer(0)};
+  }
+  return sum;
+}
+
 std::vector<stored_reversal> order_reader::reversals(std::int64_t before, std::size_t limit) {
   auto const reset = reset_after{reversals_};
   auto& row = reversals_.bind(1, before).bind(2, static_cast<std::int64_t>(limit));

@@ -118,6 +118,10 @@ std::vector<provider_move> order_store::moved_by(payment_method by, instant from
   return impl_->readers.with([&](order_reader& r) { return r.moved_by(by, from, before); });
 }
 
+minor_units order_store::withdrawn_from(order_id order) {
+  return impl_->readers.with([&](order_reader& r) { return r.withdrawn_from(order); });
+}
+
 std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::size_t limit) {
   return impl_->readers.with([&](order_reader& r) { return r.reversals(before, limit); });
 }

@@ -107,6 +107,8 @@ class order_store {
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
   // At most `limit` reversals numbered below `before`, latest change first.
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
+  // What reversals have taken of the order's payments, open disputes included. Scans all reversals.
+  minor_units withdrawn_from(order_id);
   // A payment as it was last archived, by its id or by the provider's id of a reversible one. It
   // may be back in the engine, or past its time.
   std::optional<archive_entry> find_archived(payment_id);

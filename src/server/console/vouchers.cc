@@ -38,7 +38,7 @@ result<order_id> claim_fees(request_context const& c,
   auto const booking = TRY(load_booking(c, id, std::nullopt));
   if (booking.owner() == c.caller) return refuse(refusal_code::own_order);
   if (!claim_fee_voucher(c.records, booking.id(), command.voucher, command.amount,
-                         unreturnable_fees(booking))) {
+                         unreturnable_fees(c, booking))) {
     return refuse(refusal_code::voucher_exceeds_fees, "amount");
   }
   return booking.id();

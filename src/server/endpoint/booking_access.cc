@@ -42,6 +42,7 @@ result<void> add_live_orders(request_context const& c, order_id id, found_bookin
   if (live) {
     std::ranges::move(live->orders, std::back_inserter(out.orders));
     std::ranges::move(live->journeys, std::back_inserter(out.journeys));
+    out.no_credit = out.no_credit || live->no_credit;
   } else if (live.error().code != refusal_code::unknown_order &&
              live.error().code != refusal_code::storage_full) {
     return std::unexpected{live.error()};
@@ -56,7 +57,7 @@ void add_stored_orders(public_context const& c, stored_booking stored, found_boo
   auto rest = std::vector<order_view>{};
   for (auto& each : stored.orders) {
     for (auto const& paid : each.funding.left) {
-      if (is_operator_tender(paid.source.tender.code)) out.has_operator_tender = true;
+      if (is_operator_tender(paid.source.tender.code)) out.no_credit = true;
     }
     if (out.find(each.order) == nullptr) rest.push_back(view_of(std::move(each)));
   }

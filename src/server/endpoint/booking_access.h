@@ -19,7 +19,6 @@ namespace chepiao::api {
 struct found_booking : booking_view {
   std::vector<money_line> money;  // oldest first
   std::optional<booking_refunds> refunds;
-  bool has_operator_tender = false;
 
   order_id id() const { return orders.front().order; }
   account_id owner() const { return orders.front().account; }

@@ -127,7 +127,7 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
     out.refunded_to = refund_shares_json(c, booking.refunds->shares, first.money);
     out.due_at_counter = money(booking.refunds->due_at_counter);
   }
-  if (booking.has_operator_tender) out.no_credit = true;
+  if (booking.no_credit) out.no_credit = true;
   return out;
 }
 

@@ -49,11 +49,12 @@ class shop_till final : public payment::till {
 // A shop with real providers, emulated. Both clocks go alike.
 struct paying_shop {
   pay_world_of<shop_till> town;
-  shop world{};
+  shop world;
   std::string wei = world.sign_up("wei");
   http_client client = world.connect();
 
-  paying_shop() {
+  explicit paying_shop(small_world network = shop_world())
+      : world{shop::generous(), std::move(network)} {
     town.till.open(world.backend());
     world.use({town.all, *town.cashier, api::payment_counter::sandbox::shut});
   }
@@ -257,6 +258,97 @@ TEST(payouts, are_due_again_when_their_refund_fails_and_staff_see_why) {
   EXPECT_EQ(difference_from("Payouts", due), "");
   EXPECT_EQ(text_at(listed("?reversals_cursor=1"), "/reversals"), "[]");
   EXPECT_EQ(text_at(listed("?reversals_cursor=x"), "/code"), "invalid_field");
+}
+
+// A ticket of 20.00 that was paid by card.
+struct card_sale : paying_shop {
+  explicit card_sale(small_world network = shop_world()) : paying_shop{std::move(network)} {
+    EXPECT_TRUE(town.card.pay(payment));
+    EXPECT_EQ(tell(notice_of(brand::stripe, payment)).status, 200);
+  }
+  void report(bool has_happened) {
+    ASSERT_TRUE(has_happened);
+    ASSERT_EQ(tell(town.card.last_webhook).status, 200);
+  }
+  http_response refund(std::string const& body = "{}") {
+    return client.post("/api/v1/orders/" + order + "/refunds", body,
+                       as(wei, std::to_string(++keys)));
+  }
+  http_response settle() {
+    return client.post("/api/v1/admin/payouts/" + payment + "-1/settle",
+                       R"({"reference":"transfer 7"})", as(staff));
+  }
+
+  std::string order = hold();
+  std::string payment = text_at(begin(order, "stripe"), "/payment_id");
+  std::string staff = world.hire("staff");
+  int keys = 0;
+};
+
+TEST(reversed_payment, is_neither_offered_nor_given_as_credit) {
+  for (auto const is_dispute : {true, false}) {
+    auto s = card_sale{};
+    auto const booking = [&] { return s.client.get("/api/v1/bookings/" + s.order, as(s.wei)); };
+    EXPECT_FALSE(booking().body.contains("no_credit"));
+    if (is_dispute) {
+      s.report(s.town.card.open_dispute(s.payment));
+      s.report(s.town.card.close_dispute(s.payment, false));
+    } else {
+      s.report(s.town.card.refund_in_dashboard(s.payment, minor_units{2'000}));
+    }
+    auto const credit = std::string{R"({"as_credit":true})"};
+    EXPECT_EQ(text_at(booking(), "/money/no_credit"), "true");
+    EXPECT_EQ(text_at(s.refund(credit), "/code"), "credit_not_available");
+    auto const at_counter = s.client.post("/api/v1/admin/counter/orders/" + s.order + "/refunds",
+                                          credit, as(s.staff, "c"));
+    EXPECT_EQ(text_at(at_counter, "/code"), "credit_not_available");
+    EXPECT_EQ(s.refund().status, 200);
+  }
+}
+
+TEST(reversed_payment, is_not_paid_by_hand_during_its_dispute) {
+  auto s = card_sale{};
+  s.report(s.town.card.open_dispute(s.payment));
+  ASSERT_EQ(s.refund().status, 200);
+  s.let_cashier_work();
+  EXPECT_EQ(text_at(s.settle(), "/code"), "refund_held");
+}
+
+TEST(reversed_payment, leaves_only_its_rest_to_pay_by_hand) {
+  auto s = card_sale{};
+  s.report(s.town.card.refund_in_dashboard(s.payment, minor_units{500}));
+  s.town.card.spoil.refunds_refused = 1000;
+  ASSERT_EQ(s.refund().status, 200);
+  s.let_cashier_work();
+  auto const due = [&] {
+    return text_at(s.client.get("/api/v1/admin/payouts", as(s.staff)), "/payouts/0/total/amount");
+  };
+  EXPECT_EQ(due(), "1500");
+  ASSERT_EQ(s.settle().status, 204);
+  s.report(s.town.card.fail_refund(s.payment));
+  EXPECT_EQ(due(), "500") << "the part that was deducted";
+}
+
+TEST(reversed_payment, is_deducted_from_the_fees_that_staff_give_back_as_a_voucher) {
+  auto network = shop_world();
+  network.after_sale = rulebook::built_in();
+  auto s = card_sale{std::move(network)};
+  ASSERT_EQ(text_at(s.refund(), "/refunded/amount"), "1800");
+  s.let_cashier_work();
+  s.report(s.town.card.refund_in_dashboard(s.payment, minor_units{100}));
+  auto const cash = [&] {
+    return s.client.get("/api/v1/admin/counter/orders/" + s.order + "/cash", as(s.staff));
+  };
+  for (auto day = 0; day < 5; ++day) {  // an order leaves the engine in several steps
+    s.advance(std::chrono::hours{24});
+    s.staff = s.world.sign_in("staff");
+    ASSERT_EQ(cash().status, 200);
+  }
+  EXPECT_EQ(text_at(cash(), "/fees_for_voucher/amount"), "100");
+  auto const voucher = s.client.post(
+      "/api/v1/admin/vouchers", R"({"amount":101,"reason":"Ill","fees_of":")" + s.order + "\"}",
+      as(s.staff, "v"));
+  EXPECT_EQ(text_at(voucher, "/code"), "voucher_exceeds_fees");
 }
 
 // A card payment whose order was refunded and has left the engine with it.

@@ -300,7 +300,7 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
     }
   }
   auto const booking = TRY(load_booking(c, order.order, std::nullopt));
-  if (auto const left = unreturnable_fees(booking) - fee_vouchers_of(c.records, booking.id());
+  if (auto const left = unreturnable_fees(c, booking) - fee_vouchers_of(c.records, booking.id());
       left > minor_units{}) {
     out.fees_for_voucher = contract::money(left, order.money);
   }

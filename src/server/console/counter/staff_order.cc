@@ -52,13 +52,13 @@ result<std::vector<order_id>> cash_orders_of(request_context const& c, order_vie
   return out;
 }
 
-minor_units unreturnable_fees(found_booking const& booking) {
+minor_units unreturnable_fees(request_context const& c, found_booking const& booking) {
   auto out = minor_units{};
   for (auto const& line : booking.money) {
     if (line.what == money_move::fee) out += line.amount;
   }
   for (auto const& order : booking.orders) {
-    out = out - order.returnable_fees;
+    out = out - order.returnable_fees - c.orders.withdrawn_from(order.order);
   }
   return out;
 }

@@ -31,8 +31,9 @@ result<std::vector<order_view>> orders_in_scope(request_context const&, std::str
 // The order, then the others of its booking: a refund may go back to a payment of any of them.
 result<std::vector<order_id>> cash_orders_of(request_context const&, order_view const&);
 
-// The fees that cannot go back the way they were paid, and so only as a voucher.
-minor_units unreturnable_fees(found_booking const&);
+// The fees that cannot go back the way they were paid, and so only as a voucher. Without what the
+// buyer has taken back through the payment provider.
+minor_units unreturnable_fees(request_context const&, found_booking const&);
 
 inline sales::order_service counter_orders(request_context const& c) {
   return {c.sales, sales::order_source::counter};

@@ -57,13 +57,18 @@ payout_view const* find_due_payout(money_under_way const& found, payout_referenc
   return due == found.due.end() ? nullptr : &*due;
 }
 
+// The part that the buyer already has from reversals.
+minor_units covered_part(payout_view const& due) {
+  return std::min(due.credit, due.amount);
+}
+
 contract::Payout due_payout_json(request_context const& c,
                                  payout_view const& due,
                                  std::vector<payment::worry> const& failures) {
   auto out = contract::Payout{.payout_id = to_text(due.payment) + "-" + std::to_string(due.number),
                               .order_id = to_text(due.order),
                               .method = name_of(due.method),
-                              .total = contract::money(due.amount, due.money),
+                              .total = contract::money(due.amount - covered_part(due), due.money),
                               .since = c.local(due.since)};
   out.booking_reference = booking_reference_of(c, due.order);
   if (due.method == payment_method::counter && !due.reference.empty()) {
@@ -150,6 +155,7 @@ result<payment::payout_guard*> claim_payout(request_context const& c,
                                             bool is_checked) {
   if (due == nullptr) return nullptr;
   if (due->account == c.caller) return refuse(refusal_code::own_order);
+  if (due->is_held) return refuse(refusal_code::refund_held);
   if (!brand_of(due->method)) return nullptr;
   auto* const guard = c.payments.guard();
   if (guard != nullptr) {
@@ -166,11 +172,13 @@ async_result<void> settle_payout_manually(request_context const& c,
   auto const body = TRY(input);
   auto const settle = [&c, id, body](money_under_way const& found) -> async_result<void> {
     auto const* const due = find_due_payout(found, id);
-    auto const change = settle_payout{.payment = id.payment,
-                                      .number = id.number,
-                                      .reference = body.reference,
-                                      .staff = c.caller,
-                                      .is_repeat_only = due == nullptr};
+    auto const change =
+        settle_payout{.payment = id.payment,
+                      .number = id.number,
+                      .reference = body.reference,
+                      .staff = c.caller,
+                      .covered = due == nullptr ? minor_units{} : covered_part(*due),
+                      .is_repeat_only = due == nullptr};
     auto* const guard = TRY(claim_payout(c, due, body.checked_at_provider.value_or(false)));
     auto const in_memory = [&](auto const& done) {
       c.sales.submit_operation(change, [guard, id, done](result<void> const& outcome) {
