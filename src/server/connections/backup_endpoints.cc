@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -22,11 +21,14 @@ constexpr auto kBackupsListedMax = std::size_t{100};
 // Small enough for a slow connection to take within the server's write deadline.
 constexpr auto kArchivePartBytes = std::size_t{2} << 20U;
 
-std::vector<std::string> backups_in(std::filesystem::path const& folder) {
-  return is_directory(folder) ? backup_folder{folder}.names() : std::vector<std::string>{};
+std::vector<std::string> backups_in(std::filesystem::path const& folder,
+                                    backup_folder::owner_test const& is_own) {
+  return is_directory(folder) ? backup_folder{folder, is_own}.names() : std::vector<std::string>{};
 }
 
-api::contract::Backups backups_json(api::request_context const& c, backup_plan const& plan) {
+api::contract::Backups backups_json(api::request_context const& c,
+                                    backup_plan const& plan,
+                                    backup_folder::owner_test const& is_own) {
   // Read first, so that a backup that has ended is in the list.
   auto const run = c.jobs.view_of("backup").value_or(job_view{});
   // A new schedule makes the job due at once, and its thread may not have begun yet.
@@ -35,7 +37,7 @@ api::contract::Backups backups_json(api::request_context const& c, backup_plan c
   auto out = api::contract::Backups{
       .folder = folder.string(), .running = run.is_running || is_due, .backups = {}};
   if (run.history.outcome == job_outcome::failed) out.failure = run.history.said;
-  for (auto const& name : backups_in(folder)) {
+  for (auto const& name : backups_in(folder, is_own)) {
     if (out.backups.size() == kBackupsListedMax) break;
     try {
       out.backups.push_back({.name = name,
@@ -52,27 +54,29 @@ api::contract::Backups backups_json(api::request_context const& c, backup_plan c
 
 void add_backup_endpoints(api::endpoint_table& table,
                           service const& settings,
+                          backup_folder::owner_test const& is_own,
                           std::function<void()> const& wake_jobs) {
   using context = api::request_context;
-  table.add<api::op::listBackups>([&settings](context const& c) -> result<api::contract::Backups> {
-    return backups_json(c, settings.backups.get());
-  });
+  table.add<api::op::listBackups>(
+      [&settings, is_own](context const& c) -> result<api::contract::Backups> {
+        return backups_json(c, settings.backups.get(), is_own);
+      });
   table.add<api::op::startBackup>(
-      [&settings, wake_jobs](context const& c) -> result<api::contract::Backups> {
+      [&settings, is_own, wake_jobs](context const& c) -> result<api::contract::Backups> {
         TRY(settings.require_private());
         TRY(c.jobs.ask_for("backup"));
         wake_jobs();
-        return backups_json(c, settings.backups.get());
+        return backups_json(c, settings.backups.get(), is_own);
       });
   // The parts of a download share one entry, whichever part is requested first.
   auto const audit = std::make_shared<api::view_audit>(table.environment->leader.value().audit_log);
   table.add<api::op::downloadBackup>(
-      [&settings, audit](
+      [&settings, is_own, audit](
           context const& c,
           api::contract::DownloadBackupQuery const& query) -> result<http::response> {
         TRY(settings.require_private());
         auto const folder = settings.backups.get().folder;
-        if (std::ranges::count(backups_in(folder), c.path()) == 0)
+        if (!is_directory(folder) || !backup_folder{folder, is_own}.has(c.path()))
           return refuse(refusal_code::not_found);
         audit->record({.at = c.time.now(),
                        .who = c.caller,

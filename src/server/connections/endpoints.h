@@ -1,5 +1,6 @@
 #pragma once
 
+#include <filesystem>
 #include <functional>
 
 namespace chepiao::api {
@@ -14,6 +15,7 @@ class service;
 void add_endpoints(api::endpoint_table&, service&);
 void add_backup_endpoints(api::endpoint_table&,
                           service const&,
+                          std::function<bool(std::filesystem::path const&)> const& is_own,
                           std::function<void()> const& wake_jobs);
 
 }  // namespace chepiao::app::connections

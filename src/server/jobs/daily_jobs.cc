@@ -11,7 +11,7 @@
 #include <spdlog/spdlog.h>
 
 #include "catalog/fare/fare_of.h"
-#include "server/storage/backup_folder.h"
+#include "server/jobs/backup_job.h"
 
 namespace chepiao::app {
 namespace {
@@ -62,20 +62,6 @@ std::string look_at_new_day(daily_work const& with) {
   return out;
 }
 
-std::string make_backup(daily_work const& with) {
-  auto const plan = with.backups.get();
-  auto const all = backup_folder{plan.folder};
-  all.remove_unfinished();
-  auto at = with.time.now();
-  while (exists(all.place_for(at))) {  // the second one within a second
-    at += seconds{1};
-  }
-  auto const place = all.place_for(at);
-  with.back_up(place, all.newest());
-  all.keep_days(plan.days_kept, place);
-  return place.filename().string();
-}
-
 // Whoever reads the log learns of a failure, not only who looks at the jobs.
 std::function<std::string()> logged(char const* name, std::function<std::string()> work) {
   return [name, work = std::move(work)] {
@@ -93,6 +79,7 @@ std::function<std::string()> logged(char const* name, std::function<std::string(
 }  // namespace
 
 std::vector<job> daily_jobs(daily_work with) {
+  auto const started = with.time.now();
   auto out = std::vector<job>{};
   out.push_back({.name = "new-day",
                  .text_zh = "检查新起售日期的班次",
@@ -138,7 +125,7 @@ std::vector<job> daily_jobs(daily_work with) {
     out.push_back({.name = "backup",
                    .text_zh = "备份数据",
                    .text_en = "Makes and verifies a backup",
-                   .work = logged("backup", [with] { return make_backup(with); }),
+                   .work = logged("backup", [with, started] { return make_backup(with, started); }),
 .schedule = [with] { return with.backups.get().daily_at; }});
   out.push_back({.name = "forecasts",
                  .text_zh = "更新收益管理的需求预测",

@@ -20,6 +20,7 @@ struct daily_work {
   live_value<backup_plan> backups;
   std::function<void(std::filesystem::path const& target, std::filesystem::path const& earlier)>
       back_up;
+  std::function<bool(std::filesystem::path const&)> is_own_backup;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
   std::function<std::string()> delete_expired;

@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "platform/text/ascii.h"
+#include "server/storage/partial_backup.h"
 
 namespace chepiao::app {
 namespace {
 
 constexpr auto kShape = std::string_view{"chepiao-0000-00-00T000000Z"};
 constexpr auto kDayLength = std::string_view{"chepiao-0000-00-00"}.size();
-constexpr auto kUnfinished = std::string_view{".partial"};
 
 bool is_name(std::string_view text) {
   return std::ranges::equal(text, kShape,
@@ -33,7 +33,8 @@ std::vector<std::string> newest_first(std::filesystem::path const& folder) {
 
 }  // namespace
 
-backup_folder::backup_folder(std::filesystem::path folder) : folder_{std::move(folder)} {
+backup_folder::backup_folder(std::filesystem::path folder, owner_test is_own)
+    : folder_{std::move(folder)}, is_own_{std::move(is_own)} {
   std::filesystem::create_directories(folder_);
 }
 
@@ -50,7 +51,19 @@ std::filesystem::path backup_folder::newest() const {
 }
 
 std::vector<std::string> backup_folder::names() const {
-  return newest_first(folder_);
+  auto all = newest_first(folder_);
+  std::erase_if(all, [this](auto const& name) { return !has(name); });
+  return all;
+}
+
+std::vector<std::string> backup_folder::foreign_names() const {
+  auto all = newest_first(folder_);
+  std::erase_if(all, [this](auto const& name) { return has(name); });
+  return all;
+}
+
+bool backup_folder::has(std::string const& name) const {
+  return is_name(name) && is_own_(folder_ / name);
 }
 
 instant backup_folder::time_of(std::string name) {
@@ -62,22 +75,29 @@ void backup_folder::remove_unfinished() const {
   auto left = std::vector<std::filesystem::path>{};
   for (auto const& entry : std::filesystem::directory_iterator{folder_}) {
     auto const name = entry.path().filename().string();
-    if (name.ends_with(kUnfinished) &&
-        is_name(std::string_view{name}.substr(0, name.size() - kUnfinished.size()))) {
+    if (name.ends_with(kPartialSuffix) &&
+        is_name(std::string_view{name}.substr(0, name.size() - kPartialSuffix.size()))) {
       left.push_back(entry.path());
     }
   }
   for (auto const& each : left) {
-    std::filesystem::remove_all(each);
+    if (auto const claim = backup_claim{folder_ / each.stem()}; claim.is_held()) {
+      std::filesystem::remove_all(each);
+    }
   }
 }
 
-void backup_folder::keep_days(int days, std::filesystem::path const& verified) const {
+void backup_folder::keep_days(int days,
+                              std::filesystem::path const& verified,
+                              instant started) const {
   auto day = std::string{};
-  for (auto const& name : newest_first(folder_)) {
+  for (auto const& name : names()) {
     auto const is_newest_of_day = name.compare(0, kDayLength, day) != 0;
     day = name.substr(0, kDayLength);
-    if ((!is_newest_of_day || days-- <= 0) && name != verified.filename()) {
+    days -= is_newest_of_day ? 1 : 0;
+    auto const is_replaced =
+        !is_newest_of_day && time_of(name) >= std::chrono::floor<seconds>(started);
+    if ((is_replaced || days < 0) && name != verified.filename()) {
       std::filesystem::remove_all(folder_ / name);
     }
   }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -9,24 +10,31 @@
 namespace chepiao::app {
 
 // Where backups of a server lie beside each other, each in a folder named by when it was made, UTC:
-// chepiao-2026-12-17T190000Z. Nothing else in there is touched. Throws std::system_error.
+// chepiao-2026-12-17T190000Z. Nothing else in there is touched, nor is another installation's
+// backup. Throws std::system_error.
 class backup_folder {
  public:
-  explicit backup_folder(std::filesystem::path);  // made when it is not there
+  using owner_test = std::function<bool(std::filesystem::path const& backup)>;
+
+  backup_folder(std::filesystem::path, owner_test is_own);  // made when it is not there
 
   std::filesystem::path place_for(instant) const;
-  std::filesystem::path newest() const;  // empty if there is none
-  std::vector<std::string> names() const;  // of the finished ones, newest first
-  static instant time_of(std::string name);  // of one of names()
+  std::filesystem::path newest() const;            // empty if there is none
+  std::vector<std::string> names() const;          // of its own finished ones, newest first
+  std::vector<std::string> foreign_names() const;  // of the others
+  bool has(std::string const& name) const;         // among names()
+  static instant time_of(std::string name);        // of one of names()
   // Removes what interrupted ones left.
   void remove_unfinished() const;
   // The newest of each day stays, for so many days that have one: who makes many on one day does
   // not push out those before. `verified`, the one just made, stays in any case: after a wrong
-  // clock it need not be the newest by its name.
-  void keep_days(int, std::filesystem::path const& verified) const;
+  // clock it need not be the newest by its name. One from before `started` stays as long as its day
+  // does: this server may be a copy restored from it, beside an original that still needs it.
+  void keep_days(int, std::filesystem::path const& verified, instant started = {}) const;
 
  private:
   std::filesystem::path folder_;
+  owner_test is_own_;
 };
 
 }  // namespace chepiao::app

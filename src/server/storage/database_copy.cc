@@ -19,6 +19,7 @@
 #include "server/storage/catalogue.h"
 #include "server/storage/file_transfer.h"
 #include "server/storage/installation.h"
+#include "server/storage/partial_backup.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_list.h"
@@ -238,8 +239,7 @@ void back_up_database(cluster_data const& cluster,
                       std::filesystem::path const& target,
                       std::filesystem::path const& earlier) {
   auto const folder = target.has_filename() ? target : target.parent_path();
-  auto const partial = std::filesystem::path{folder} += ".partial";
-  remove_all(partial);
+  auto const partial = clear_partial_backup(folder);
   try {
     copy_database_to_folder(cluster, partial, {.earlier = earlier});
     require_sound_copy(partial, partial);

@@ -18,9 +18,11 @@
 #include "server/jobs/forecast_job.h"
 #include "server/jobs/table_rewrite_job.h"
 #include "server/storage/archive_check.h"
+#include "server/storage/backup_history.h"
 #include "server/storage/catalogue.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
+#include "server/storage/partial_backup.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
 #include "server/v1/credit_note_job.h"
@@ -221,9 +223,7 @@ void server::backup_to(std::filesystem::path const& given, std::filesystem::path
     return;
   }
   auto const absent = absent_stores(config.folder);
-  auto partial = target;
-  partial += ".partial";
-  std::filesystem::remove_all(partial);
+  auto const partial = clear_partial_backup(target);
   try {
     copy_to(partial, earlier);
     std::filesystem::remove(target);
@@ -241,6 +241,12 @@ void server::backup_to(std::filesystem::path const& given, std::filesystem::path
                              target.string() + " is complete: restore it (该备份完整，请用它恢复)"};
   }
   require_segments(target, kIncompleteBackup);
+}
+
+bool server::is_own_backup(std::filesystem::path const& backup) const {
+  auto* const service = agencies.service();
+  return own_journal_ && is_earlier_state(backup, *own_journal_) &&
+         (service == nullptr || is_earlier_state(backup / "agency", service->task_journal()));
 }
 
 // A node's own folder would not do: other nodes could not read what it had pruned.
@@ -265,6 +271,7 @@ std::vector<job> server::list_daily_jobs() {
        .time = env.time,
        .backups = connected.backups,
        .back_up = [this](auto const& target, auto const& earlier) { backup_to(target, earlier); },
+       .is_own_backup = [this](auto const& backup) { return is_own_backup(backup); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },

@@ -50,6 +50,8 @@ class server {
   // Copies the data folder consistently into an empty or new one while the server runs.
   // It shares archive files with the backup `earlier`, if there is one.
   void backup_to(std::filesystem::path const& target, std::filesystem::path const& earlier = {});
+  // Whether this server's journals hold all that those of the backup do.
+  bool is_own_backup(std::filesystem::path const&) const;
 
  private:
   void start();

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "server/storage/partial_backup.h"
 #include "test/support/temporary_folder.h"
 
 namespace chepiao::app {
@@ -23,7 +24,7 @@ class nightly_backups : public testing::Test {
   void make(std::string const& name) { std::filesystem::create_directory(place_.path() / name); }
 
   test::temporary_folder place_;
-  backup_folder backups_{place_.path()};
+  backup_folder backups_{place_.path(), [](auto const&) { return true; }};
 };
 
 TEST_F(nightly_backups, are_named_by_when_they_were_made) {
@@ -57,6 +58,15 @@ TEST_F(nightly_backups, leave_nothing_of_one_that_was_interrupted) {
   make("chepiao-2026-12-16T190000Z");
   backups_.remove_unfinished();
   EXPECT_EQ(names(), std::set<std::string>{"chepiao-2026-12-16T190000Z"});
+}
+
+TEST_F(nightly_backups, leave_one_that_another_server_is_writing) {
+  auto const target = place_.path() / "chepiao-2026-12-17T190000Z";
+  auto const other = backup_claim{target};
+  auto const partial = clear_partial_backup(target);
+  backups_.remove_unfinished();
+  EXPECT_TRUE(exists(partial));
+  EXPECT_FALSE(backup_claim{target}.is_held());
 }
 
 }  // namespace
