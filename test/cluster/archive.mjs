@@ -4,6 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, stat
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { hour } from '../compat/lib/clock.mjs'
+import { query } from '../compat/lib/sqlite.mjs'
 import { runCases } from '../dev/cases.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
 import { CounterOffice } from '../drill/counter-fixture.mjs'
@@ -78,6 +79,14 @@ const database = (url = cluster.url) => ['--database', url, '--key-file', key]
 const node = (name, ...flags) => cluster.node(name, key, '--allow-no-standby', ...flags)
 const firstRowInDatabase = () => Number(cluster.sql('SELECT min(seq) FROM chepiao_sales_journal.journal'))
 
+function assertFullJournal(name, ...source) {
+  succeeds('backup', at(name), '--full-journal', ...source)
+  const { clean, rows } = verify('--data', at(name), '--all')
+  assert.equal(clean, true)
+  assert.deepEqual(query(at(name, 'journal.db'), 'SELECT min(seq), count(*) FROM journal'), [`1|${rows}`])
+  succeeds('restore', at(name), '--data', at(`${name}-restored`))
+}
+
 importLine(cluster.folder, { seats: 100 })
 let leader
 let rowAfterFirstSales
@@ -131,6 +140,8 @@ await runCases({
     const second = await nightly()
     assert.equal(statSync(firstSegment(join(second, 'archive'))).ino, first)
     assert.equal(verify('--data', second, '--all').clean, true)
+    assertFullJournal('full', '--data', at('data'))
+    assertFullJournal('full-of-backup', '--data', second)
     await server.stop()
   },
 
@@ -232,6 +243,15 @@ await runCases({
     assert.ok(firstRowInDatabase() > before)
   },
 
+  async 'a cluster rotates its own backups, and keeps one with its key but another history'() {
+    const twoOn = (date) => ['000000', '000001'].map((time) => at(`first/backups/chepiao-${date}T${time}Z`))
+    const [foreign, own] = [twoOn(day(2)), twoOn(day(3))]
+    for (const each of foreign) succeeds('backup', each, '--data', at('earlier'))
+    for (const each of own) succeeds('backup', each, ...database(), '--archive', at('shared'))
+    assert.doesNotMatch(await runJob(leader, 'backup'), /failed/)
+    assert.deepEqual([...foreign, ...own].map(existsSync), [true, true, false, true])
+  },
+
   async 'commands and nodes need the same archive'() {
     fails('archive_needed', 'backup', at('unsaved'), ...database())
     await assert.rejects(node('without').start(), /archive_needed/)
@@ -262,6 +282,7 @@ await runCases({
     assert.equal(verify(...withArchive, '--all').tickets_live, sold.length)
     assert.ok(verify(...withArchive).base_row > 0)
     succeeds('backup', at('of-cluster'), ...withArchive)
+    assertFullJournal('full-of-cluster', ...withArchive)
     cluster.sql('CREATE DATABASE restored')
     const restored = database(cluster.url.replace(/postgres$/, 'restored'))
     fails('archive_foreign', 'restore', at('saved'), ...restored, '--archive', at('shared'))

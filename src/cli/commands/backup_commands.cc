@@ -20,6 +20,7 @@
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
 #include "server/storage/folder_role.h"
+#include "server/storage/full_journal.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
@@ -54,6 +55,14 @@ void backup_stopped(backup_arguments const& arguments) {
     throw;
   }
   require_segments(arguments.target, kIncompleteBackup);
+}
+
+int finish_backup(backup_arguments const& arguments, std::filesystem::path const& target) {
+  if (arguments.has_full_journal) {
+    unpack_archived_rows(target);
+  }
+  fmt::print("backed up to {}, checked\n", target.string());
+  return kDone;
 }
 
 constexpr auto kIncompleteRestore =
@@ -120,8 +129,7 @@ int backup(backup_arguments const& arguments) {
   } else {
     backup_stopped({.data = arguments.data, .target = target});
   }
-  fmt::print("backed up to {}, checked\n", target.string());
-  return kDone;
+  return finish_backup(arguments, target);
 }
 
 int backup(backup_arguments const& arguments, database_arguments const& given) {
@@ -133,8 +141,7 @@ int backup(backup_arguments const& arguments, database_arguments const& given) {
   auto const target =
       std::filesystem::weakly_canonical(std::filesystem::absolute(arguments.target));
   back_up_database({*where, given.key_file, given.archive}, target);
-  fmt::print("backed up to {}, checked\n", target.string());
-  return kDone;
+  return finish_backup(arguments, target);
 }
 
 int verify(verify_arguments arguments, database_arguments const& given) {

@@ -189,6 +189,8 @@ void add_keeping(CLI::App& app,
   auto& backup_command = *app.add_subcommand("backup", "create and verify a backup");
   add_data(backup_command, b.data);
   backup_command.add_option("target", b.target, "new or empty folder for the backup")->required();
+  backup_command.add_flag("--full-journal", b.has_full_journal,
+                          "also put the archived rows into journal.db, for programs that read it");
   add_database_options(backup_command, cluster->database);
   add_archive_option(backup_command, cluster->database);
   backup_command.callback(

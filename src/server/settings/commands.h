@@ -136,6 +136,7 @@ int verify_fairness(fairness_arguments const&);
 struct backup_arguments {
   std::filesystem::path data = "data";
   std::filesystem::path target;
+  bool has_full_journal = false;
 };
 int backup(backup_arguments const&);
 
