@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "catalog/bundle/presets.h"
 #include "catalog/bundle_import/import_bundle.h"
 #include "cli/commands/activation_report.h"
 #include "cli/commands/catalog_target.h"
@@ -68,6 +69,14 @@ imported_bundle read_feed(import_request const& request, stored_version const& b
                        [&](int percent, std::string const& what) { bar.show(percent, what); });
 }
 
+// Empty unless a first import chose other rules than China Railway's by itself.
+std::string notice_for(import_request const& request,
+                       stored_version const& base,
+                       catalog_preset const& preset) {
+  auto const is_first = base.info.number == catalog_version{} || is_new_installation(base.content);
+  return is_first && request.preset.empty() && is_neutral(preset) ? preset_notice(preset.code) : "";
+}
+
 }  // namespace
 
 int import_feed(import_arguments const& arguments) {
@@ -76,6 +85,8 @@ int import_feed(import_arguments const& arguments) {
   auto const request = request_of(arguments, *target);
   auto feed = read_feed(request, target->base());
   auto const& schedule = *feed.bundle.schedule;
+  auto const& preset = read_preset(feed.bundle.preset);
+  auto const notice = notice_for(request, target->base(), preset);
   // The importers do not know the operator's settings.
   auto const days = build_preview(target->base().content, {})->limits.presale_days;
   feed.report.departures = count_departures(schedule, schedule.today(request.now), days);
@@ -116,9 +127,17 @@ int import_feed(import_arguments const& arguments) {
   if (arguments.print == import_arguments::output::json) {
     auto summary = import_report_json(feed.report);
     summary.insert(outcome.begin(), outcome.end());
+    summary["preset"] = preset.code;
+    if (!notice.empty()) {
+      summary["preset_notice"] = notice;
+    }
     fmt::print("{}\n", boost::json::serialize(summary));
   } else {
     fmt::print("{}{}{}", summary_text(feed.report, days), outcome_text(outcome), last_line);
+    if (!notice.empty()) {  // not on standard output, which scripts parse
+      std::fflush(stdout);
+      fmt::print(stderr, "{}\n", notice);
+    }
   }
   return kDone;
 }

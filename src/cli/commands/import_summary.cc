@@ -111,6 +111,16 @@ std::string summary_text(import_report const& report, int presale_days) {
   return text + remedy_section(report);
 }
 
+std::string preset_notice(std::string_view preset) {
+  return fmt::format(
+      "A new installation with this feed starts with the preset \"{0}\". For China Railway's "
+      "limits and refund rules, the default up to release 0.2.0, import into a new data folder "
+      "with --preset china-railway "
+      "(首次导入采用预设 {0}；如需原先的中国铁路规则，请加 --preset china-railway "
+      "导入到新的数据目录)",
+      preset);
+}
+
 std::string findings_csv(import_report const& report) {
   auto csv = std::string{"file,line,reason,detail\n"};
   auto listed = std::uint64_t{0};

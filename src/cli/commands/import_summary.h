@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "catalog/feed/import_report.h"
 
@@ -13,5 +14,8 @@ std::string summary_text(import_report const&, int presale_days);
 
 // The content of import-report.csv: rejected and repaired rows, then notes, then ignored rows.
 std::string findings_csv(import_report const&);
+
+// Names the neutral preset that a first import chose, and the flag for China Railway's.
+std::string preset_notice(std::string_view preset);
 
 }  // namespace chepiao::app

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <boost/json.hpp>
 
 #include "server/settings/exit_code.h"
 #include "server/storage/data_folder.h"
@@ -108,6 +109,40 @@ TEST_F(settings_file, can_be_the_one_that_is_printed) {
   auto const data = new_folder("empty");
   auto const answer = tell({"serve", "--data", data, "--config", with(text)});
   EXPECT_NE(answer.err.find("a restore into " + data), std::string::npos) << answer.err;
+}
+
+class first_import : public testing::Test {
+ protected:
+  told import_from(std::string const& source, std::vector<std::string> flags = {}) {
+    flags.insert(flags.begin(), {"import", "native", CHEPIAO_SOURCE_DIR "/" + source, "--data",
+                                 folder_.path().string()});
+    auto answer = tell(flags);
+    EXPECT_EQ(answer.code, kDone) << answer.out << answer.err;
+    return answer;
+  }
+
+  test::temporary_folder folder_;
+};
+
+TEST_F(first_import, in_euros_names_its_preset_and_the_flag_for_the_old_rules) {
+  auto const first = import_from("demo/coach");
+  EXPECT_TRUE(first.err.contains("the preset \"coach\"")) << first.err;
+  EXPECT_TRUE(first.err.contains("--preset china-railway"));
+  EXPECT_FALSE(first.out.contains("preset"));
+  EXPECT_EQ(import_from("demo/coach").err, "");
+}
+
+TEST_F(first_import, names_both_within_its_json) {
+  auto const answer = import_from("demo/coach", {"--json"});
+  auto const report = boost::json::parse(answer.out + answer.err);
+  EXPECT_EQ(report.at("preset"), "coach");
+  EXPECT_TRUE(
+      std::string{report.at("preset_notice").as_string()}.contains("--preset china-railway"));
+}
+
+TEST_F(first_import, has_no_notice_in_yuan_or_with_a_preset) {
+  EXPECT_EQ(import_from("demo", {"--dry-run"}).err, "");
+  EXPECT_EQ(import_from("demo/coach", {"--preset", "rail"}).err, "");
 }
 
 }  // namespace
