@@ -98,6 +98,16 @@ await runCases({
     assert.ok(names.includes('chepiao::refusal'))
     assert.deepEqual(names.filter((name, at) => names.indexOf(name) !== at), [])
   },
+  'a constant table is indexed by an enum only through enum_entry, which checks its size'() {
+    const pattern = String.raw`\bk[A-Z]\w*(?=(\[|\.at\()(std::size_t\{)?(std::to_underlying|position)\([^()]*\)[\])}])`
+    const found = spawnSync('grep', ['-roP', pattern, 'src'], { cwd: root, encoding: 'utf8' }).stdout.trim().split('\n')
+    assert.deepEqual(found.sort(), [
+      'src/agency/service/notice_text.cc:kAlertTemplates', // these two share an enum, and assert their sizes
+      'src/agency/service/notice_text.cc:kNoticeTemplates',
+      'src/back_office/reports/report_file.cc:kMethodNames', // asserts its size, which has two more values
+      'src/identity/accounts/permission.cc:kTable', // `permission` is a row number without enumerators
+    ])
+  },
   'the verifier shares no code with the engine'() {
     assert.ok(sees('sales/verify', 'sales/event') && !sees('sales/verify', 'sales/inventory'))
   },

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "platform/crypto/hash.h"
 
 namespace chepiao::offices {
@@ -17,11 +18,11 @@ constexpr auto kStyles = std::to_array<std::string_view>({"kv_key", "kv_append",
 }  // namespace
 
 std::string_view name_of(signing::tier tier) {
-  return kTiers.at(static_cast<std::size_t>(tier));
+  return enum_entry(kTiers, tier);
 }
 
 std::string_view name_of(signing::sign_style style) {
-  return kStyles.at(static_cast<std::size_t>(style));
+  return enum_entry(kStyles, style);
 }
 
 std::optional<signing::tier> tier_named(std::string_view name) {

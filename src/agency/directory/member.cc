@@ -8,6 +8,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::offices {
 namespace {
@@ -20,7 +21,7 @@ constexpr auto kStatuses = std::to_array<std::pair<member_status, std::string_vi
 }  // namespace
 
 std::string_view name_of(member_status status) {
-  return kStatuses.at(static_cast<std::size_t>(status)).second;
+  return enum_entry(kStatuses, status).second;
 }
 
 std::optional<member_status> member_status_named(std::string_view name) {

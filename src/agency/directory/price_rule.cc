@@ -9,6 +9,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::offices {
 namespace {
@@ -57,7 +58,7 @@ std::string words_of(std::vector<price_tier> const& tiers) {
 }  // namespace
 
 std::string_view name_of(charging charged) {
-  return kChargings.at(static_cast<std::size_t>(charged));
+  return enum_entry(kChargings, charged);
 }
 
 std::optional<charging> charging_named(std::string_view name) {

@@ -6,6 +6,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/limits.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/scan.h"
 
 namespace chepiao::offices {
@@ -174,17 +175,7 @@ constexpr auto kTable = std::to_array<setting_row>({
      .help_zh = "在本系统之外生成的 PNR 是否归第一个使用它的用户",
      .help_en = "Whether a PNR made outside this server belongs to the first user who works on it"},
 });
-static_assert(kTable.size() == kSettings);
-
-constexpr bool is_in_order() {
-  for (auto i = std::size_t{0}; i < kTable.size(); ++i) {
-    if (kTable[i].what != static_cast<setting>(i)) {
-      return false;
-    }
-  }
-  return true;
-}
-static_assert(is_in_order());
+static_assert(covers_enum(kTable, &setting_row::what));
 
 // The part above: "/acme" of "/acme/beijing", "/" of "/acme".
 std::string_view above(std::string_view where) {
@@ -219,7 +210,7 @@ std::span<setting_row const> setting_table() {
 }
 
 setting_row const& row_of(setting what) {
-  return kTable.at(static_cast<std::size_t>(what));
+  return enum_entry(kTable, what);
 }
 
 std::optional<setting> setting_named(std::string_view key) {

@@ -12,6 +12,7 @@
 #include "agency/dispatch/ids.h"
 #include "agency/dispatch/task.h"
 #include "identity/accounts/scope.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 
@@ -38,7 +39,7 @@ enum class setting : std::uint8_t {
   bill_fares,
   outside_pnrs_allowed,
 };
-inline constexpr auto kSettings = std::size_t{18};
+inline constexpr auto kSettings = kEnumCount<setting>;
 
 struct setting_row {
   enum class kind : std::uint8_t {

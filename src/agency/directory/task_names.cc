@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::offices {
 namespace {
 
@@ -10,12 +12,11 @@ namespace {
 constexpr auto kNames = std::to_array<std::string_view>(
     {"query_av", "book_pnr", "extract_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket",
      "extract_ticket_no", "authorize_pnr"});
-static_assert(kNames.size() == agency::kTaskTypes);
 
 }  // namespace
 
 std::string_view name_of(agency::task_type type) {
-  return kNames.at(static_cast<std::size_t>(type));
+  return enum_entry(kNames, type);
 }
 
 std::optional<agency::task_type> task_type_named(std::string_view name) {

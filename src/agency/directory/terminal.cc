@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "agency/directory/task_names.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::offices {
 namespace {
@@ -18,7 +19,7 @@ constexpr auto kModes = std::to_array<std::pair<agency::terminal_mode, std::stri
 }  // namespace
 
 std::string_view name_of(agency::terminal_mode mode) {
-  return kModes.at(static_cast<std::size_t>(mode)).second;
+  return enum_entry(kModes, mode).second;
 }
 
 std::optional<agency::terminal_mode> terminal_mode_named(std::string_view name) {

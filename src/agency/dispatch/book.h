@@ -16,6 +16,7 @@
 #include "agency/dispatch/task_table.h"
 #include "agency/dispatch/terminal_table.h"
 #include "agency/dispatch/ticketed_bookings.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::agency {
 
@@ -57,7 +58,8 @@ struct book {
   request_table<payment> paid_requests;
   ticketed_bookings ticketed;
 
-  std::array<std::size_t, 10> in_state{};  // how many tasks, without those that sum up others
+  // How many tasks, without those that sum up others.
+  std::array<std::size_t, kEnumCount<task_state>> in_state{};
 };
 
 // Where tasks wait to be verified. Simple terminals do not look there. No group has this number.

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "agency/dispatch/placement.h"
+#include "platform/base/enum_table.h"
 
 // What must hold between any two commands.
 //   tasks      The state says where a task is, and it is there and nowhere else: at all its places
@@ -34,7 +35,7 @@ struct sums {
   std::map<account_id, std::int64_t> held;
   std::map<task_id, std::size_t> parts_left;
   std::vector<lease_id> leases;
-  std::array<std::size_t, 10> in_state{};
+  std::array<std::size_t, kEnumCount<task_state>> in_state{};
   std::size_t queued = 0;
   std::size_t resting = 0;
   std::size_t expiring = 0;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "agency/dispatch/event.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::agency {
 
@@ -16,7 +17,7 @@ enum class fund : std::uint8_t {
   fares,     // of tickets, on the way to the operator's main book
   adjusted,  // corrections and deductions
 };
-constexpr auto kFunds = 6;
+constexpr auto kFunds = int{kEnumCount<fund>};
 
 // Double entry: an amount leaves one account and comes to another.
 struct transfer {

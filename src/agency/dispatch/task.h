@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "agency/dispatch/ids.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::agency {
 
@@ -18,7 +19,7 @@ enum class task_type : std::uint8_t {
   extract_ticket_no,
   authorize_pnr,
 };
-constexpr auto kTaskTypes = 8;
+constexpr auto kTaskTypes = int{kEnumCount<task_type>};
 
 // What may be done again when nobody knows whether it was done: reads at once, anything else only
 // after somebody looked (task_mode::verify).

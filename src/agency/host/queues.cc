@@ -10,6 +10,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/reading.h"
 #include "agency/host/words.h"
+#include "platform/base/enum_table.h"
 #include "sales/read_model/order_store.h"
 
 // GQ is for what one office sends to another. The others fill themselves: with what happened to
@@ -28,22 +29,29 @@ constexpr auto kNoticeQueues = std::to_array<queue_of_notice>({
     {notice_kind::moved, "SC", "MOVED TO ANOTHER TRAIN"},
     {notice_kind::refunded, "SC", "TRAIN CANCELLED, REFUNDED"},
     {notice_kind::hold_ended, "SC", "TRAIN CANCELLED, SEATS RELEASED"},
-    {notice_kind::reseated, "SC", "OTHER SEATS"},
     {notice_kind::waitlist_granted, "KK", "WAITLIST CONFIRMED"},
     {notice_kind::waitlist_ended, "TC", "WAITLIST ENDED WITHOUT SEATS"},
+    {notice_kind::reseated, "SC", "OTHER SEATS"},
     {notice_kind::waived, "RE", "REFUNDED BY STAFF"},
+    {notice_kind::schedule_changed, "SC", "SCHEDULE CHANGED"},
+    {notice_kind::delayed, "SC", "TRAIN DELAYED"},
+    {notice_kind::platform_changed, "SC", "PLATFORM CHANGED"},
+    {notice_kind::connection_missed, "SC", "CONNECTION MISSED"},
+    {notice_kind::not_running, "SC", "TRAIN OR STOP CANCELLED"},
+    {notice_kind::running_again, "SC", "TRAIN RUNNING AGAIN"},
 });
+static_assert(covers_enum(kNoticeQueues, &queue_of_notice::kind));
 
 constexpr auto kNoticesAtOnce = std::size_t{100};
 
 void put_notice(turn const& t, notice const& told) {
-  auto const* const row = std::ranges::find(kNoticeQueues, told.kind, &queue_of_notice::kind);
+  auto const& row = enum_entry(kNoticeQueues, told.kind);
   for (auto const& each : t.records.of_order(told.order)) {
     t.queues.add(each.office, {.number = 0,
-                               .queue = std::string{row->queue},
+                               .queue = std::string{row.queue},
                                .pnr = each.number,
                                .at = told.at,
-                               .why = std::string{row->why}});
+                               .why = std::string{row.why}});
   }
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "catalog/fare/refusals.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "sales/command/refusals.h"
 
@@ -158,18 +159,12 @@ constexpr auto kCoreLines = std::to_array<core_line>({
      "AN ADULT CAN HAVE ONLY ONE CHILD ON THE LAP; REFUND OR CHANGE A LAP CHILD'S TICKET TOO"},
 });
 
-constexpr bool is_complete() {
-  for (auto i = std::size_t{0}; i < kTroubles.size(); ++i) {
-    if (std::to_underlying(kTroubles[i].why) != i) return false;
-  }
-  return kTroubles.size() == std::size_t{std::to_underlying(why_not::failed)} + 1;
-}
-static_assert(is_complete());
+static_assert(covers_enum(kTroubles, [](auto const& row) { return row.why; }));
 
 }  // namespace
 
 std::unexpected<trouble> no(why_not why, std::string_view detail) {
-  auto const& row = kTroubles[std::to_underlying(why)];
+  auto const& row = enum_entry(kTroubles, why);
   auto out = trouble{
       .code = std::string{row.code}, .line = std::string{row.line}, .zh = row.zh, .en = row.en};
   if (!detail.empty()) {

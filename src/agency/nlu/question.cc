@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::intents {
 namespace {
 
@@ -41,12 +43,11 @@ constexpr auto kQuestionWordings = std::to_array<question_wording>({
     {"not_understood", "没有理解“{}”，它可能改变您的意思。能换个说法，或直接填写表单吗？",
      "“{}” was not understood and may change the meaning. Could you rephrase, or use the form?"},
 });
-static_assert(kQuestionWordings.size() == std::to_underlying(doubt::not_understood) + 1U);
 
 }  // namespace
 
 question_text wording_of(question const& asked) {
-  auto const& wording = kQuestionWordings.at(std::to_underlying(asked.about));
+  auto const& wording = enum_entry(kQuestionWordings, asked.about);
   return {.code = wording.code,
           .zh = fmt::format(fmt::runtime(wording.zh), fmt::join(asked.words, "、")),
           .en = fmt::format(fmt::runtime(wording.en), fmt::join(asked.words, ", "))};

@@ -6,6 +6,7 @@
 
 #include "agency/dispatch/task.h"
 #include "identity/accounts/permission.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::agency {
 
@@ -14,8 +15,7 @@ inline permission task_permission(task_type type) {
   constexpr auto kOperations = std::to_array<std::string_view>(
       {"queryAv", "bookPnr", "extractPnr", "cancelPassenger", "cancelPnr", "issueTicket",
        "extractTicketNo", "authorizePnr"});
-  static_assert(kOperations.size() == kTaskTypes);
-  return permission_of(kOperations.at(static_cast<std::size_t>(type)));
+  return permission_of(enum_entry(kOperations, type));
 }
 
 }  // namespace chepiao::agency

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::api::cloud {
 namespace {
 
@@ -30,11 +32,6 @@ constexpr auto kSteps =
 constexpr auto kReasons = std::to_array<std::string_view>(
     {"not_taken", "terminal_lost", "moved", "lease_ended", "not_now", "not_done", "cannot_tell",
      "asked_again_by_staff", "wait_over", "fare_unclear"});
-static_assert(kStates.size() == std::to_underlying(agency::task_state::expired) + 1);
-static_assert(kSources.size() == std::to_underlying(bureau::task_source::host) + 1);
-static_assert(kSteps.size() == std::to_underlying(bureau::task_step::late_result) + 1);
-static_assert(kReasons.size() ==
-              std::to_underlying(agency::task_released::reason::fare_unclear) + 1);
 
 template <typename Enum, typename Table>
 std::optional<Enum> named(Table const& table, std::string_view name) {
@@ -45,11 +42,11 @@ std::optional<Enum> named(Table const& table, std::string_view name) {
 }  // namespace
 
 std::string_view code_of(agency::task_state state) {
-  return kStates.at(std::to_underlying(state)).code;
+  return enum_entry(kStates, state).code;
 }
 
 std::string_view status_of(agency::task_state state) {
-  return kStates.at(std::to_underlying(state)).status;
+  return enum_entry(kStates, state).status;
 }
 
 std::optional<agency::task_state> state_named(std::string_view code) {
@@ -59,7 +56,7 @@ std::optional<agency::task_state> state_named(std::string_view code) {
 }
 
 std::string_view name_of(bureau::task_source source) {
-  return kSources.at(std::to_underlying(source));
+  return enum_entry(kSources, source);
 }
 
 std::optional<bureau::task_source> source_named(std::string_view name) {
@@ -67,11 +64,11 @@ std::optional<bureau::task_source> source_named(std::string_view name) {
 }
 
 std::string_view name_of(bureau::task_step step) {
-  return kSteps.at(std::to_underlying(step));
+  return enum_entry(kSteps, step);
 }
 
 std::string_view name_of(agency::task_released::reason why) {
-  return kReasons.at(std::to_underlying(why));
+  return enum_entry(kReasons, why);
 }
 
 }  // namespace chepiao::api::cloud

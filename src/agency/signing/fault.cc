@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::signing {
 namespace {
 
@@ -34,16 +36,7 @@ constexpr auto kTable = std::array{
     fault_row{fault::too_many_calls, "too_many_calls", 42901, 42901, "请求过于频繁",
               "too many calls"},
 };
-
-constexpr bool is_in_order() {
-  for (auto i = std::size_t{0}; i < kTable.size(); ++i) {
-    if (std::to_underlying(kTable[i].why) != i) {
-      return false;
-    }
-  }
-  return std::to_underlying(fault::too_many_calls) + 1 == kTable.size();
-}
-static_assert(is_in_order());
+static_assert(covers_enum(kTable, &fault_row::why));
 
 }  // namespace
 
@@ -52,7 +45,7 @@ std::span<fault_row const> fault_table() {
 }
 
 fault_row const& row_of(fault why) {
-  return kTable[std::to_underlying(why)];
+  return enum_entry(kTable, why);
 }
 
 }  // namespace chepiao::signing

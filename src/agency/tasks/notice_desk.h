@@ -8,6 +8,7 @@
 #include "agency/dispatch/ids.h"
 #include "agency/tasks/page.h"
 #include "agency/tasks/told.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 
@@ -37,7 +38,7 @@ enum class notice_kind : std::uint8_t {
   alert_low_balance,
   alert_application,
 };
-constexpr auto kNoticeKinds = static_cast<std::size_t>(notice_kind::alert_application) + 1;
+constexpr auto kNoticeKinds = kEnumCount<notice_kind>;
 
 constexpr bool is_alert(notice_kind kind) {
   return kind >= notice_kind::alert_terminal_offline;

@@ -10,6 +10,7 @@
 #include "agency/dispatch/ids.h"
 #include "agency/dispatch/task.h"
 #include "agency/tasks/publication.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/service_day.h"
@@ -31,7 +32,7 @@ enum class dimension : std::uint8_t {
   week,
   month
 };
-constexpr auto kDimensions = 10;
+constexpr auto kDimensions = int{kEnumCount<dimension>};
 
 // The time zone that hours, days, weeks and months are counted in.
 struct local_calendar {

@@ -9,14 +9,14 @@
 
 #include "back_office/order_index/order_index_schema.h"
 #include "back_office/reporting/key_index.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kEveryChannel =
-    std::array{sales_channel::web, sales_channel::counter, sales_channel::agency};
+constexpr auto kEveryChannel = kEnumValues<sales_channel>;
 
 struct order_number_range {
   std::int64_t first = 1;

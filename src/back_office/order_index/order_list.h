@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "back_office/order_index/order_lookup.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/sql.h"
 #include "sales/event/record.h"
 
@@ -15,9 +16,7 @@
 
 namespace chepiao {
 
-inline constexpr auto kEveryOrderStatus = std::array{
-    order_status::init,      order_status::reserved, order_status::paid,     order_status::ticketed,
-    order_status::cancelled, order_status::expired,  order_status::refunded, order_status::changed};
+inline constexpr auto kEveryOrderStatus = kEnumValues<order_status>;
 
 enum class order_sort : std::uint8_t { created_at, total };
 

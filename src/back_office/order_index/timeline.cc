@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "back_office/order_index/order_index_row.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/values.h"
 
 namespace chepiao {
@@ -51,8 +52,7 @@ std::string_view name_of(timeline_kind kind) {
                                                            "email_corrected",
                                                            "message_sent",
                                                            "check_in_refused"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::check_in_refused) + 1U);
-  return kNames.at(std::to_underlying(kind));
+  return enum_entry(kNames, kind);
 }
 
 std::vector<timeline_entry> timeline_of(sql::connection& reporting,

@@ -3,6 +3,7 @@
 #include <array>
 #include <string_view>
 
+#include "platform/base/enum_table.h"
 #include "sales/event/event.h"
 
 // Names of the values by which sales are filtered and grouped, each in the order of its enum in
@@ -37,7 +38,7 @@ inline constexpr auto kMethodNames = std::to_array<group_name>({
 constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 2);
 // Likewise: a counter sale of which cash paid less than half.
 constexpr auto kCounterTenders = static_cast<payment_method>(kMethodNames.size() - 1);
-static_assert(kAgencyPrepaid > payment_method::voucher);
+static_assert(kMethodNames.size() == kEnumCount<payment_method> + 2);
 
 inline constexpr auto kCauseNames = std::to_array<group_name>({
     {"requested", "旅客申请", "Passenger's request"},
@@ -47,5 +48,6 @@ inline constexpr auto kCauseNames = std::to_array<group_name>({
 });
 // Of the reports only. The journal records the refund of a void as waived.
 constexpr auto kVoidedSale = static_cast<refund_cause>(kCauseNames.size() - 1);
+static_assert(kCauseNames.size() == kEnumCount<refund_cause> + 1);
 
 }  // namespace chepiao::reports

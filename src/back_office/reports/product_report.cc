@@ -12,6 +12,7 @@
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_types.h"
 #include "catalog/fare/products.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/values.h"
 
 namespace chepiao::reports {
@@ -82,7 +83,7 @@ report_table table_by_product(report_sources const& from,
         sums.add(kind, units, amount);
         if (!sums.is_zero()) {
           table.rows.push_back({recorded_label(from.db, false, std::string{row.text(0)}),
-                                label_of(kSoldKindNames.at(std::to_underlying(kind))), sums.units,
+                                label_of(enum_entry(kSoldKindNames, kind)), sums.units,
                                 sums.revenue, sums.gift_cards});
         }
       });

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::reports {
 
 std::span<report_definition const> report_definitions() {
   using enum grouping;
   // In the order of report_kind.
   // clang-format off
-  static auto const definitions = std::vector<report_definition>{
+  static auto const definitions = std::to_array<report_definition>({
       {report_kind::sales, "sales", "getSalesReport", "销售报表", "Sales",
        {period, place_class, train, channel, method}},
       {report_kind::revenue, "revenue", "getRevenueReport", "收入报表", "Revenue",
@@ -30,8 +32,9 @@ std::span<report_definition const> report_definitions() {
       {report_kind::vouchers, "vouchers", "getVouchersReport", "代金券报表", "Vouchers", {period}},
       {report_kind::tenders, "tenders", "getTendersReport", "收款方式报表", "Payments by tender",
        {tender, period}},
-  };
+  });
   // clang-format on
+  static_assert(definitions.size() == kEnumCount<report_kind>);
   return definitions;
 }
 

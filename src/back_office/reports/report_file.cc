@@ -9,6 +9,7 @@
 #include "back_office/reports/group_names.h"
 #include "back_office/reports/report_fields.h"
 #include "platform/base/currency_digits.h"
+#include "platform/base/enum_table.h"
 #include "platform/render/column_width.h"
 #include "platform/text/typed_text.h"
 
@@ -83,7 +84,7 @@ std::string subtitle(report_request const& request, report const& of, bool is_ch
     out += fmt::format(" · {}", is_chinese ? name.zh : name.en);
   };
   for (auto const channel : request.channels) {
-    add(kChannelNames.at(std::to_underlying(channel)));
+    add(enum_entry(kChannelNames, channel));
   }
   for (auto const method : request.methods) {
     add(kMethodNames.at(std::to_underlying(method)));
@@ -104,7 +105,7 @@ std::string_view report_title(report_kind kind, sheets::language language) {
 
 std::string_view format_name(sheets::format format) {
   constexpr auto kNames = std::to_array<std::string_view>({"csv", "xlsx", "pdf"});
-  return kNames.at(std::to_underlying(format));
+  return enum_entry(kNames, format);
 }
 
 result<report_file> render_report(report_request const& request,

@@ -6,6 +6,7 @@
 #include "back_office/reports/report_fields.h"
 #include "back_office/reports/report_parts.h"
 #include "back_office/reports/voucher_sums.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/values.h"
 
 namespace chepiao::reports {
@@ -15,6 +16,7 @@ namespace {
 constexpr auto kMovementFields =
     std::array{fields::kGiftCards, fields::kGoodwill, fields::kCredited,
                fields::kReturned,  fields::kRedeemed, fields::kVoided};
+static_assert(kMovementFields.size() == kEnumCount<voucher_movement>);
 
 struct voucher_movements {
   std::array<std::int64_t, kMovementFields.size()> amounts{};

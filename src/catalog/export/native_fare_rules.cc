@@ -12,6 +12,7 @@
 #include "catalog/fare/native_tariff.h"
 #include "catalog/feed/toml_text.h"
 #include "catalog/timetable/position.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao {
 namespace {
@@ -47,7 +48,7 @@ class toml_lines {
     constexpr auto kModes = std::to_array<std::string_view>({"half_up", "down", "up"});
     if (how != rounding{}) {
       put("rounding",
-          fmt::format(R"({{ step = {}, mode = "{}" }})", how.step, kModes[position(how.mode)]));
+          fmt::format(R"({{ step = {}, mode = "{}" }})", how.step, enum_entry(kModes, how.mode)));
     }
     number("floor_percent", floor_percent, 0);
     number("cap_percent", cap_percent, executed_rules{}.cap_percent);

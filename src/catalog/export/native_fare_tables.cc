@@ -14,6 +14,7 @@
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/known_names.h"
 #include "catalog/timetable/position.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao {
 namespace {
@@ -229,8 +230,8 @@ class fare_table_writer {
                            {"count_max", "seconds_max"}};
     for (auto const& fare : prices_.areas.transfers) {
       table.add({name_cell(group_names_, fare.from_group), name_cell(group_names_, fare.to_group),
-                 std::to_string(count(fare.amount)), kTransferClockNames[position(fare.measured)],
-                 kTransferSumNames[position(fare.costs)], cell_unless(fare.count_max, -1),
+                 std::to_string(count(fare.amount)), enum_entry(kTransferClockNames, fare.measured),
+                 enum_entry(kTransferSumNames, fare.costs), cell_unless(fare.count_max, -1),
                  cell_unless(fare.duration_max_s, -1)});
     }
     table.write_if_filled(files_);

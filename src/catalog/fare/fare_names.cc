@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "catalog/feed/cell_values.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao {
 namespace {
@@ -13,6 +14,7 @@ constexpr auto kFarePassengerNames = std::to_array<std::pair<std::string_view, p
     {"student", passenger_type::student},
     {"disabled", passenger_type::disabled},
 });
+static_assert(covers_enum(kFarePassengerNames));
 
 constexpr auto kFareBerthNames = std::to_array<std::pair<std::string_view, seat_position>>({
     {"lower", seat_position::lower_berth},

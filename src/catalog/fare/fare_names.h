@@ -5,6 +5,7 @@
 #include <optional>
 #include <string_view>
 
+#include "catalog/fare/fare_tables.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/passenger_type.h"
 
@@ -20,6 +21,7 @@ constexpr auto kUnlistedName = std::string_view{"(unlisted)"};
 // By fare_part, transfer_fare::clock and transfer_fare::sum.
 inline constexpr auto kFarePartNames =
     std::to_array<std::string_view>({"seat", "fast", "air_conditioning", "sleeper", "fees"});
+static_assert(kFarePartNames.size() == kFareParts);
 inline constexpr auto kTransferClockNames =
     std::to_array<std::string_view>({"departure_to_arrival", "departure_to_departure",
                                      "arrival_to_departure", "arrival_to_arrival"});

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
 #include "platform/base/passenger_type.h"
@@ -18,7 +19,7 @@ namespace chepiao {
 
 // What a price is made of; discounts act on the parts. A price of one piece is all seat.
 enum class fare_part : std::uint8_t { seat, fast, air_conditioning, sleeper, fees };
-constexpr auto kFareParts = std::size_t{5};
+constexpr auto kFareParts = kEnumCount<fare_part>;
 
 struct fare_parts {
   std::array<minor_units, kFareParts> amounts{};

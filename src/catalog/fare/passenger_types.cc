@@ -4,6 +4,7 @@
 #include <array>
 
 #include "catalog/fare/fare_names.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 
 namespace chepiao {
@@ -22,6 +23,7 @@ constexpr auto kBuiltInTypes = std::to_array<built_in_type>({
     {passenger_type::student, "学生", "Student"},
     {passenger_type::disabled, "残疾军人", "Disabled veteran"},
 });
+static_assert(covers_enum(kBuiltInTypes, &built_in_type::type));
 
 bool has_own_price(tariff const& prices, passenger_type type) {
   return std::ranges::count(prices.passengers, type, &passenger_rate::type) > 0 ||
@@ -54,7 +56,7 @@ coded_name with_both_names(coded_name name) {
 }
 
 coded_name built_in_name(passenger_type type) {
-  auto const& row = *std::ranges::find(kBuiltInTypes, type, &built_in_type::type);
+  auto const& row = enum_entry(kBuiltInTypes, type);
   return {std::string{passenger_name(type)}, row.name_zh, row.name_en};
 }
 

@@ -6,6 +6,7 @@
 
 #include "catalog/fare/passenger_fare.h"
 #include "catalog/timetable/name_pattern.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao {
 namespace {
@@ -106,13 +107,13 @@ minor_units product_price(product const& what, tariff const& prices, minor_units
 
 std::string_view kind_name(product_kind kind) {
   constexpr auto kNames = std::to_array<std::string_view>({"fare", "extra", "pass", "gift_card"});
-  return kNames.at(std::to_underlying(kind));
+  return enum_entry(kNames, kind);
 }
 
 std::string_view category_name(extra_category category) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"other", "luggage", "bicycle", "pet", "wheelchair", "seat_choice"});
-  return kNames.at(std::to_underlying(category));
+  return enum_entry(kNames, category);
 }
 
 }  // namespace chepiao

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "platform/text/scan.h"
 
@@ -114,7 +115,7 @@ std::vector<seat> drawn(berth_bays const& block) {
 
 std::string seat_text(seat const& s) {
   return fmt::format("{} {} {} {}", s.row, s.column,
-                     kSeatPositionNames[std::to_underlying(s.position)], s.label);
+                     enum_entry(kSeatPositionNames, s.position), s.label);
 }
 
 seat parse_seat(std::string_view text) {

@@ -14,6 +14,7 @@
 #include "cli/agent/lease_keeper.h"
 #include "cli/agent/machine_use.h"
 #include "cli/agent/work_record.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::agent {
 namespace {
@@ -35,7 +36,7 @@ std::string_view spoken(standing is) {
   constexpr auto kWords =
       std::to_array<std::string_view>({"done", "failed", "to be done later", "was not done",
                                        "outcome unknown", "needs verification"});
-  return kWords.at(std::to_underlying(is));
+  return enum_entry(kWords, is);
 }
 
 }  // namespace
@@ -102,7 +103,7 @@ void terminal::impl::rest(server_no const& why) {
   auto const some = milliseconds{with.chance.next_u64() % kRestMin.count()};
   auto const time = (is_stranger ? kRestMax : next_rest) + some;
   next_rest = std::min(next_rest * 2, kRestMax);
-  with.tell(fmt::format("the server {}; next try in {} s", kWords.at(std::to_underlying(why.why)),
+  with.tell(fmt::format("the server {}; next try in {} s", enum_entry(kWords, why.why),
                         std::chrono::ceil<seconds>(time).count()));
   lease.pause(time);
 }

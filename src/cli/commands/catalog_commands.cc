@@ -17,6 +17,7 @@
 #include "planning/catalog_versions/succession.h"
 #include "planning/catalog_versions/version_store.h"
 #include "platform/base/clock.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/amount_text.h"
 #include "server/control/catalog_control.h"
 #include "server/settings/exit_code.h"
@@ -61,7 +62,7 @@ std::string item_details(changed_item const& item,
 }
 
 void print_difference(catalog_difference const& d, currency before, currency after) {
-  constexpr auto kSigns = std::string_view{"+-~"};
+  constexpr auto kSigns = std::array{'+', '-', '~'};
   if (d.empty()) {
     fmt::print("No difference.\n");
   }
@@ -81,7 +82,7 @@ void print_difference(catalog_difference const& d, currency before, currency aft
       // Stations keep the names that the operator's files have.
       auto const is_product = items != &d.stations && items != &d.fares && !each.name_en.empty();
       auto const details = item_details(each, is_product, before, after);
-      fmt::print("  {} {}{}{}\n", kSigns[std::to_underlying(each.change)],
+      fmt::print("  {} {}{}{}\n", enum_entry(kSigns, each.change),
                  is_product ? each.name_en : each.name, details.empty() ? "" : ": ", details);
     }
   }

@@ -16,6 +16,7 @@
 #include "cli/watch/seat_kinds.h"
 #include "cli/watch/watch_shift.h"
 #include "identity/accounts/refusals.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "server/common/answers.h"
@@ -55,7 +56,7 @@ json::object whole_line(log_line const& line) {
   return {{"id", line.id},
           {"at", to_rfc3339_utc(line.at)},
           {"about", line.about},
-          {"step", kStepNames.at(std::size_t{std::to_underlying(line.what)})},
+          {"step", enum_entry(kStepNames, line.what)},
           {"says", in_both(line.what)},
           {"text", line.text},
           {"message", localized(line.text)}};
@@ -133,7 +134,7 @@ http::response page_jobs(console_desk& at, http::request const&) {
     };
     return json::object{
         {"name", wish.name},
-        {"state", kStateNames.at(std::size_t{std::to_underlying(job.so_far.state)})},
+        {"state", enum_entry(kStateNames, job.so_far.state)},
         {"says", in_both(job.so_far.state)},
         {"order", job.so_far.order},
         {"waiting", job.so_far.waiting},
@@ -169,7 +170,7 @@ http::response page_messages(console_desk& at, http::request const&) {
                             {"channel", message.channel},
                             {"event", name_of(message.what)},
                             {"title", message.title},
-                            {"state", kNames.at(std::size_t{std::to_underlying(message.state)})},
+                            {"state", enum_entry(kNames, message.state)},
                             {"attempts", message.attempts},
                             {"said", message.said},
                             {"at", to_rfc3339_utc(message.told_at)}};
@@ -257,7 +258,7 @@ http::response test_channel_from_page(console_desk& at, http::request const& ask
       std::to_array<std::string_view>({"sent", "try_again", "refused"});  // as the receipt's
   auto const got = at.whose.test_channel(asked.captures.at(0));
   return got ? told_console(
-                   json::object{{"outcome", kOutcomes.at(std::size_t{std::to_underlying(got->is)})},
+                   json::object{{"outcome", enum_entry(kOutcomes, got->is)},
                                 {"said", got->said}})
              : not_told(refusal_code::not_found);
 }

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "cli/watch/trouble.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -60,11 +61,11 @@ std::string_view in(both const& words, outbound::language speaks) {
 }  // namespace
 
 std::string_view words_of(log_line::step what, outbound::language speaks) {
-  return in(kSteps.at(std::size_t{std::to_underlying(what)}), speaks);
+  return in(enum_entry(kSteps, what), speaks);
 }
 
 std::string_view words_of(job_state state, outbound::language speaks) {
-  return in(kStates.at(std::size_t{std::to_underlying(state)}), speaks);
+  return in(enum_entry(kStates, state), speaks);
 }
 
 std::string sentence_of(log_line const& line, outbound::language speaks) {

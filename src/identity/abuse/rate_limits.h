@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "identity/abuse/crowd_table.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/runtime/token_bucket.h"
@@ -23,7 +24,7 @@ enum class errand : std::uint8_t {
   challenge,       // asking for one, or for a name of a device
   failed_sign_in,  // not asked for, but counted: beyond it a challenge comes first
 };
-constexpr auto kErrands = std::size_t{6};
+constexpr auto kErrands = kEnumCount<errand>;
 
 // Who asks, as far as it is known.
 struct asker {
@@ -33,16 +34,16 @@ struct asker {
 };
 
 enum class limited_by : std::uint8_t { account, device, address };
-constexpr auto kLimits = std::size_t{3};
+constexpr auto kLimits = kEnumCount<limited_by>;
 
 constexpr std::string_view name_of(errand e) {
-  constexpr auto kNames = std::array<std::string_view, kErrands>{
-      "browse", "hold", "sign_in", "sign_up", "challenge", "failed_sign_in"};
-  return kNames[static_cast<std::size_t>(e)];
+  constexpr auto kNames = std::to_array<std::string_view>({
+      "browse", "hold", "sign_in", "sign_up", "challenge", "failed_sign_in"});
+  return enum_entry(kNames, e);
 }
 constexpr std::string_view name_of(limited_by l) {
-  constexpr auto kNames = std::array<std::string_view, kLimits>{"account", "device", "address"};
-  return kNames[static_cast<std::size_t>(l)];
+  constexpr auto kNames = std::to_array<std::string_view>({"account", "device", "address"});
+  return enum_entry(kNames, l);
 }
 
 // So many at once, then one each time that long. A burst of 0: no limit.
@@ -59,7 +60,7 @@ struct rate_rules {
     std::int64_t known_percent = 10;
   };
   // By errand. Nobody reaches them by hand; an address may be a school or a company.
-  std::array<row, kErrands> rows = {
+  std::array<row, kErrands> rows = std::to_array({
       row{{pace_limit{120, std::chrono::milliseconds{200}},
            pace_limit{120, std::chrono::milliseconds{200}},
            pace_limit{2'000, std::chrono::milliseconds{5}}}},
@@ -75,7 +76,7 @@ struct rate_rules {
       row{{pace_limit{}, pace_limit{5, std::chrono::minutes{5}},
            pace_limit{50, std::chrono::seconds{20}}},
           100},
-  };
+  });
   std::size_t remembered_max = 262'144;  // 24 bytes each
 };
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/instant.h"
 
 namespace chepiao {
@@ -20,7 +21,7 @@ enum class risk_reason : std::uint8_t {
   challenge_failed,  // did not solve what people solve
   new_account,       // made a moment ago
 };
-constexpr auto kRiskReasons = std::size_t{8};
+constexpr auto kRiskReasons = kEnumCount<risk_reason>;
 
 // How somebody's orders are treated, mildest first.
 enum class risk_grade : std::uint8_t {
@@ -30,18 +31,18 @@ enum class risk_grade : std::uint8_t {
   slow_lane,   // after everybody else
   refused,     // for some time
 };
-constexpr auto kRiskGrades = std::size_t{5};
+constexpr auto kRiskGrades = kEnumCount<risk_grade>;
 
 constexpr std::string_view name_of(risk_reason r) {
-  constexpr auto kNames = std::array<std::string_view, kRiskReasons>{
+  constexpr auto kNames = std::to_array<std::string_view>({
       "instant_order",  "hasty_order",    "even_pace",        "limit_reached",
-      "seats_returned", "seats_gathered", "challenge_failed", "new_account"};
-  return kNames[static_cast<std::size_t>(r)];
+      "seats_returned", "seats_gathered", "challenge_failed", "new_account"});
+  return enum_entry(kNames, r);
 }
 constexpr std::string_view name_of(risk_grade g) {
-  constexpr auto kNames = std::array<std::string_view, kRiskGrades>{
-      "served", "challenged", "delayed", "slow_lane", "refused"};
-  return kNames[static_cast<std::size_t>(g)];
+  constexpr auto kNames = std::to_array<std::string_view>({
+      "served", "challenged", "delayed", "slow_lane", "refused"});
+  return enum_entry(kNames, g);
 }
 
 // Each sign of a program gives points. They halve with time, so nobody is held to anything for
@@ -51,7 +52,7 @@ struct risk_rules {
     std::uint16_t points = 0;
     std::uint16_t limit = 0;
   };
-  std::array<weight, kRiskReasons> weights = {
+  std::array<weight, kRiskReasons> weights = std::to_array({
       weight{30, 60},  // instant_order
       weight{15, 45},  // hasty_order
       weight{20, 60},  // even_pace
@@ -60,9 +61,10 @@ struct risk_rules {
       weight{15, 45},  // seats_gathered
       weight{10, 40},  // challenge_failed
       weight{8, 8},    // new_account
-  };
+  });
   // From so many points on.
-  std::array<std::uint16_t, kRiskGrades> grades = {0, 40, 70, 100, 140};
+  std::array<std::uint16_t, kRiskGrades> grades =
+      std::to_array<std::uint16_t>({0, 40, 70, 100, 140});
   milliseconds half_life{30 * 60'000};
 
   // Where it begins to look like a program.

@@ -6,6 +6,8 @@
 #include <span>
 #include <string_view>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao {
 
 // An operation of the API that not everybody may ask for: its place in permission_table().
@@ -25,7 +27,7 @@ enum class standard_role : std::uint8_t {
   technician,
   customer,  // buys and travels: whoever signs in; an API client only when it was given
 };
-inline constexpr auto kStandardRoles = std::size_t{10};
+inline constexpr auto kStandardRoles = kEnumCount<standard_role>;
 
 struct permission_row {
   // Over what somebody must have it.

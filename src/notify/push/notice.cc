@@ -4,18 +4,19 @@
 #include <array>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::channels {
 namespace {
 
 constexpr auto kNames =
-    std::array<std::string_view, 8>{"ordered", "waiting", "seats_seen", "sign_in_needed",
-                                    "trouble", "over",    "test",       "trip_changed"};
-static_assert(kNames.size() == std::to_underlying(kLastEvent) + std::size_t{1});
+    std::to_array<std::string_view>({"ordered", "waiting", "seats_seen", "sign_in_needed",
+                                    "trouble", "over",    "test",       "trip_changed"});
 
 }  // namespace
 
 std::string_view name_of(event what) {
-  return kNames.at(std::to_underlying(what));
+  return enum_entry(kNames, what);
 }
 
 std::optional<event> event_named(std::string_view name) {

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/base/enum_table.h"
+
 // What a person is told about the jobs that watch for tickets, and about booked trains.
 
 namespace chepiao::channels {
@@ -23,7 +25,7 @@ enum class event : std::uint8_t {
   test,
   trip_changed,  // a booked train is retimed, late, on another platform, missed or cancelled
 };
-constexpr auto kLastEvent = event::trip_changed;
+constexpr auto kLastEvent = kEnumValues<event>.back();
 
 std::string_view name_of(event);  // "ordered", "sign_in_needed" ...
 std::optional<event> event_named(std::string_view);

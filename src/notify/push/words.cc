@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "platform/i18n/translator.h"
 #include "platform/text/utf8.h"
 
@@ -25,7 +26,7 @@ struct phrases {
 };
 
 // In the order of `event`.
-constexpr auto kWordings = std::array<phrases, 8>{{
+constexpr auto kWordings = std::to_array<phrases>({
     {"push.title.ordered",
      "push.journey\n"
      "push.people\n"
@@ -71,8 +72,7 @@ constexpr auto kWordings = std::array<phrases, 8>{{
      "push.reference|push.order\n"
      "push.free\n"
      "push.details\n"},
-}};
-static_assert(kWordings.size() == std::to_underlying(kLastEvent) + std::size_t{1});
+});
 
 std::string_view next_part(std::string_view& text, char separator) {
   auto const end = std::min(text.find(separator), text.size());
@@ -110,7 +110,7 @@ text_map tidied(text_map facts) {
 }  // namespace
 
 words words_of(notice const& about, outbound::language in, bool with_picture) {
-  auto const& said = kWordings.at(std::to_underlying(about.what));
+  auto const& said = enum_entry(kWordings, about.what);
   auto facts = tidied({about.facts.begin(), about.facts.end()});
   auto const say = translator{in, transport_mode_named(facts[outbound::kModeFact])};
   if (auto const why = facts.find(in == outbound::language::zh ? "why_zh" : "why_en");

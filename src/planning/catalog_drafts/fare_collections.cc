@@ -21,9 +21,6 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kPartNames =
-    std::array<std::string_view, kFareParts>{"seat", "fast", "air_conditioning", "sleeper", "fees"};
-
 class fare_settings_document final : public collection {
  public:
   fare_settings_document() : collection{{.name = "fare-settings"}} {}
@@ -228,9 +225,10 @@ class band_collection final : public tariff_list_collection<band_table> {
       return parts;
     }
     auto const in = TRY(row.nested("parts"));
-    TRY(in.only({kPartNames[0], kPartNames[1], kPartNames[2], kPartNames[3], kPartNames[4]}));
+    TRY(in.only({kFarePartNames[0], kFarePartNames[1], kFarePartNames[2], kFarePartNames[3],
+                 kFarePartNames[4]}));
     for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-      parts.amounts.at(i) = minor_units{TRY(in.number(kPartNames.at(i), 0, kFareAmountMax, 0))};
+      parts.amounts.at(i) = minor_units{TRY(in.number(kFarePartNames.at(i), 0, kFareAmountMax, 0))};
     }
     auto const total = count(parts.total());
     if (total == 0 || total > kFareAmountMax ||
@@ -260,7 +258,7 @@ class band_collection final : public tariff_list_collection<band_table> {
       if (band.parts.total() != band.parts[fare_part::seat]) {
         auto& named = parts.emplace_object();
         for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-          named[kPartNames.at(i)] = count(band.parts.amounts.at(i));
+          named[kFarePartNames.at(i)] = count(band.parts.amounts.at(i));
         }
       }
       list.emplace_back(boost::json::object{{"km_from", band.km_from},

@@ -8,6 +8,7 @@
 
 #include <boost/json.hpp>
 
+#include "platform/base/enum_table.h"
 #include "platform/text/hex.h"
 
 namespace chepiao {
@@ -39,7 +40,7 @@ json::object departure_json(departure_impact const& d) {
   auto out = json::object{{"departure_id", to_text(d.departure)},
                           {"train", d.train},
                           {"date", to_text(d.departure.day)},
-                          {"fate", kFates.at(std::to_underlying(d.becomes))},
+                          {"fate", enum_entry(kFates, d.becomes)},
                           {"conflict", d.is_conflict()},
                           {"stops_added", text_list_json(d.stops_added)},
                           {"stops_removed", text_list_json(d.stops_removed)},
@@ -59,7 +60,7 @@ json::object items_json(changed_items const& items) {
   constexpr auto kChanges = std::to_array<std::string_view>({"added", "removed", "changed"});
   auto listed = json::array{};
   for (auto const& each : items.listed) {
-    auto item = json::object{{"change", kChanges.at(std::to_underlying(each.change))},
+    auto item = json::object{{"change", enum_entry(kChanges, each.change)},
                              {"name", each.name},
                              {"key", each.key},
                              {"fields", text_list_json(each.fields)}};

@@ -15,6 +15,7 @@
 #include "catalog/timetable/position.h"
 #include "planning/catalog_versions/bundle_files.h"
 #include "planning/catalog_versions/product_difference.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/amount_text.h"
 #include "sales/event/itinerary.h"
 
@@ -326,7 +327,7 @@ class catalog_comparer {
 }  // namespace
 
 std::string_view name_of(risk_kind kind) {
-  return kRiskNames.at(std::to_underlying(kind));
+  return enum_entry(kRiskNames, kind);
 }
 
 std::optional<accepted_risks> risks_named(std::span<std::string const> names) {

@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao {
 namespace {
 
@@ -24,11 +26,11 @@ std::optional<Enum> value_named(std::span<std::string_view const> names, std::st
 }  // namespace
 
 std::string_view name_of(version_source source) {
-  return kSourceNames.at(std::to_underlying(source));
+  return enum_entry(kSourceNames, source);
 }
 
 std::string_view name_of(conflict_policy policy) {
-  return kPolicyNames.at(std::to_underlying(policy));
+  return enum_entry(kPolicyNames, policy);
 }
 
 std::optional<version_source> version_source_named(std::string_view name) {

@@ -16,6 +16,7 @@
 #include <spdlog/spdlog.h>
 
 #include "platform/base/bytes.h"
+#include "platform/base/enum_table.h"
 
 namespace chepiao {
 namespace {
@@ -54,9 +55,9 @@ std::string description_of(std::exception const& failure) {
 }  // namespace
 
 std::string_view name_of(failure_cause cause) {
-  constexpr auto kNames = std::array<std::string_view, kFailureCauses>{
-      "storage_full", "store_damaged", "store_error", "out_of_memory", "other"};
-  return kNames.at(std::to_underlying(cause));
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"storage_full", "store_damaged", "store_error", "out_of_memory", "other"});
+  return enum_entry(kNames, cause);
 }
 
 bool means_disk_full(int error_number) {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/refusal.h"
 
 // The one way to report an exception that is caught and not thrown on: it is logged with its cause,
@@ -22,7 +23,7 @@ enum class failure_cause : std::uint8_t {
   out_of_memory,
   other,
 };
-inline constexpr auto kFailureCauses = std::size_t{5};
+inline constexpr auto kFailureCauses = kEnumCount<failure_cause>;
 
 std::string_view name_of(failure_cause);  // stable: a label in metrics
 

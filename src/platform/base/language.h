@@ -6,20 +6,20 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao {
 
 // A language of passengers. The numbers are stored. What exists only in Chinese and English, such
 // as output for staff, is English for every language but zh.
 enum class language : std::uint8_t { zh, en, de, fr, es };
 
-inline constexpr auto kLanguages =
-    std::array{language::zh, language::en, language::de, language::fr, language::es};
+inline constexpr auto kLanguages = kEnumValues<language>;
 
 // ISO 639-1.
 constexpr std::string_view language_code(language of) {
   constexpr auto kCodes = std::to_array<std::string_view>({"zh", "en", "de", "fr", "es"});
-  static_assert(kCodes.size() == kLanguages.size());
-  return kCodes.at(std::to_underlying(of));
+  return enum_entry(kCodes, of);
 }
 
 // BCP 47, for HTML and mail headers.

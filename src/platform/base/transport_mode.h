@@ -6,18 +6,19 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao {
 
 // The kind of vehicle that runs a service. It decides words and pictures, never a sale. The values
 // are stored in the catalog.
 enum class transport_mode : std::uint8_t { rail, bus, ferry };
 
-inline constexpr auto kTransportModes =
-    std::array{transport_mode::rail, transport_mode::bus, transport_mode::ferry};
+inline constexpr auto kTransportModes = kEnumValues<transport_mode>;
 
 constexpr std::string_view name_of(transport_mode mode) {
   constexpr auto kNames = std::to_array<std::string_view>({"rail", "bus", "ferry"});
-  return kNames.at(std::to_underlying(mode));
+  return enum_entry(kNames, mode);
 }
 
 constexpr std::optional<transport_mode> transport_mode_named(std::string_view name) {

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "platform/base/enum_table.h"
 #include "platform/http_client/caller.h"
 #include "platform/http_client/egress_rules.h"
 #include "platform/http_client/resolver.h"
@@ -23,7 +24,7 @@ struct dialer_options {
 struct dialer_figures {
   std::size_t open = 0;
   std::uint64_t answered = 0;
-  std::array<std::uint64_t, 6> failed{};  // by no_answer
+  std::array<std::uint64_t, kEnumCount<no_answer>> failed{};
 };
 
 // The only way out: nothing else in the program looks up names or connects. One thread connects;

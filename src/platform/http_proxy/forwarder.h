@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/http_server/server.h"
@@ -20,7 +21,7 @@ enum class forward_outcome : std::uint8_t {
   unknown,      // it may have taken effect
   overloaded,   // nothing was sent
 };
-inline constexpr auto kForwardOutcomes = std::size_t{4};
+inline constexpr auto kForwardOutcomes = kEnumCount<forward_outcome>;
 
 struct forwarder_options {
   digest256 peer_key{};  // see peer_tls.h

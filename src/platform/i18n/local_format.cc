@@ -16,6 +16,7 @@
 #include <unicode/timezone.h>
 
 #include "platform/base/currency_digits.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/amount_text.h"
 
 // ICU's formatters are fast only when they are used again, so each thread keeps its own.
@@ -42,8 +43,7 @@ conventions const& conventions_of(language in) {
       {"fr", "EEE d MMM y", "dd/MM/y", " h", " min", ',', false},
       {"es", "EEE, d MMM y", "dd/MM/y", " h", " min", ',', false},
   });
-  static_assert(kAll.size() == kLanguages.size());
-  return kAll.at(std::to_underlying(in));
+  return enum_entry(kAll, in);
 }
 
 void check_icu(UErrorCode status, std::string_view subject) {

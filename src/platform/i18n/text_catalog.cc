@@ -6,6 +6,7 @@
 
 #include <boost/json.hpp>
 
+#include "platform/base/enum_table.h"
 #include "platform/i18n/locale_files.h"
 
 namespace chepiao {
@@ -55,7 +56,7 @@ text_map const& built_in_texts(language in) {
     }
     return all;
   }();
-  return kCatalogs.at(std::to_underlying(in));
+  return enum_entry(kCatalogs, in);
 }
 
 std::set<std::string> placeholders_in(std::string_view text) {

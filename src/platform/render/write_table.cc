@@ -11,6 +11,7 @@
 #include <system_error>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "platform/render/formats.h"
 #include "platform/render/tally.h"
 
@@ -31,10 +32,9 @@ constexpr auto kFormats = std::to_array<known_format>({
      write_xlsx},
     {"pdf", "application/pdf", 20'000, write_pdf},
 });
-static_assert(kFormats.size() == std::to_underlying(format::pdf) + 1);
 
 known_format const& known(format f) {
-  return kFormats.at(std::to_underlying(f));
+  return enum_entry(kFormats, f);
 }
 
 // Gone at the end, unless it is to stay.

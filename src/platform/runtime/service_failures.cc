@@ -6,6 +6,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 
 namespace chepiao {
@@ -19,7 +20,7 @@ struct failure_wording {
   std::string_view advice;
 };
 
-constexpr auto kFailureWordings = std::array<failure_wording, kFailureReasons>{{
+constexpr auto kFailureWordings = std::to_array<failure_wording>({
     {"unavailable",
      "Check the address, the firewall, --trusted-certificates and the provider's status page."},
     {"credentials", "Check the ids, keys and secrets in the provider's file, and their expiry."},
@@ -32,7 +33,7 @@ constexpr auto kFailureWordings = std::array<failure_wording, kFailureReasons>{{
     {"amount_too_large", "Ask the provider to raise the limit, or offer another payment method."},
     {"insufficient_funds", "Add funds to the merchant account."},
     {"refused", "Look up the error code in the provider's documentation."},
-}};
+});
 
 bool is_in_word(char c) {
   return is_alnum(c) || std::string_view{"@._+-*"}.contains(c);
@@ -46,11 +47,11 @@ bool is_confidential(std::string_view word) {
 }  // namespace
 
 std::string_view name_of(failure_reason reason) {
-  return kFailureWordings.at(std::to_underlying(reason)).name;
+  return enum_entry(kFailureWordings, reason).name;
 }
 
 std::string_view advice_for(failure_reason reason) {
-  return kFailureWordings.at(std::to_underlying(reason)).advice;
+  return enum_entry(kFailureWordings, reason).advice;
 }
 
 std::string redacted(std::string_view message) {

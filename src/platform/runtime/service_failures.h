@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "platform/base/clock.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/instant.h"
 
 namespace chepiao {
@@ -25,7 +26,7 @@ enum class failure_reason : std::uint8_t {
   insufficient_funds,
   refused,  // for any other reason
 };
-inline constexpr auto kFailureReasons = std::size_t{10};
+inline constexpr auto kFailureReasons = kEnumCount<failure_reason>;
 std::string_view name_of(failure_reason);     // stable: in the API and in metrics
 std::string_view advice_for(failure_reason);  // a sentence for the operator
 

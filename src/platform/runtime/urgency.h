@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao {
 
 // What is asked, by how late it may be refused when more is asked than can be answered: who pays,
@@ -15,18 +17,18 @@ enum class urgency : std::uint8_t {
   hold,        // new orders
   browse,      // searches, seat maps
 };
-constexpr auto kUrgencies = std::size_t{4};
+constexpr auto kUrgencies = kEnumCount<urgency>;
 
 // The share of a bounded queue that may be taken when one more of that urgency joins it.
 constexpr std::size_t percent_of_queue(urgency u) {
-  constexpr auto kPercents = std::array<std::size_t, kUrgencies>{100, 80, 60, 40};
-  return kPercents[static_cast<std::size_t>(u)];
+  constexpr auto kPercents = std::to_array<std::size_t>({100, 80, 60, 40});
+  return enum_entry(kPercents, u);
 }
 
 constexpr std::string_view name_of(urgency u) {
   constexpr auto kNames =
-      std::array<std::string_view, kUrgencies>{"money", "order_read", "hold", "browse"};
-  return kNames[static_cast<std::size_t>(u)];
+      std::to_array<std::string_view>({"money", "order_read", "hold", "browse"});
+  return enum_entry(kNames, u);
 }
 
 }  // namespace chepiao

@@ -2,15 +2,17 @@
 
 #include <array>
 
+#include "platform/base/enum_table.h"
+
 namespace chepiao::payment {
 namespace {
 
-constexpr auto kNames = std::array<std::string_view, kBrands>{"alipay", "wechat_pay", "stripe"};
+constexpr auto kNames = std::to_array<std::string_view>({"alipay", "wechat_pay", "stripe"});
 
 }  // namespace
 
 std::string_view name_of(brand b) {
-  return kNames[std::to_underlying(b)];
+  return enum_entry(kNames, b);
 }
 
 std::optional<brand> brand_named(std::string_view name) {

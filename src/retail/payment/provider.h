@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
@@ -22,7 +23,7 @@
 namespace chepiao::payment {
 
 enum class brand : std::uint8_t { alipay, wechat_pay, stripe };
-inline constexpr auto kBrands = std::size_t{3};
+inline constexpr auto kBrands = kEnumCount<brand>;
 std::string_view name_of(brand);  // "wechat_pay": in URLs, settings and logs
 std::optional<brand> brand_named(std::string_view);
 inline constexpr auto kTestModeWarning = std::string_view{

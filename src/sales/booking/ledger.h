@@ -6,28 +6,9 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/money.h"
+#include "sales/event/ledger_account.h"
 
 namespace chepiao {
-
-// Whose money it is. Of each currency there is one account of each kind.
-enum class ledger_account : std::uint8_t {
-  sandbox,  // the world outside, reached by the sandbox payment method: minus what it brought in
-  customer_funds,  // captured, not yet earned: owed to the buyer
-  revenue,         // earned by tickets
-  fees,            // kept from refunds
-  // Worlds outside, too: minus what came from there and stayed.
-  alipay,
-  wechat_pay,
-  stripe,
-  counter,    // cash
-  balances,   // paid in by accounts, not yet spent: owed to them
-  payouts,    // due back to buyers, not yet there
-  reversals,  // minus what disputes and external refunds took, less the payouts that they covered
-  vouchers,   // owed to whoever has one
-  goodwill,   // minus the vouchers that staff issued, less those that they voided
-  counter_tenders,  // as `counter`, for cards and other tenders
-};
-constexpr auto kLedgerAccounts = 14;
 
 // Double entry: every transfer takes from one account what it adds to another, so that the balances
 // of a currency always sum up to nothing. Whole minor units; overflow is CHECKed. Used by the

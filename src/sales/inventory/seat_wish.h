@@ -6,6 +6,7 @@
 
 #include <boost/container/static_vector.hpp>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/result.h"
 #include "sales/inventory/seat_place.h"
 
@@ -29,7 +30,7 @@ struct seat_wish {
   // The n-th is for the n-th of the party. A wish may name fewer letters than there are people.
   boost::container::static_vector<lettered, kTogetherMax> letters;
   // At least so many of each kind, by place_kind. Those of `middle` may be middle berths as well.
-  std::array<std::uint8_t, 7> kinds{};
+  std::array<std::uint8_t, kEnumCount<place_kind>> kinds{};
   std::uint8_t same_coach = 0;  // 1: all in one coach
   place_facing facing = place_facing::unknown;
   force how = force::best_effort;

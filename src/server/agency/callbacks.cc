@@ -9,6 +9,7 @@
 #include "contract/agency_admin_activity.h"
 #include "contract/agency_callbacks.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
@@ -28,7 +29,7 @@ contract::AgencyCallbackSummary callback_json(request_context const& c,
           .user = member_name(c, row.user),
           .url = row.url,
           .last_status = row.last_status,
-          .state = kCallbackStates.at(std::to_underlying(row.state)),
+          .state = enum_entry(kCallbackStates, row.state),
           .attempts = row.attempts,
           .created_at = time_json(c, row.created_at),
           .next_at = time_json(c, row.next_at)};

@@ -9,6 +9,7 @@
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
@@ -61,7 +62,7 @@ contract::AgencyFundsFundsItem funds_change_json(request_context const& c,
   return {.id = std::to_string(row.id),
           .at = time_json(c, row.at),
           .user = member_name(c, row.user),
-          .kind = kFundsReasons.at(std::to_underlying(row.why)),
+          .kind = enum_entry(kFundsReasons, row.why),
           .amount = offices::to_text(row.amount),
           .staff = c.accounts.username_of(row.staff).value_or(""),
           .task_id = id_json(row.task),

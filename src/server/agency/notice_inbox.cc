@@ -15,6 +15,7 @@
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/account_desk.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/json_fields.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
@@ -31,7 +32,6 @@ constexpr auto kNoticeKindNames = std::to_array<std::string_view>(
      "terminal_offline", "schedule_refused", "task_manual", "office_ending", "announcement",
      "alert_terminal_offline", "alert_task_failed", "alert_task_uncertain", "alert_task_done",
      "alert_low_balance", "alert_application"});
-static_assert(kNoticeKindNames.size() == bureau::kNoticeKinds);
 
 result<contract::AgencyNotices> list_inbox(request_context const& c,
                                            contract::ListTaskNoticesQuery const& query) {
@@ -44,7 +44,7 @@ result<contract::AgencyNotices> list_inbox(request_context const& c,
     auto const words = agency::describe_notice(*c.agencies, each);
     if (!words) continue;
     out.notices.push_back({.notice_id = std::to_string(each.id),
-                           .kind = kNoticeKindNames.at(std::to_underlying(each.kind)),
+                           .kind = enum_entry(kNoticeKindNames, each.kind),
                            .task_id = id_json(each.task),
                            .terminal_id = id_json(each.terminal),
                            .subject = bureau::is_alert(each.kind)

@@ -15,6 +15,7 @@
 #include "contract/agency_admin_offices.h"
 #include "contract/agency_tasks.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
@@ -184,13 +185,14 @@ result<account_id> user_of_office(request_context const& c,
 contract::AgencyPnrOwner pnr_owner_json(request_context const& c,
                                         agency::office_no office,
                                         agency::locator pnr) {
-  constexpr auto kSources = std::to_array<std::string_view>({"first_use", "booked", "assigned"});
+  constexpr auto kSources =
+      std::to_array<std::string_view>({"first_use", "booked", "assigned", "shared"});
   auto const owner = agency::pnr_ownership{*c.agencies, pnr}.owner_at(office);
   auto shared_with = rows_json(c, owner.shared_with, member_name);
   std::erase(shared_with, "");
   return {.office = office.text(),
           .pnr = pnr.text(),
-          .source = owner.by ? kSources.at(std::to_underlying(*owner.by)) : "unknown",
+          .source = owner.by ? enum_entry(kSources, *owner.by) : "unknown",
           .owner = contract::unless_empty(member_name(c, owner.user)),
           .shared_with = std::move(shared_with)};
 }

@@ -13,6 +13,7 @@
 #include "agency/service/task_order.h"
 #include "contract/agency_activity.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
@@ -30,7 +31,7 @@ contract::AgencySchedule schedule_json(request_context const& c, bureau::schedul
           .name = row.what.name,
           .times = row.what.times,
           .zone = row.what.zone,
-          .when_late = kMisfires.at(std::to_underlying(row.what.when_late)),
+          .when_late = enum_entry(kMisfires, row.what.when_late),
           .on = row.what.is_on,
           .task = cloud::result_in(row.what.order),
           .next_at = time_json(c, row.next_at),

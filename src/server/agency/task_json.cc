@@ -11,6 +11,7 @@
 #include "agency/service/task_retry.h"
 #include "agency/service/task_words.h"
 #include "agency/tasks/list_limits.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
 #include "server/agency/access.h"
@@ -22,7 +23,6 @@ namespace {
 // In the order of the enum.
 constexpr auto kFundNames =
     std::to_array<std::string_view>({"cash", "held", "paid_in", "revenue", "fares", "adjusted"});
-static_assert(kFundNames.size() == agency::kFunds);
 
 optional_text terminal_label(request_context const& c, agency::terminal_id id) {
   auto const records = c.agencies->back.now();
@@ -170,8 +170,8 @@ contract::AgencyTaskDetail task_detail_json(request_context const& c,
 contract::AgencyEntry ledger_entry_json(request_context const& c, bureau::entry_row const& row) {
   return {.id = std::to_string(row.id),
           .at = time_json(c, row.at),
-          .from = kFundNames.at(std::to_underlying(row.from)),
-          .to = kFundNames.at(std::to_underlying(row.to)),
+          .from = enum_entry(kFundNames, row.from),
+          .to = enum_entry(kFundNames, row.to),
           .amount = offices::to_text(row.amount),
           .task_id = id_json(row.task),
           .type = std::make_optional(row.type ? offices::name_of(*row.type) : optional_text{}),

@@ -11,6 +11,7 @@
 #include "contract/agency_admin_activity.h"
 #include "contract/agency_admin_terminals.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/text.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
@@ -38,7 +39,7 @@ contract::AgencyTerminalPnr terminal_pnr_json(request_context const& c,
 contract::AgencyTerminalChange terminal_change_json(request_context const& c,
                                                     bureau::terminal_event_row const& row) {
   return {.at = time_json(c, row.at),
-          .what = kTerminalStepNames.at(std::to_underlying(row.what)),
+          .what = enum_entry(kTerminalStepNames, row.what),
           .mode = offices::name_of(row.mode)};
 }
 

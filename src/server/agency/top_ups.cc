@@ -10,6 +10,7 @@
 #include "agency/tasks/top_up_records.h"
 #include "contract/agency_account.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/refusals.h"
 #include "server/agency/endpoints.h"
@@ -48,7 +49,7 @@ contract::AgencyTopUp top_up_json(request_context const& c, top_up const& t) {
   return {.top_up_id = to_text(t.id),
           .method = t.method,
           .amount = top_up_amount_text(t.amount),
-          .status = kTopUpStates.at(std::to_underlying(t.state)),
+          .status = enum_entry(kTopUpStates, t.state),
           .created_at = time_json(c, t.created_at),
           .payable_until =
               time_json(c, contract::only_if(t.state == top_up_state::open, charge_of(t).until)),

@@ -6,6 +6,7 @@
 
 #include "catalog/timetable/boarding_day.h"
 #include "catalog/timetable/end_of_day.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/append_all.h"
 #include "platform/text/json_text.h"
 
@@ -42,6 +43,7 @@ constexpr auto kFareTermsTexts = std::to_array<std::string_view>({
     R"(,"terms":{"refund":"none","change":"fee"})",
     R"(,"terms":{"refund":"none","change":"none"})",
 });
+static_assert(kFareTermsTexts.size() == kEnumCount<after_sale_cost> * kEnumCount<after_sale_cost>);
 
 }  // namespace
 

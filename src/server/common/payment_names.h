@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "sales/event/event.h"
 
 // How ways to pay are called on the wire: "wechat_pay".
@@ -20,6 +21,7 @@ inline constexpr auto kPaymentMethods = std::to_array<std::pair<std::string_view
     {"balance", payment_method::balance},
     {"voucher", payment_method::voucher},
 });
+static_assert(covers_enum(kPaymentMethods));
 
 constexpr std::string_view name_of(payment_method method) {
   for (auto const& [name, each] : kPaymentMethods) {

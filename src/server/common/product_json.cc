@@ -6,6 +6,7 @@
 
 #include "catalog/fare/fare_names.h"
 #include "catalog/timetable/english_name.h"
+#include "platform/base/enum_table.h"
 #include "server/contract/money.h"
 #include "server/contract/writer.h"
 
@@ -37,7 +38,7 @@ contract::TicketExtra extra_json(sold_extra const& unit, currency money) {
 
 contract::TicketDiscount discount_json(bundle_discount const& discount, currency money) {
   constexpr auto kKinds = std::to_array<std::string_view>({"transfer", "return", "group"});
-  return {.kind = kKinds.at(std::to_underlying(discount.kind)),
+  return {.kind = enum_entry(kKinds, discount.kind),
           .amount = contract::money(discount.amount, money)};
 }
 

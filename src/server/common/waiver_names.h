@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/result.h"
 #include "sales/event/event.h"
 
@@ -27,6 +28,7 @@ inline constexpr auto kWaiverReasons = std::to_array<std::pair<std::string_view,
     {"delay_compensation", waiver_reason::delay_compensation},
     {"other", waiver_reason::other},
 });
+static_assert(kWaiverReasons.size() + 1 == kEnumCount<waiver_reason>);  // all but `none`
 
 // Refusal: invalid_field, for the field `reason`.
 inline result<waiver_reason> waiver_reason_named(std::string_view wanted) {

@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 
 #include "identity/accounts/personal_data.h"
+#include "platform/base/enum_table.h"
 #include "server/common/order_text.h"
 #include "server/common/wire_names.h"
 #include "server/compat12306/tokens.h"
@@ -25,6 +26,7 @@ constexpr auto kTypes =
                                                                 {"2", passenger_type::child},
                                                                 {"3", passenger_type::student},
                                                                 {"4", passenger_type::disabled}});
+static_assert(covers_enum(kTypes));
 constexpr auto kDocuments = std::to_array<std::pair<std::string_view, document_type>>(
     {{"1", document_type::resident_id},
      {"B", document_type::passport},

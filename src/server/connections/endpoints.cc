@@ -10,6 +10,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "contract/connections.h"
+#include "platform/base/enum_table.h"
 #include "platform/runtime/job_board.h"
 #include "platform/text/ascii.h"
 #include "retail/payment/shop_front.h"
@@ -27,7 +28,7 @@ contract::ConnectionField field_json(field const& what, field_values const& valu
       std::to_array<std::string_view>({"text", "url", "lines", "flag", "choice", "number", "time"});
   auto const is_set = values.contains(what.name);
   return {.name = what.name,
-          .type = kTypes.at(std::to_underlying(what.type)),
+          .type = enum_entry(kTypes, what.type),
           .secret = what.is(kSecret),
           .required = what.is(kRequired),
           .advanced = what.is(kAdvanced),

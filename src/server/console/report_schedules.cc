@@ -10,6 +10,7 @@
 #include "back_office/reports/report_service.h"
 #include "contract/reports.h"
 #include "identity/accounts/email_address.h"
+#include "platform/base/enum_table.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/ascii.h"
 #include "platform/text/byte_view.h"
@@ -51,7 +52,7 @@ contract::ReportSchedule report_schedule_json(request_context const& c,
   return {.schedule_id = s.id,
           .name = s.name,
           .report = reports::definition_of(s.report).name,
-          .frequency = kFrequencies.at(std::to_underlying(s.frequency)),
+          .frequency = enum_entry(kFrequencies, s.frequency),
           .format = reports::format_name(s.format),
           .lang = language_code(s.language),
           .recipients = contract::list_of(s.recipients),
@@ -105,8 +106,8 @@ result<contract::ReportDays> send_scheduled_report(request_context const& c) {
 std::string report_schedule_snapshot(request_context const& c) {
   auto const s = c.reports.schedules.find(c.path());
   return s ? fmt::format("{}, {}, {}, {} recipients", reports::definition_of(s->report).name,
-                         kFrequencies.at(std::to_underlying(s->frequency)),
-                         reports::format_name(s->format), s->recipients.size())
+                         enum_entry(kFrequencies, s->frequency), reports::format_name(s->format),
+                         s->recipients.size())
            : std::string{};
 }
 

@@ -16,6 +16,7 @@
 #include "back_office/reports/report_service.h"
 #include "contract/reports.h"
 #include "contract/schemas/ReportLabel.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "platform/text/typed_text.h"
 #include "platform/text/utf8.h"
@@ -156,7 +157,7 @@ result<http::response> get_report(request_context const& c, contract::ReportQuer
       .from = request.days.from,
       .until = request.days.until,
       .period = query.period,
-      .by = kReportGroupings.at(std::to_underlying(request.by)),
+      .by = enum_entry(kReportGroupings, request.by),
       .up_to_date = up_to_date,
       .currency = report.money.text(),
       .currencies = contract::list_of(report.currencies, &currency::text),

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/result.h"
 #include "platform/i18n/operator_wording.h"
 #include "platform/text/scan.h"
@@ -34,9 +35,11 @@ auto parsed_if(std::optional<contract::text> const& text, Parse const& parse, ch
   return parsed(*text, parse, field);
 }
 
-// A parser for an enum. `names` is in the enum's order, and outlives the parser.
+// A parser for an enum. `names` is in the enum's order, and outlives the parser. Reports
+// append values of their own.
 template <typename Enum, typename Projection = std::identity>
 auto enum_parser(auto const& names, Projection projection = {}) {
+  static_assert(std::tuple_size_v<std::remove_cvref_t<decltype(names)>> >= kEnumCount<Enum>);
   return [&names, projection](std::string_view name) {
     auto const at = std::ranges::find(names, name, projection);
     return at == names.end() ? std::nullopt : std::optional{static_cast<Enum>(at - names.begin())};

@@ -27,12 +27,6 @@ boost::json::array array_of(Items const& items, Convert const& convert) {
   return out;
 }
 
-// `names` are in the order of the enumerators.
-template <typename Enum, std::size_t Size>
-std::string_view enum_name(Enum value, std::array<std::string_view, Size> const& names) {
-  return names.at(std::to_underlying(value));
-}
-
 std::string_view class_code(timetable const&, place_class_id);
 // Indices as the numbers in ticket ids, which start at 1.
 boost::json::array ticket_numbers(std::span<std::uint8_t const>);

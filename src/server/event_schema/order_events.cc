@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "identity/accounts/customer.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
 #include "server/common/payment_names.h"
 #include "server/common/wire_names.h"
@@ -97,7 +98,7 @@ void add_by_order(event_list& out,
 boost::json::object new_order_json(auto const& e, std::int64_t total) {
   return {{"reference", to_text(reference_of(e.order))},
           {"account_id", customer_id_text(e.account)},
-          {"channel", enum_name(e.channel, kChannelNames)},
+          {"channel", enum_entry(kChannelNames, e.channel)},
           {"currency", e.money.text()},
           {"total", total},
           {"expires_at", to_rfc3339_utc(e.expires_at)},
@@ -111,7 +112,7 @@ void add_refund_fields(boost::json::object& data, auto const& e) {
   if constexpr (requires { e.fee; }) {
     data["fee"] = count(e.fee);
   }
-  data["cause"] = enum_name(e.cause, kCauseNames);
+  data["cause"] = enum_entry(kCauseNames, e.cause);
   if (e.voucher != voucher_id{}) {
     data["credited_to"] = voucher_reference(e.voucher);
   }
@@ -156,7 +157,7 @@ void event_writer::operator()(order_reserved const& e) const {
 }
 
 void event_writer::operator()(order_cancelled const& e) const {
-  out.add(e.order, "cancelled", {{"cause", enum_name(e.cause, kCauseNames)}});
+  out.add(e.order, "cancelled", {{"cause", enum_entry(kCauseNames, e.cause)}});
 }
 
 void event_writer::operator()(order_expired const& e) const {
@@ -184,7 +185,7 @@ void event_writer::operator()(tickets_refunded const& e) const {
 
 void event_writer::operator()(tickets_changed const& e) const {
   auto const data = boost::json::object{{"new_order_id", to_text(e.order)},
-                                        {"cause", enum_name(e.cause, kCauseNames)}};
+                                        {"cause", enum_entry(kCauseNames, e.cause)}};
   out.add(e.old_order, "tickets_changed", data);
   for (auto const& other : e.others) {
     out.add(other.order, "tickets_changed", data);
@@ -284,7 +285,7 @@ void event_writer::operator()(check_in_undone const& e) const {
 
 void event_writer::operator()(order_affected const& e) const {
   out.add(e.order, "affected",
-          {{"change", enum_name(e.change, kChangeNames)},
+          {{"change", enum_entry(kChangeNames, e.change)},
            {"tickets", ticket_numbers(e.tickets)},
            {"fee_free_tickets", ticket_numbers(e.fee_free)},
            {"delay_seconds", e.delay.count()},

@@ -4,6 +4,7 @@
 
 #include "catalog/fare/products.h"
 #include "platform/base/bytes.h"
+#include "platform/base/enum_table.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
 #include "sales/event/discounts_by_kind.h"
@@ -21,7 +22,7 @@ boost::json::object sold_extra_json(sold_extra const& unit) {
 }
 
 boost::json::object bundle_discount_json(bundle_discount const& discount) {
-  return {{"kind", enum_name(discount.kind, kDiscountNames)}, {"amount", count(discount.amount)}};
+  return {{"kind", enum_entry(kDiscountNames, discount.kind)}, {"amount", count(discount.amount)}};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
+#include "platform/base/enum_table.h"
 #include "platform/journal/journal.h"
 
 // The journal as integrators see it. docs/reference/events.md is the contract.
@@ -20,7 +21,7 @@ inline constexpr auto kTopicNames =
     std::to_array<std::string_view>({"orders", "departures", "payments", "operations"});
 
 constexpr std::string_view name_of(topic which) {
-  return kTopicNames.at(std::to_underlying(which));
+  return enum_entry(kTopicNames, which);
 }
 
 struct public_event {

@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "platform/base/enum_table.h"
 #include "server/common/answers.h"
 
 namespace chepiao::api {
@@ -10,14 +11,14 @@ namespace {
 
 // By urgency: how late the server's threads may be. An order is to be answered within half a
 // second, of which the deciding thread's queue takes its part.
-constexpr auto kLagMax = std::array<milliseconds, kUrgencies>{
-    milliseconds::max(), milliseconds{300}, milliseconds{150}, milliseconds{75}};
+constexpr auto kLagMax = std::to_array<milliseconds>({
+    milliseconds::max(), milliseconds{300}, milliseconds{150}, milliseconds{75}});
 
 }  // namespace
 
 bool load_shedder::is_too_many(urgency u, milliseconds lag) {
   auto const index = static_cast<std::size_t>(u);
-  auto const most = kLagMax[index];
+  auto const most = enum_entry(kLagMax, u);
   if (lag <= most) {
     return false;
   }

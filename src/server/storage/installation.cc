@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/crypto/hash.h"
@@ -37,7 +38,7 @@ CREATE TABLE IF NOT EXISTS installation (
 )sql";
 
 std::string_view state_name(installation_state state) {
-  return kInstallationStates.at(std::to_underlying(state));
+  return enum_entry(kInstallationStates, state);
 }
 
 // Reads a key file, and the database's key ring in place of the one beside it.

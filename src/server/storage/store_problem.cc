@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/enum_table.h"
 #include "server/storage/store_list.h"
 
 namespace chepiao::app {
@@ -25,7 +26,7 @@ store_fault_text const& store_text(store_fault fault) {
        "已被替换或属于其他数据目录"},
       {"store_damaged", "is damaged or belongs to another data folder", "已损坏或属于其他数据目录"},
   });
-  return kTexts.at(std::to_underlying(fault));
+  return enum_entry(kTexts, fault);
 }
 
 }  // namespace

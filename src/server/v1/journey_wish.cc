@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "catalog/timetable/local_dates.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/json_text.h"
 #include "platform/text/scan.h"
 #include "sales/command/refusals.h"
@@ -23,6 +24,7 @@ constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order
     {"price", journey_order::price},
     {"changes", journey_order::changes},
 });
+static_assert(covers_enum(kOrders));
 
 constexpr auto kSearchChannels = std::to_array<std::pair<std::string_view, std::string_view>>(
     {{"web", "web"}, {"counter", "counter"}, {"agency", "agency"}});

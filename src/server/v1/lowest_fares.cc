@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "contract/search.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/append_all.h"
 #include "platform/text/json_text.h"
 #include "server/common/query.h"
@@ -82,7 +83,7 @@ struct fare_calendar {
     for (auto i = std::size_t{0}; i < days.size(); ++i) {
       auto const& fare = days[i].value();
       append_all(out, R"({"date":")", to_text(date(i)), R"(","status":")",
-                 kFareStatusNames.at(std::to_underlying(fare.status)), R"(","price":)");
+                 enum_entry(kFareStatusNames, fare.status), R"(","price":)");
       if (fare.price) {
         append_money(out, *fare.price, money);
       } else {

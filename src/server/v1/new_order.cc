@@ -7,6 +7,7 @@
 
 #include "catalog/timetable/boarding_day.h"
 #include "identity/accounts/traveller_type.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/rng.h"
 #include "platform/text/json_text.h"
 #include "sales/command/product_refusals.h"
@@ -69,6 +70,7 @@ constexpr auto kStandingChoices = std::to_array<word<standing_choice>>({
     {"if_no_seat", standing_choice::if_no_seat},
     {"only", standing_choice::only},
 });
+static_assert(kStandingChoices.size() == kEnumCount<standing_choice>);
 
 // Which places on the leg would do.
 result<void> read_places(json_fields const& fields, leg_request& leg) {

@@ -6,6 +6,7 @@
 
 #include "contract/watch.h"
 #include "notify/push/kind.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "retail/order_notices/own_channels.h"
@@ -19,7 +20,8 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kChannelOutcomes = std::array<std::string_view, 3>{"taken", "try_again", "refused"};
+constexpr auto kChannelOutcomes =
+    std::to_array<std::string_view>({"taken", "try_again", "refused"});
 
 contract::NotificationChannel channel_json(std::uint64_t id,
                                            channels::channel_settings const& channel) {
@@ -79,7 +81,7 @@ async_result<contract::ChannelReceipt> test_channel(request_context const& c, ow
   return async_result<outbound::receipt>::from(
              [&](auto done) { store.test(c.caller, *id, std::move(done)); })
       .then([](outbound::receipt const& sent) -> result<contract::ChannelReceipt> {
-        return contract::ChannelReceipt{.outcome = kChannelOutcomes.at(std::to_underlying(sent.is)),
+        return contract::ChannelReceipt{.outcome = enum_entry(kChannelOutcomes, sent.is),
                                         .said = sent.said};
       });
 }

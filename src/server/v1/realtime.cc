@@ -12,6 +12,7 @@
 #include "contract/search.h"
 #include "planning/realtime/alert_board.h"
 #include "planning/realtime/published_feed.h"
+#include "platform/base/enum_table.h"
 #include "sales/event/itinerary.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
@@ -24,7 +25,7 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr auto kAlertsListedMax = std::size_t{200};
-constexpr auto kSeverityNames = std::array<std::string_view, 3>{"severe", "warning", "info"};
+constexpr auto kSeverityNames = std::to_array<std::string_view>({"severe", "warning", "info"});
 
 // Which alerts concern a search: those for its stations, its direct trains, or everybody.
 class alert_filter {
@@ -70,7 +71,7 @@ contract::Translation alert_text_json(gtfs_rt::translation const& each) {
 
 contract::Alert alert_json(public_context const& c, gtfs_rt::alert const& alert) {
   auto out = contract::Alert{.id = alert.id,
-                             .severity = kSeverityNames.at(std::to_underlying(alert.severity)),
+                             .severity = enum_entry(kSeverityNames, alert.severity),
                              .header = contract::list_of(alert.header, alert_text_json),
                              .description = contract::list_of(alert.description, alert_text_json),
                              .url = contract::list_of(alert.url, alert_text_json),

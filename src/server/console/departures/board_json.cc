@@ -9,6 +9,7 @@
 
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
 #include "server/common/product_json.h"
 #include "server/common/wire_names.h"
@@ -77,10 +78,10 @@ contract::ChartTicket chart_ticket_json(timetable const& schedule, chart_ticket 
                             .reference = to_text(reference_of(each.id.order)),
                             .booking_reference = to_text(reference_of(each.booking)),
                             .ticket_id = to_text(each.id),
-                            .status = kChartStates.at(position(each.state)),
+                            .status = enum_entry(kChartStates, each.state),
                             .place = text_of(t.place),
                             .passenger_type = passenger_type_code(t.type, t.offer->passenger),
-                            .channel = kOrderChannels.at(position(each.channel)),
+                            .channel = enum_entry(kOrderChannels, each.channel),
                             .test = each.is_test,
                             .lost = each.is_lost,
                             .coach = t.coach,
@@ -171,7 +172,7 @@ contract::BoardDeparture board_departure_json(timetable const& schedule,
           .reported_cancelled = is_reported_cancelled,
           .skipped_stops = is_reported_cancelled || d.is_cancelled() ? 0 : d.status.skipped.size(),
           .status = d.is_cancelled() ? "cancelled" : (d.is_shortened() ? "shortened" : "runs"),
-          .phase = kBoardPhases.at(position(phase_of(d, now))),
+          .phase = enum_entry(kBoardPhases, phase_of(d, now)),
           .delay_minutes = longest_delay(d).count() / 60,
           .sales_closed = d.status.sales_closed || is_reported_cancelled,
           .seats = sums.seats,

@@ -15,6 +15,7 @@
 #include "contract/staff_orders.h"
 #include "identity/accounts/account_desk.h"
 #include "platform/base/currency_digits.h"
+#include "platform/base/enum_table.h"
 #include "platform/base/failure.h"
 #include "platform/render/write_table.h"
 #include "platform/text/amount_text.h"
@@ -96,7 +97,7 @@ class order_sheet {
         sheets::row{to_text(reference_of(order->booking)),
                     to_text(order->order),
                     wall_time(order->created_at, c_.schedule.operator_offset(order->created_at)),
-                    std::string{kOrderChannels.at(position(indexed.channel))},
+                    std::string{enum_entry(kOrderChannels, indexed.channel)},
                     customer_id_text(order->account),
                     email_of(order->account),
                     yes_or_no(order->is_test),

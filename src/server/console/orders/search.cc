@@ -16,6 +16,7 @@
 #include "contract/staff_orders.h"
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/name_corrections.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
@@ -58,7 +59,7 @@ auto indexed_orders_json(request_context const& c, std::span<indexed_order const
     auto& text = out.emplace_back(masked_order_json(c, view)).json;
     text.pop_back();  // reopens the object
     auto fields = contract::writer{text};
-    fields.required("channel", contract::text{kOrderChannels.at(position(each.channel))});
+    fields.required("channel", contract::text{enum_entry(kOrderChannels, each.channel)});
     fields.required("customer", owner->second);
     text += '}';
   }

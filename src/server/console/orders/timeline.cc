@@ -20,6 +20,7 @@
 #include "contract/staff_orders.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "platform/text/scan.h"
 #include "platform/text/typed_text.h"
 #include "retail/order_notices/confirmation_email.h"
@@ -101,7 +102,7 @@ result<contract::OrderTimeline> get_order_timeline(request_context const& c,
     c.reporting.read([&](sql::connection& db) {
       auto const found = find_indexed_order(db, order.order);
       if (!found) return;
-      out.channel = kOrderChannels.at(std::to_underlying(found->channel));
+      out.channel = enum_entry(kOrderChannels, found->channel);
       for (auto const& each : timeline_of(db, found->number, kTimelineEntriesMax)) {
         entries.emplace_back(&order, each);
       }
