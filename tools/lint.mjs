@@ -1,19 +1,19 @@
 // `./dev lint`: formatters and linters over the files added since the first release, the web's type check, and gcc.
-// gcc and clang-tidy take seconds for each file, so they skip what is unchanged since a commit that passed.
+// gcc and clang-tidy take seconds for each file, so they skip most of what has passed before (lint/record.mjs).
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { Changes } from './lint/changes.mjs'
-import { runClangTidy } from './lint/clang-tidy.mjs'
-import { runGcc, sourcesForGcc } from './lint/gcc.mjs'
+import { clangTidyUnits } from './lint/clang-tidy.mjs'
+import { gccUnits } from './lint/gcc.mjs'
+import { IncludeGraph } from './lint/includes.mjs'
+import { checkUnits } from './lint/record.mjs'
 import { compilations } from './lint/sources.mjs'
 import { root } from './test/suites.mjs'
 import { Tally } from './test/tally.mjs'
 
 const firstRelease = '003bb6a'
-const passedCommitFile = 'tools/lint/passed-commit.txt'
 const flag = { type: 'boolean', default: false }
-const { values: options } = parseArgs({ options: { list: flag, all: flag, record: flag } })
+const { values: options } = parseArgs({ options: { list: flag, all: flag } })
 process.chdir(root)
 
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuffer: 1 << 26 }).split('\0').filter(Boolean)
@@ -24,9 +24,6 @@ const added = git('diff', '-z', '--name-only', '--diff-filter=A', '--find-rename
 const files = [...added, ...git('ls-files', '-z', '--others', '--exclude-standard')].filter(existsSync).sort()
 if (options.list) {
   console.log(files.join('\n'))
-} else if (options.record && git('status', '-z', '--porcelain').length > 0) {
-  console.error('--record names a commit: commit your changes first')
-  process.exitCode = 2
 } else {
   const cpp = files.filter((file) => /\.(cc|h)$/.test(file))
   const scripts = files.filter((file) => /\.(js|mjs|ts|vue)$/.test(file))
@@ -59,14 +56,15 @@ if (options.list) {
   report(`hadolint, ${containers.length} files`, run('build/lint-python/bin/hadolint', ...containers))
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
 
-  const changes = new Changes(root, options.all ? undefined : readFileSync(passedCommitFile, 'utf8').trim())
-  const compiled = compilations('release')
-  const forGcc = sourcesForGcc(compiled, changes)
-  report(`gcc, ${forGcc.length} files`, await runGcc(forGcc, compiled))
+  async function checkSlowly(tool, units, sample) {
+    const { changed, sampled, isClean } = await checkUnits(units, {
+      root, file: `tools/lint/passed-${tool}.txt`, sample: options.all ? units.length : sample, seed: git('rev-parse', 'HEAD')[0], report: console.log,
+    })
+    report(`${tool}, ${changed} changed and ${sampled} other units of ${units.length}`, isClean)
+  }
+  const graph = new IncludeGraph(root)
+  await checkSlowly('gcc', gccUnits(compilations('release'), graph), 3)
   // cmake/pch has no code of its own: it lists headers that no one target sees, and instantiates library templates.
-  const forTidy = cpp.filter((file) => !file.startsWith('cmake/pch/'))
-    .filter((file) => changes.has('.clang-tidy') || changes.affecting(file).length > 0)
-  report(`clang-tidy, ${forTidy.length} files`, await runClangTidy(forTidy, compilations('dev')))
-  if (options.record && tally.total.failed === 0) writeFileSync(passedCommitFile, git('rev-parse', 'HEAD')[0])
+  await checkSlowly('clang-tidy', clangTidyUnits(cpp.filter((file) => !file.startsWith('cmake/pch/')), compilations('dev'), graph), 2)
   tally.finish()
 }

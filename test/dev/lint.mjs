@@ -1,16 +1,15 @@
 // Tests of the choice of C++ files for `./dev lint`, and of its check with gcc.
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { Changes } from '../../tools/lint/changes.mjs'
-import { gccErrors, sourcesForGcc } from '../../tools/lint/gcc.mjs'
+import { gccErrors, gccUnits } from '../../tools/lint/gcc.mjs'
+import { IncludeGraph } from '../../tools/lint/includes.mjs'
+import { checkUnits } from '../../tools/lint/record.mjs'
 import { runCases } from './cases.mjs'
 
 const project = mkdtempSync(join(tmpdir(), 'chepiao-lint-'))
 process.on('exit', () => rmSync(project, { recursive: true }))
-const git = (...words) => execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...words], { cwd: project })
 function write(file, text) {
   mkdirSync(dirname(join(project, file)), { recursive: true })
   writeFileSync(join(project, file), text)
@@ -26,33 +25,62 @@ const files = {
   'test/order_test.cc': '#include "sales/order.h"\n#include "test/support/clock.h"\n',
 }
 const sources = Object.keys(files).filter((file) => file.endsWith('.cc'))
-const targets = (names) => new Map(names.map((name) => [name, { target: name.startsWith('test/') ? 'sales_test' : 'sales' }]))
 for (const [file, text] of Object.entries(files)) write(file, text)
-git('init', '--quiet')
-git('add', '.')
-git('commit', '--quiet', '--message', 'passed')
 
-function compiledAfterChanging(file) {
-  git('checkout', '--quiet', '.')
-  write(file, `${files[file]}// changed\n`)
-  return sourcesForGcc(targets(sources), new Changes(project, 'HEAD'))
+// Runs the real units with a check that only notes their sources.
+async function lint({ list = sources, flags = [], failing, sample = 0, seed = '' } = {}) {
+  const compiled = new Map(list.map((name, at) => [name, { target: name.startsWith('test/') ? 'sales_test' : 'sales', batch: `${at}`, flags, warnings: [] }]))
+  const checked = []
+  const units = gccUnits(compiled, new IncludeGraph(project)).map((unit, at) => ({
+    ...unit,
+    async check() {
+      checked.push(list[at])
+      return list[at] === failing ? 'a finding' : undefined
+    },
+  }))
+  const { isClean } = await checkUnits(units, { root: project, file: 'passed.txt', sample, seed, report() {} })
+  return { checked, isClean }
 }
 
+async function checkedAfter(change, options) {
+  await lint()
+  change()
+  return (await lint(options)).checked
+}
+const checkedAfterChanging = (file) => checkedAfter(() => write(file, `${files[file]}// changed\n`))
+
 await runCases({
-  'nothing is checked again without a change'() {
-    assert.deepEqual(sourcesForGcc(targets(sources), new Changes(project, 'HEAD')), [])
+  async 'everything is checked once, in any clone'() {
+    assert.deepEqual(await lint({ flags: ['-I/one'] }), { checked: sources, isClean: true })
+    assert.deepEqual(await lint({ flags: ['-I/another'] }), { checked: [], isClean: true })
   },
-  'everything is checked if the history lacks the commit'() {
-    assert.deepEqual(sourcesForGcc(targets(sources), new Changes(project, 'f'.repeat(40))), sources)
+  async 'a change reaches the sources that include it'() {
+    assert.deepEqual(await checkedAfterChanging('src/base/ids.h'), ['src/sales/order.cc'])
+    assert.deepEqual(await checkedAfterChanging('proto/event.proto'), ['src/sales/codec.cc'])
+    assert.deepEqual(await checkedAfterChanging('test/support/clock.h'), ['test/order_test.cc'])
   },
-  'a change reaches the sources that include it'() {
-    assert.deepEqual(compiledAfterChanging('src/base/ids.h'), ['src/sales/order.cc'])
-    assert.deepEqual(compiledAfterChanging('proto/event.proto'), ['src/sales/codec.cc'])
-    assert.deepEqual(compiledAfterChanging('test/support/clock.h'), ['test/order_test.cc'])
+  async 'a new file or flag is checked'() {
+    assert.deepEqual(await checkedAfter(() => write('src/sales/new.cc', ''), { list: [...sources, 'src/sales/new.cc'] }), ['src/sales/new.cc'])
+    assert.deepEqual((await lint({ flags: ['-DNDEBUG'] })).checked, sources)
   },
-  'a file that git does not know yet is checked'() {
-    write('src/sales/new.cc', '')
-    assert.deepEqual(sourcesForGcc(targets(['src/sales/new.cc']), new Changes(project, 'HEAD')), ['src/sales/new.cc'])
+  async 'an edited record excuses nothing'() {
+    const edit = () => write('passed.txt', readFileSync(join(project, 'passed.txt'), 'utf8').replace(/\w{32}/g, 'f'.repeat(32)))
+    assert.deepEqual(await checkedAfter(edit), sources)
+  },
+  async 'a sample is always checked, and reaches every unit in time'() {
+    await lint()
+    const reached = []
+    for (let seed = 0; seed < 20; ++seed) reached.push(...(await lint({ sample: 1, seed: `${seed}` })).checked)
+    assert.equal(reached.length, 20)
+    assert.deepEqual(new Set(reached), new Set(sources))
+  },
+  async 'a recorded unit that fails loses its entry'() {
+    await lint()
+    assert.equal((await lint({ sample: 3, failing: sources[1] })).isClean, false)
+    assert.deepEqual(await lint({ failing: sources[1] }), { checked: [sources[1]], isClean: false })
+  },
+  async 'a check of no files fails'() {
+    assert.equal((await lint({ list: [] })).isClean, false)
   },
   async 'gcc rejects what only clang compiles'() {
     const errorsOf = (text) => {

@@ -86,7 +86,6 @@ function operationType(operation, contract, structs) {
 export function cppFiles(contract) {
   const structs = new Structs(contract.schemas)
   for (const name of Object.keys(contract.schemas)) structs.typeOf({ $ref: name }, name)
-  // tools/lint/changes.mjs follows this line like an include.
   const origin = (area) => `// Source: "openapi/areas/${area.name}.yaml"\n`
   const files = new Map()
   for (const area of contract.areas) {

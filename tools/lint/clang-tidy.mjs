@@ -1,12 +1,12 @@
 // clang-tidy over chosen files. Nearly all of its time goes into library headers, so the files of one
 // build target are read as one unit.
-import { execFile, execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
+import { execFile } from 'node:child_process'
+import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { root } from '../test/suites.mjs'
-import { folder } from './sources.mjs'
-import { TidyCache } from './tidy-cache.mjs'
+import { codeFlags, writeUnit } from './sources.mjs'
+
+const program = 'clang-tidy-22'
 
 /** A header is compiled like a source that includes it, or else like one beside it. */
 function flagsOf(file, compiled) {
@@ -26,38 +26,23 @@ function findingsIn(output, files) {
   })
 }
 
-/** @param {string[]} files @param {Map<string, import('./sources.mjs').Compilation>} compiled @returns {Promise<boolean>} whether they are clean */
-export async function runClangTidy(files, compiled) {
-  const units = new Map()
+/**
+ * @param {string[]} files @param {Map<string, import('./sources.mjs').Compilation>} compiled @param {import('./includes.mjs').IncludeGraph} graph
+ * @returns {import('./record.mjs').Unit[]} the largest first
+ */
+export function clangTidyUnits(files, compiled, graph) {
+  const targets = new Map()
   for (const file of files) {
     const { target, flags } = flagsOf(file, compiled)
-    units.set(target, { target, flags, files: [...(units.get(target)?.files ?? []), file] })
+    targets.set(target, { target, flags, own: [...(targets.get(target)?.own ?? []), file] })
   }
-
-  mkdirSync(join(folder, 'tidy'), { recursive: true })
-  const queue = [...units.values()].sort((a, b) => b.files.length - a.files.length)
-  const [version] = execFileSync('clang-tidy-22', ['--version'], { encoding: 'utf8' }).match(/version \S+/)
-  const cache = new TidyCache({ root, version, checked: files, settings: ['.clang-tidy', 'tools/lint/clang-tidy.mjs'] })
-  let isClean = true
-  async function work() {
-    for (let unit = queue.shift(); unit; unit = queue.shift()) {
-      const path = join(folder, 'tidy', `${unit.target}.cc`)
-      writeFileSync(path, unit.files.map((file) => `#include "${join(root, file)}"\n`).join(''))
-      const key = await cache.keyOf(path, unit.flags)
-      if (cache.hasPassed(unit.target, key)) continue
-      const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, path, '--', ...unit.flags]
-      const { error, output } = await new Promise((resolve) => {
-        execFile('clang-tidy-22', words, { maxBuffer: 1 << 28 }, (failure, out) => resolve({ error: failure, output: out }))
-      })
-      const findings = findingsIn(output, files)
-      if (findings.length > 0 || error) {
-        isClean = false
-        console.log(findings.join('') || error.message)
-      } else {
-        cache.recordPass(unit.target, key)
-      }
-    }
-  }
-  await Promise.all(cpus().map(work))
-  return isClean
+  return [...targets.values()].sort((a, b) => b.own.length - a.own.length).map(({ target, flags, own }) => ({
+    name: target,
+    inputs: ['.clang-tidy', ...graph.reachedFrom(own)],
+    settings: [program, ...codeFlags(flags)],
+    check: () => new Promise((resolve) => {
+      const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, writeUnit(`tidy/${target}`, own), '--', ...flags]
+      execFile(program, words, { maxBuffer: 1 << 28 }, (error, output) => resolve(findingsIn(output, files).join('') || error?.message))
+    }),
+  }))
 }

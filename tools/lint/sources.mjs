@@ -1,10 +1,18 @@
 // The C++ sources as a preset compiles them.
-import { readFileSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, relative } from 'node:path'
 import { build, buildFolder, root } from '../test/suites.mjs'
 
-// For the units that the checks write.
-export const folder = buildFolder('dev')
+/** Writes a source that includes the files. @param {string} name @param {string[]} files @returns {string} its path */
+export function writeUnit(name, files) {
+  const path = join(buildFolder('dev'), `${name}.cc`)
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, files.map((file) => `#include "${join(root, file)}"\n`).join(''))
+  return path
+}
+
+/** @param {string[]} flags @returns {string[]} those without a path, which are the same in every clone */
+export const codeFlags = (flags) => flags.filter((flag) => /^-(D|std=)[^/]*$/.test(flag))
 
 /**
  * `flags` leave out the precompiled header, so that a missing include shows.
