@@ -67,13 +67,11 @@ export default defineConfig({
   },
   test: {
     environment: 'jsdom',
-    projects: [
-      // Each file gets a fresh context, but jsdom is loaded once, not in a new process every time.
-      { extends: true, test: { name: 'app', pool: 'vmThreads', include: ['src/**/*.spec.ts'], exclude: ['src/api/**'] } },
-      // The client tells errors of Node's Response by their class, which differs between contexts.
-      { extends: true, test: { name: 'api', include: ['src/api/**/*.spec.ts'] } },
-    ],
-    // Each file loads its libraries anew, which is faster from a bundle.
+    include: ['src/**/*.spec.ts'],
+    // Each file gets fresh copies of our modules, but shares the libraries and jsdom, which src/test-setup.ts resets.
+    pool: 'threads',
+    poolOptions: { threads: { singleThread: true } },
+    // Libraries load faster from a bundle.
     deps: { optimizer: { web: { enabled: true, include: ['vue', 'vue-i18n', 'vue-router', 'pinia', '@vue/test-utils', '@vueuse/core', 'reka-ui', 'lucide-vue-next', '@tanstack/vue-table'] } } },
     restoreMocks: true,
     // Only against a hang: compiling every message takes seconds on a busy machine.

@@ -1,5 +1,5 @@
-import { afterEach, expect } from 'vitest'
-import { config, enableAutoUnmount } from '@vue/test-utils'
+import { afterAll, afterEach, expect, vi } from 'vitest'
+import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
 import { i18n, operatorMode, setLocale } from '@/i18n'
 import { addBundledTexts } from '@/i18n/bundledTexts'
 
@@ -21,3 +21,17 @@ HTMLDialogElement.prototype.close = function () {
   this.open = false
 }
 enableAutoUnmount(afterEach)
+
+// The next file runs in the same window.
+const stubs = { ...config.global.stubs }
+afterAll(() => {
+  config.global.stubs = stubs
+  disableAutoUnmount()
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  localStorage.clear()
+  sessionStorage.clear()
+  history.replaceState(null, '', '/')
+  document.head.replaceChildren()
+  document.body.replaceChildren()
+})
