@@ -4,6 +4,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { costliest, judgeBudget } from './test/budget.mjs'
 import { PassRecord } from './test/changes.mjs'
 import { build, buildFolder, listSuites, requireKnown, root } from './test/suites.mjs'
 import { Tally } from './test/tally.mjs'
@@ -37,13 +38,23 @@ function runSuites(preset, chosen) {
   // Many suites mostly wait, for timers or the disk.
   const jobs = 2 * cpus().length
   const pattern = `^(${suites.map((suite) => suite.name).join('|')})$`
+  const began = performance.now()
   spawnSync('ctest', ['-j', String(jobs), '-R', pattern], { cwd: folder, stdio: 'inherit' })
+  const minutes = (performance.now() - began) / 60_000
 
+  const read = (suite, kind, otherwise) => (existsSync(logOf(suite, kind)) ? readFileSync(logOf(suite, kind), 'utf8') : otherwise)
   for (const suite of suites) {
-    const read = (kind, otherwise) => (existsSync(logOf(suite, kind)) ? readFileSync(logOf(suite, kind), 'utf8') : otherwise)
     // A suite that timed out was killed before it could leave a status.
-    record.record(suite, tally.add(`${preset} ${suite.name}`, read('log', 'it did not start'), Number(read('status', 1))))
+    record.record(suite, tally.add(`${preset} ${suite.name}`, read(suite, 'log', 'it did not start'), Number(read(suite, 'status', 1))))
   }
+
+  const isOneWholeTier = words.length === 0 && !options.changed && !options.full
+  const budget = isOneWholeTier && judgeBudget(`${preset} ${suites[0].tier}`, minutes)
+  if (!budget) return
+  say(`${budget.text}. The costliest:`)
+  for (const line of costliest(suites.map((suite) => ({ name: suite.name, times: read(suite, 'times', '') })))) console.log(line)
+  // A developer's machine may be busy with other work.
+  if (budget.isBroken && process.env.CI) tally.add(`${preset} budget`, budget.text, 1)
 }
 
 const install = (command) => execFileSync('bash', ['-ec', `source tools/packages.sh; ${command}`], { cwd: root, stdio: 'inherit' })

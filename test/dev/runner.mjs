@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { costliest, judgeBudget } from '../../tools/test/budget.mjs'
 import { PassRecord } from '../../tools/test/changes.mjs'
 import { root } from '../../tools/test/suites.mjs'
 import { countTests, excerpt, skippedTests } from '../../tools/test/tally.mjs'
@@ -93,6 +94,15 @@ await runCases({
     const summary = ['[  FAILED  ] 1 test, listed below:', '[  FAILED  ] a.b', '', ' 1 FAILED TEST']
     const shown = excerpt([...cause, ...Array(100).fill('[       OK ] a.c'), ...summary].join('\n')).split('\n')
     assert.deepEqual(shown.slice(-7, -2).map((line) => line.replace(/^ +\| /, '')), cause)
+  },
+  'every tier of CI has a budget that it can break'() {
+    for (const [preset, [tier]] of [{}, { ci: true }, { sanitizers: true }].flatMap((options) => Object.entries(tiersByPreset(options, [])))) {
+      assert.deepEqual([0.5, 60].map((minutes) => judgeBudget(`${preset} ${tier}`, minutes).isBroken), [false, true])
+    }
+  },
+  'the costliest suite is the one with the most CPU time'() {
+    const lines = costliest([{ name: 'killed', times: '' }, { name: 'waits', times: '90 1 1\n' }, { name: 'works', times: '20 9 3\n' }])
+    assert.match(lines.join(), /works +12 s of CPU in 20 s.*waits.*killed/)
   },
   'a suite that failed runs again'() {
     record().record(suite, true)
