@@ -34,11 +34,11 @@ const noBuild = flag('--no-build')
 const onlyCheck = flag('--check')
 const suite = flag('--agency')
   ? { folder: 'sim/agency/mutants', simulator: 'chepiao_agency_sim', perSeed: 5000, unit: 'tasks', options: [], command: './dev mutants --agency' }
-  : { folder: 'sim/mutants', simulator: 'chepiao_sim', perSeed: 200, unit: 'wishes', options: ['--no-shrink'], stories: 'test/seeds', command: './dev mutants' }
+  : { folder: 'sim/mutants', simulator: 'chepiao_sim', perSeed: 200, unit: 'wishes', options: ['--no-shrink'], scenario: 'fixed', stories: 'test/seeds', command: './dev mutants' }
 const folder = path.join(root, suite.folder)
 
 // file PATH / breaks INVARIANTS / wrong SENTENCE / perhaps "seeds none": too rare for chance, its story in test/seeds
-// was written by hand / perhaps "scenario NAME": only that one is played; then pairs of "--- before" and "--- after".
+// was written by hand / perhaps "scenario NAME": that one is played instead of `fixed`; then pairs of "--- before" and "--- after".
 function read(name) {
   const text = fs.readFileSync(path.join(folder, `${name}.txt`), 'utf8')
   const [head, ...parts] = text.split(/^--- before\n/m)
@@ -47,7 +47,7 @@ function read(name) {
     const [before, after] = part.split(/^--- after\n?/m)
     return { before: before.replace(/\n$/, ''), after: (after ?? '').replace(/\n$/, '') }
   })
-  return { name, file: field('file'), byStory: field('seeds') === 'none', scenario: field('scenario'), breaks: field('breaks'), wrong: field('wrong'), edits }
+  return { name, file: field('file'), byStory: field('seeds') === 'none', scenario: field('scenario') || suite.scenario, breaks: field('breaks'), wrong: field('wrong'), edits }
 }
 
 function mutate(mutant) {
@@ -207,13 +207,23 @@ async function playStory(mutant, program) {
   return { mutant, seed: 0, found: status !== 0, how: seen }
 }
 
+const page = path.join(folder, 'found.md')
+const rows = new Map(
+  [...(fs.existsSync(page) ? fs.readFileSync(page, 'utf8') : '').matchAll(/^\| `(\w+)` \| .*$/gm)].map((m) => [m[1], m[0]])
+)
+const seedOf = (row) => Number(row?.match(/ \| (\d+) \| \d+ \| /)?.[1] ?? 0)
+
 async function hunt(mutant) {
   const program = await make(mutant)
   if (mutant.byStory) {
     return playStory(mutant, program)
   }
   const only = mutant.scenario ? ['--scenario', mutant.scenario] : []
-  const { status, said } = await run(program, ['--seeds', `1..${seeds}`, '--failures', '1', ...only, ...suite.options])
+  const play = (first, last) => run(program, ['--seeds', `${first}..${last}`, '--failures', '1', ...only, ...suite.options])
+  // A rare bug takes minutes to find, and its last seed may still show it.
+  const known = seedOf(rows.get(mutant.name))
+  const again = known > 20 && (await play(known, known))
+  const { status, said } = again && again.status !== 0 ? again : await play(1, seeds)
   const found = said.match(/^seed (\d+): (.*)$/m)
   if (keep.includes(mutant.name) && found) {
     const kept = await run(program, ['--seed', found[1], '--keep', path.join(work, mutant.name)])
@@ -261,11 +271,7 @@ function finish() {
 if (noTable) finish()
 
 // The table keeps one row a bug: those played now are new, the others stay as they were found.
-const page = path.join(folder, 'found.md')
 const cell = (text) => text.replaceAll('|', '\\|').replace(/\b[0-9a-f]{32}\b/g, '…')
-const rows = new Map(
-  [...(fs.existsSync(page) ? fs.readFileSync(page, 'utf8') : '').matchAll(/^\| `(\w+)` \| .*$/gm)].map((m) => [m[1], m[0]])
-)
 for (const r of results) {
   const tried = r.seed ? `${r.seed} | ${r.seed * suite.perSeed}` : r.found ? 'its story | ' : 'not found | '
   rows.set(
@@ -275,7 +281,7 @@ for (const r of results) {
   )
 }
 const shown = all.filter((name) => rows.has(name)).map((name) => rows.get(name))
-const seedsOf = shown.map((row) => Number(row.match(/ \| (\d+) \| \d+ \| /)?.[1] ?? 0))
+const seedsOf = shown.map(seedOf)
 const byStory = shown.filter((row) => row.includes('| its story |')).length
 const waiting = all.length - shown.length
 const inOrder = seedsOf.filter((n) => n > 0).sort((a, b) => a - b)
@@ -284,7 +290,7 @@ fs.writeFileSync(
   [
     '# Planted bugs, and how soon the simulator finds them',
     '',
-    `Each line is a bug planted in a copy of one source of the product (\`${suite.folder}/<name>.txt\`), played with seeds 1, 2, 3 …`,
+    `Each line is a bug planted in a copy of one source of the product (\`${suite.folder}/<name>.txt\`), played with the seed that last found it, or else seeds 1, 2, 3 …`,
     `of ${suite.perSeed} ${suite.unit} until one failed${suite.stories ? `; "its story": too rare for that, \`${suite.stories}/<name>.txt\` was written for it` : ''}. \`${suite.command}\` plays all, \`${suite.command} NAME...\` some; "at" is the commit they were last`,
     'planted in.',
     '',
