@@ -26,6 +26,11 @@ twice and keeps every order that it confirmed.
 # Libraries are found from the program; these it opens by name. Tickets carry names in any script.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, ca-certificates, tzdata, fonts-noto-core, fonts-noto-cjk | fonts-wqy-microhei")
+# Debian 13 has the older names of time zones, which feeds and stored catalogs use, in a package of their own.
+execute_process(COMMAND dpkg-query --status tzdata-legacy RESULT_VARIABLE is_absent OUTPUT_QUIET ERROR_QUIET)
+if(NOT is_absent)
+  string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS ", tzdata-legacy")
+endif()
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 foreach(script postinst prerm postrm)
   list(APPEND CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "${PROJECT_SOURCE_DIR}/deploy/${script}")

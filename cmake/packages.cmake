@@ -9,7 +9,7 @@ find_package(CLI11 REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(date REQUIRED)
 find_package(prometheus-cpp REQUIRED)
-find_package(Boost 1.81 REQUIRED COMPONENTS json url)
+find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
 pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(rdkafka REQUIRED IMPORTED_TARGET rdkafka)
@@ -32,7 +32,7 @@ pkg_check_modules(isal REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 
-# ./dev unpacks libphonenumber's headers, because their package cannot be installed beside Boost 1.81.
+# On Debian 12 ./dev unpacks libphonenumber's headers: their package cannot be installed beside Boost 1.81.
 # Debian builds it on POSIX threads, which the headers assume when no I18N_PHONENUMBERS_* is defined.
 find_path(phonenumber_include phonenumbers/phonenumberutil.h REQUIRED
           HINTS "${PROJECT_SOURCE_DIR}/build/unpacked/libphonenumber-dev/usr/include")

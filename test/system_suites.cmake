@@ -55,7 +55,11 @@ foreach(drill IN ITEMS agency-alerts agency-tasks agency-terminals counter durab
                 COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
 endforeach()
 
-chepiao_suite(compat TIER quick PROGRAMS chepiao SECONDS 180 COMMAND node test/compat/run.mjs)
+file(GLOB releases CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/compat" compat/*/manifest.json)
+list(TRANSFORM releases REPLACE "/.*" "")
+foreach(release IN LISTS releases)
+  chepiao_suite(compat/${release} TIER quick PROGRAMS chepiao SECONDS 90 COMMAND node test/compat/run.mjs ${release})
+endforeach()
 chepiao_suite(postgres/compat PROGRAMS chepiao SECONDS 20 COMMAND bash tools/with-postgres.sh node test/compat/run.mjs --postgres)
 chepiao_suite(alipay-sdk PROGRAMS chepiao INPUTS test/alipay SECONDS 10
               COMMAND bash -c "bash tools/npm-install.sh test/alipay && node test/alipay/run.mjs")
@@ -99,7 +103,7 @@ chepiao_suite(tools/layers TIER quick INPUTS src COMMAND node test/dev/layers.mj
 chepiao_suite(tools/contract TIER quick INPUTS src COMMAND node test/dev/contract.mjs)
 chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
-chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node test/dev/tidy-cache.mjs)
+chepiao_suite(tools/setup TIER quick COMMAND node test/dev/setup.mjs)
 chepiao_suite(tools/cgroup COMMAND node test/dev/cgroup.mjs)
 chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
 chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)

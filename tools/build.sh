@@ -13,6 +13,7 @@ flock 8
 
 # A folder left by a release with other presets would keep its old settings.
 if [[ ! -e $folder/build.ninja ]] || ! cmp -s CMakePresets.json "$folder/presets.json"; then
+  echo "Configuring $folder. A first build takes ten minutes or more on two cores." >&2
   cmake --preset "$preset" --fresh >"$folder/configure.log" 2>&1 || { cat "$folder/configure.log" >&2; exit 1; }
   cp CMakePresets.json "$folder/presets.json"
 fi
@@ -32,5 +33,5 @@ build() { ninja -C "$folder" -j "$(nproc)" -k 0 "${@:-build.ninja}"; }
 if [[ -t 2 ]]; then
   build "$@" >&2
 else
-  build "$@" | { grep -vE '^(\[[0-9]+/[0-9]+\]|-- |ninja: (Entering|no work))' || true; } >&2
+  build "$@" | bash tools/build-progress.sh 20 >&2
 fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints a folder for the front of PATH in which `node` is Debian's own, the oldest that we support.
+# Prints a folder for the front of PATH in which `node` is Debian 12's own, the oldest that we support.
 # A Node from another source stays installed: Debian's conflicts with it, and is unpacked into build/.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -8,7 +8,10 @@ source tools/packages.sh
 
 bin=$PWD/build/debian-node
 mkdir -p "$bin"
-if ! command -v node >/dev/null || { is_installed libnode108 && is_installed nodejs; }; then
+release=$(debian_release /etc/os-release)
+if [[ $release != 12 ]]; then
+  rm -f "$bin/node" # only Debian 12 has that version
+elif ! command -v node >/dev/null || { is_installed libnode108 && is_installed nodejs; }; then
   # ./dev installs it if there is none.
   ln -sf /usr/bin/node "$bin/node"
 else

@@ -1,8 +1,28 @@
 # shellcheck shell=bash
 # Installs the Debian packages of packages.txt that are missing. Sourced by ./dev.
 
-lines_of() { # SECTION
-  awk -v section="[$1]" '/^\[/ { on = ($0 == section); next } /^#|^$/ { next } on' packages.txt
+# Prints 12 or 13, or fails with a message that says what is supported.
+debian_release() { # OS_RELEASE_FILE
+  local found
+  # shellcheck source=/dev/null
+  found=$([[ ! -r $1 ]] || source "$1"; echo "${ID:-}:${VERSION_ID:-}:${PRETTY_NAME:-$(uname -s)}")
+  case ${CHEPIAO_DEBIAN:-$found} in
+    12 | debian:12:*) echo 12 ;;
+    13 | debian:13:*) echo 13 ;;
+    *)
+      echo "chepiao builds on Debian 12 (bookworm) and Debian 13 (trixie), and this system is ${found#*:*:}." >&2
+      echo "Use one of them in a container or virtual machine. On a system with the same packages, set CHEPIAO_DEBIAN to 12 or 13." >&2
+      return 1
+      ;;
+  esac
+}
+
+lines_of() { # SECTION RELEASE
+  awk -v section="[$1]" -v release="$2:" '
+    /^\[/ { on = ($0 == section); next }
+    /^#|^$/ { next }
+    $1 ~ /^[0-9]+:$/ { if ($1 != release) next; $1 = "" }
+    on' packages.txt
 }
 
 is_installed() { # PACKAGE
@@ -33,9 +53,8 @@ install_without_services() { # PACKAGE...
   as_root rm -f "${made[@]}"
   for package in "$@"; do
     case $package in
-      caddy | nginx-light | redis-server | postgresql-15 | patroni | haproxy | prometheus)
-        package=${package%-light}
-        as_root systemctl disable "${package%-15}" >/dev/null 2>&1 || true
+      caddy | nginx-light | redis-server | postgresql | patroni | haproxy | prometheus)
+        as_root systemctl disable "${package%-light}" >/dev/null 2>&1 || true
         ;;
       etcd-server) as_root systemctl disable etcd >/dev/null 2>&1 || true ;;
     esac
@@ -68,7 +87,8 @@ unpack_package() { # PACKAGE [VERSION]
 }
 
 install_packages() { # SECTION...
-  local missing=() to_unpack=() section first second name
+  local missing=() to_unpack=() section first second name release
+  release=$(debian_release /etc/os-release) || exit 1
   for section in "$@"; do
     while read -r first second; do
       name=${second:-$first}
@@ -77,7 +97,7 @@ install_packages() { # SECTION...
       elif [[ $first != *'?' ]] || ! command -v "${first%'?'}" >/dev/null; then
         is_installed "$name" || missing+=("$name")
       fi
-    done < <(lines_of "$section")
+    done < <(lines_of "$section" "$release")
   done
   if ((${#missing[@]})); then install_missing "${missing[@]}"; fi
   for name in "${to_unpack[@]}"; do unpack_package "$name"; done

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Does with a package what README.md tells newcomers, on a bare Debian 12 in a folder of its own, and says how long it took.
+# Does with a package what README.md tells newcomers, on a bare Debian of this release, and says how long it took.
 # usage: tools/try-package.sh PACKAGE   (as root)
 set -euo pipefail
 package=$(readlink -f "$1")
@@ -15,8 +15,9 @@ clean_up() {
 trap clean_up EXIT
 inside() { chroot "$bare" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$@"; }
 
-echo "A bare Debian 12"
-debootstrap --variant=minbase bookworm "$bare" >"$place/log"
+suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+echo "A bare Debian ($suite)"
+debootstrap --variant=minbase "$suite" "$bare" >"$place/log"
 mount -t proc proc "$bare/proc"
 cp "$package" "$bare/root/"
 

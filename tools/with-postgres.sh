@@ -3,13 +3,13 @@
 # The server is for tests: it does not sync to disk, and is deleted afterwards.
 # Usage: tools/with-postgres.sh COMMAND...
 set -euo pipefail
-bin=/usr/lib/postgresql/15/bin
+bin=$(pg_config --bindir)
 if (($# == 0)); then
   echo "usage: $0 COMMAND..." >&2
   exit 2
 fi
 if [[ ! -x $bin/initdb ]]; then
-  echo "$0: install the package postgresql-15" >&2
+  echo "$0: install the package postgresql" >&2
   exit 1
 fi
 

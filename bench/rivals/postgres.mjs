@@ -5,9 +5,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { finish, folder, listening, run, start } from '../programs.mjs'
 import { percentile } from '../figures.mjs'
+import { POSTGRES_BIN as bin } from '../../test/support/postgres-bin.mjs'
 
-const version = '15'
-const bin = `/usr/lib/postgresql/${version}/bin`
 const scripts = new URL('.', import.meta.url).pathname
 const port = '5432' // of the socket's name only: nothing listens on TCP
 

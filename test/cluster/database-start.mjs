@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { runCases } from '../dev/cases.mjs'
 import { PatroniCluster } from './patroni.mjs'
 import { reservePorts } from './ports.mjs'
-import { POSTGRES_BIN } from './postgres-processes.mjs'
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
 import { Processes } from './processes.mjs'
 
 const processes = new Processes()

@@ -2,7 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import { chownSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { killPostgres, POSTGRES_BIN, signal } from './postgres-processes.mjs'
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
+import { killPostgres, signal } from './postgres-processes.mjs'
 import { Proxy } from './proxy.mjs'
 import { statusOf, until } from './wait.mjs'
 

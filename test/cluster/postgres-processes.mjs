@@ -2,8 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-
-export const POSTGRES_BIN = '/usr/lib/postgresql/15/bin'
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
 
 export function signal(pid, name) {
   try {

@@ -16,7 +16,8 @@ export function compileProtos(folder) {
   const out = join(folder, 'services.pb')
   const ours = readdirSync(join(protos, 'chepiao/v1')).map((name) => `chepiao/v1/${name}`)
   const standard = ['health/v1/health', 'reflection/v1/reflection', 'reflection/v1alpha/reflection'].map((name) => `grpc/${name}.proto`)
-  execFileSync('protoc', ['-I', protos, '-I', '/usr/share/grpc-proto', '--include_imports', '-o', out, ...ours, ...standard])
+  execFileSync('bash', [join(protos, '../tools/grpc-protos/install.sh'), folder])
+  execFileSync('protoc', ['-I', protos, '-I', folder, '--include_imports', '-o', out, ...ours, ...standard])
   return out
 }
 

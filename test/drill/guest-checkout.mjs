@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
 import { Client, day, departureOn, traveller } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
 import { pagesOf } from './pdf-text.mjs'
@@ -179,7 +180,7 @@ async function retention(check, { call, guest, server, tokens }, { token, other 
   check('nor has the stored data', stored.every((bytes) => !bytes.includes('idle@example.org') && !bytes.includes('booking#token')))
 
   const makeDue = (table) => `UPDATE ${table} SET guest_review_at = 0 WHERE guest_review_at IS NOT NULL`
-  if (server.database) execFileSync('/usr/lib/postgresql/15/bin/psql', ['-Xq', '-c', makeDue('chepiao_identity.accounts'), server.database])
+  if (server.database) execFileSync(join(POSTGRES_BIN, 'psql'), ['-Xq', '-c', makeDue('chepiao_identity.accounts'), server.database])
   else execFileSync('sqlite3', [join(server.data, 'identity.db'), makeDue('accounts')])
   await server.start()
   check('a guest who never ordered is erased when due', await eventually(async () => codeOf(await call('POST', 'guest-orders', { token: idle })) === 'guest_link_invalid'))

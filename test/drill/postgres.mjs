@@ -3,9 +3,8 @@ import { spawn, spawnSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { join } from 'node:path'
-
-const BIN = '/usr/lib/postgresql/15/bin'
-const PSQL = `${BIN}/psql`
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
+const PSQL = `${POSTGRES_BIN}/psql`
 const serverUrl = process.env.CHEPIAO_TEST_POSTGRES
 
 export const onPostgres = process.argv.includes('--postgres')
@@ -26,7 +25,7 @@ export function newDatabase() {
 
 /** All rows of a database, with binary columns as their bytes. */
 export function storedBytes(url) {
-  const done = spawnSync(`${BIN}/pg_dump`, ['--data-only', url], { encoding: 'latin1', maxBuffer: 1 << 28 })
+  const done = spawnSync(`${POSTGRES_BIN}/pg_dump`, ['--data-only', url], { encoding: 'latin1', maxBuffer: 1 << 28 })
   if (done.status !== 0) throw new Error(`pg_dump: ${done.error ?? done.stderr}`)
   return Buffer.from(done.stdout.replace(/\\\\x([0-9a-f]+)/g, (_, hex) => Buffer.from(hex, 'hex').toString('latin1')), 'latin1')
 }
