@@ -4,9 +4,9 @@ import { copyFileSync, chmodSync, mkdtempSync, readFileSync, writeFileSync } fro
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { newDatabase } from '../../drill/postgres.mjs'
+import { POSTGRES_BIN as bin } from '../../support/postgres-bin.mjs'
 import { waitFor } from './wait.mjs'
 
-const bin = '/usr/lib/postgresql/15/bin'
 export const dumpFile = 'postgres.sql.gz'
 const keyFile = 'postgres-key.txt'
 
