@@ -98,7 +98,10 @@ void backup_folder::keep_days(int days,
     auto const is_replaced =
         !is_newest_of_day && time_of(name) >= std::chrono::floor<seconds>(started);
     if ((is_replaced || days < 0) && name != verified.filename()) {
-      std::filesystem::remove_all(folder_ / name);
+      // Half deleted under its own name, it would pass for another installation's and stay.
+      auto const partial = clear_partial_backup(folder_ / name);
+      std::filesystem::rename(folder_ / name, partial);
+      std::filesystem::remove_all(partial);
     }
   }
 }
