@@ -89,9 +89,14 @@ outcome outcome_of(bureau::task_row const& task,
     case agency::task_state::uncertain:
     case agency::task_state::manual:
       return {.code = kBeingVerified, .msg = "结果核实中"};
-    default:
-      return {.code = 0, .msg = "ok"};
+    case agency::task_state::pending:
+    case agency::task_state::assigned:
+    case agency::task_state::running:
+    case agency::task_state::retry_wait:
+    case agency::task_state::done:
+      break;
   }
+  return {.code = 0, .msg = "ok"};
 }
 
 outcome nobody_online() {
