@@ -29,6 +29,7 @@ TEST(host_queues, list_a_delay_and_the_cancellation_after_it) {
 
   ASSERT_TRUE(operate(delay_departure{train, {{.stop = {}, .delay = seconds{600}}}}));
   ASSERT_TRUE(operate(cancel_departure{train, {}}));
+  office.pay_in(101, 1);  // the writer refunds before it takes the next command
 
   EXPECT_THAT(type("QT"), testing::HasSubstr("SC  0002"));
   EXPECT_THAT(type("QS:SC"), testing::HasSubstr("TRAIN DELAYED"));
