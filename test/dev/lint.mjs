@@ -16,6 +16,7 @@ function write(file, text) {
 }
 
 const files = {
+  'tools/lint/gcc.mjs': '',
   'proto/event.proto': '',
   'src/base/ids.h': '#include <vector>\n',
   'src/sales/order.h': '#include "base/ids.h"\n',
@@ -58,6 +59,7 @@ await runCases({
     assert.deepEqual(await checkedAfterChanging('src/base/ids.h'), ['src/sales/order.cc'])
     assert.deepEqual(await checkedAfterChanging('proto/event.proto'), ['src/sales/codec.cc'])
     assert.deepEqual(await checkedAfterChanging('test/support/clock.h'), ['test/order_test.cc'])
+    assert.deepEqual(await checkedAfterChanging('tools/lint/gcc.mjs'), sources)
   },
   async 'a new file or flag is checked'() {
     assert.deepEqual(await checkedAfter(() => write('src/sales/new.cc', ''), { list: [...sources, 'src/sales/new.cc'] }), ['src/sales/new.cc'])

@@ -38,8 +38,8 @@ export function clangTidyUnits(files, compiled, graph) {
   }
   return [...targets.values()].sort((a, b) => b.own.length - a.own.length).map(({ target, flags, own }) => ({
     name: target,
-    inputs: ['.clang-tidy', ...graph.reachedFrom(own)],
-    settings: [program, ...codeFlags(flags)],
+    inputs: ['.clang-tidy', 'tools/lint/clang-tidy.mjs', ...graph.reachedFrom(own)],
+    settings: [program, ...codeFlags(flags), ...own],
     check: () => new Promise((resolve) => {
       const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, writeUnit(`tidy/${target}`, own), '--', ...flags]
       execFile(program, words, { maxBuffer: 1 << 28 }, (error, output) => resolve(findingsIn(output, files).join('') || error?.message))

@@ -28,7 +28,7 @@ export function gccUnits(compiled, graph) {
     const name = batch.startsWith(target) ? batch : `${target}_${batch}`
     return {
       name,
-      inputs: graph.reachedFrom(files).filter((file) => !(target.endsWith('_test') && file.startsWith('src/'))),
+      inputs: ['tools/lint/gcc.mjs', ...graph.reachedFrom(files).filter((file) => !(target.endsWith('_test') && file.startsWith('src/')))],
       settings: [compiler, ...codeFlags(flags), ...warnings],
       check: () => gccErrors(writeUnit(`gcc/${name}`, files), [...flags, ...warnings]),
     }

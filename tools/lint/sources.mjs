@@ -11,8 +11,8 @@ export function writeUnit(name, files) {
   return path
 }
 
-/** @param {string[]} flags @returns {string[]} those without a path, which are the same in every clone */
-export const codeFlags = (flags) => flags.filter((flag) => /^-(D|std=)[^/]*$/.test(flag))
+/** @param {string[]} flags @returns {string[]} our own definitions, which are the same in every clone and on every release */
+export const codeFlags = (flags) => flags.filter((flag) => /^-D(CHEPIAO|NDEBUG|_|BOOST_ASIO)[^/]*$/.test(flag))
 
 /**
  * `flags` leave out the precompiled header, so that a missing include shows.
