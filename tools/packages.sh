@@ -53,8 +53,9 @@ install_without_services() { # PACKAGE...
   as_root rm -f "${made[@]}"
   for package in "$@"; do
     case $package in
-      caddy | nginx-light | redis-server | postgresql | patroni | haproxy | prometheus)
-        as_root systemctl disable "${package%-light}" >/dev/null 2>&1 || true
+      caddy | nginx-light | redis-server | postgresql-* | patroni | haproxy | prometheus)
+        package=${package%-light}
+        as_root systemctl disable "${package%-1?}" >/dev/null 2>&1 || true
         ;;
       etcd-server) as_root systemctl disable etcd >/dev/null 2>&1 || true ;;
     esac
