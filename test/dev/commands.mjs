@@ -69,7 +69,7 @@ const commands = {
   },
   package() {
     const made = dev('package').trim()
-    assert.match(made, /chepiao_\d+\.\d+\.\d+\+git\d{8}\.\d{6}\.[0-9a-f]{8,}_\w+\.deb$/)
+    assert.match(made, /chepiao_\d+\.\d+\.\d+\+git\d{8}\.\d{6}\.[0-9a-f]{8,}\+deb\d+_\w+\.deb$/)
     const contents = execFileSync('dpkg-deb', ['--contents', made], { encoding: 'utf8' })
     const depends = execFileSync('dpkg-deb', ['--field', made, 'Depends'], { encoding: 'utf8' })
     for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8', 'libgrpc++']) assert.ok(depends.includes(name), name)
