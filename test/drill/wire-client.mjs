@@ -35,7 +35,7 @@ export class WireClient {
     const cookies = this.cookiesFor(path).map((c) => `${c.name}=${c.value}`).join('; ')
     return new Promise((resolve, reject) => {
       const request = https.request({
-        host: '127.0.0.1', port: this.port, servername: this.host, ca: this.certificate, method, path: target,
+        host: '127.0.0.1', port: this.port, servername: this.host, ca: this.certificate, method, path: target, agent: this.connections,
         headers: {
           host: this.host, 'user-agent': this.agent,
           ...(cookies ? { cookie: cookies } : {}),

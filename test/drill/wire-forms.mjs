@@ -1,5 +1,6 @@
 // Forms as no client sends them, to every address of the 12306 wire, by somebody who is signed in: never a 500.
 import { readFileSync } from 'node:fs'
+import https from 'node:https'
 import { join } from 'node:path'
 import { Client, day } from './client.mjs'
 import { importLine, newFolder, removeFolder, Server } from './server.mjs'
@@ -43,6 +44,7 @@ export async function drill(check, { short }) {
     '', '0', '-1', 'O', 'undefined', 'null', '%', '%%%zz', '\u0000', '张三', '😀'.repeat(50), 'x'.repeat(5000), '1,0,1,a,1,E1,,N_', 'a#b#c|d', '2026-02-30', day(3),
     decodeURIComponent(row[0]), row[2], 'S0', 'S4', '9'.repeat(40), '{"a":[', '<script>', "' OR 1=1", '|||||||||', '_'.repeat(99),
   ]
+  wire.connections = new https.Agent({ keepAlive: true }) // a TLS handshake costs far more than a request
   const failures = []
   const count = short ? 4_000 : 100_000
   let next = 0
@@ -56,6 +58,7 @@ export async function drill(check, { short }) {
   await Promise.all(Array.from({ length: 8 }, send))
   check(`${count} odd forms to ${addresses.length} addresses, and no 500`, failures.length === 0, failures.slice(0, 5).join('\n         '))
   check('trains are still shown', (await wire.tickets(day(3), 'S0', 'S4')).rows.length === 1)
+  wire.connections.destroy()
   phone.close()
   check('it stops cleanly', (await server.stop()).code === 0)
   removeFolder(folder)

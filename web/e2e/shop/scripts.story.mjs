@@ -41,8 +41,10 @@ const calls = ['hit()', 'hit``', 'top.hit()', 'self.hit()', 'hit&#40;)', 'hit&lp
 const longest = 64 // of a name
 const names = [...new Set(kinds.flatMap((kind) => calls.map(kind)))].filter((name) => [...name].length <= longest)
 
-const perOrder = 5
-const ordersPerAccount = 60 // below the limit of an account
+// Loading a page costs far more than a name on it.
+const perOrder = 30
+const ordersPerAccount = 10 // below the limit of an account
+export const server = { flags: ['--passengers-per-order', String(perOrder)] }
 
 // The day after tomorrow, on the train with the most seats left.
 async function findLeg(api) {
