@@ -5,7 +5,8 @@ function(chepiao_seeds first last tier)
                 COMMAND $<TARGET_FILE:chepiao_sim> --seeds ${first}..${last})
 endfunction()
 chepiao_seeds(1 250 quick)
-chepiao_seeds(251 1000 ci)
+chepiao_seeds(251 500 ci)
+chepiao_seeds(501 1000 full)
 foreach(first RANGE 1001 9001 1000)
   math(EXPR last "${first} + 999")
   chepiao_seeds(${first} ${last} full)
@@ -20,24 +21,28 @@ chepiao_suite(sim/agency-seeds-6 PROGRAMS chepiao_agency_sim SECONDS 70 COMMAND 
 chepiao_suite(sim/agency-mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --agency --check)
 # Both steps are primes, so the two suites rarely try the same point.
 chepiao_suite(crash TIER quick PROGRAMS chepiao_crash SECONDS 70 COMMAND $<TARGET_FILE:chepiao_crash> --every 53 --jobs 2)
-chepiao_suite(crash/dense PROGRAMS chepiao_crash SECONDS 150 COMMAND $<TARGET_FILE:chepiao_crash> --every 17 --jobs 2)
+chepiao_suite(crash/dense TIER full PROGRAMS chepiao_crash SECONDS 150 COMMAND $<TARGET_FILE:chepiao_crash> --every 17 --jobs 2)
 
 set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_providers chepiao_terminals)
 add_custom_target(drill_programs DEPENDS ${drill_programs})
 chepiao_read(drill_list "${CMAKE_CURRENT_SOURCE_DIR}/drill/run.mjs")
 string(REGEX MATCHALL "from '\\./[a-z0-9-]+" drills "${drill_list}")
 list(TRANSFORM drills REPLACE ".*/" "")
-list(REMOVE_ITEM drills kill)
+set(real_time_drills sale-start sign-ins)
+list(REMOVE_ITEM drills kill ${real_time_drills})
 chepiao_suite(drill/kill TIER quick PROGRAMS chepiao SECONDS 15 COMMAND node test/drill/run.mjs --short kill)
 foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
 set_tests_properties(drill/agency-deaths drill/kafka drill/migrate PROPERTIES COST 90)
-set_tests_properties(drill/disk drill/history drill/overload drill/stores drill/watch-jobs drill/wire-forms PROPERTIES COST 50)
+set_tests_properties(drill/disk drill/history drill/overload drill/stores drill/watch-jobs PROPERTIES COST 50)
 # These are about a real disk: its flushes, its space and its page cache.
 set_tests_properties(drill/disk drill/kill drill/memory-limits drill/overload drill/record-day PROPERTIES ENVIRONMENT TMPDIR=/tmp)
-# Alone, because its crowd comes in real time, and a server that shares its cores must turn people away.
-set_tests_properties(drill/sale-start PROPERTIES RUN_SERIAL TRUE COST 150)
+# These judge rates in real time, which a slow or shared machine cannot keep.
+foreach(drill IN LISTS real_time_drills)
+  chepiao_suite(drill/${drill} TIER full PROGRAMS ${drill_programs} COMMAND node test/drill/run.mjs --short ${drill})
+  set_tests_properties(drill/${drill} PROPERTIES RUN_SERIAL TRUE)
+endforeach()
 # Alone, because other suites would stall its leases and add faults of their own.
 chepiao_suite(drill/cluster PROGRAMS chepiao chepiao_providers SECONDS 150
               COMMAND node test/cluster/drill/run.mjs --short)
