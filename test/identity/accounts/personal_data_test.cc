@@ -62,7 +62,7 @@ TEST(phone, is_refused_with_the_reason) {
   expect(phone_country_missing, {"", "110", "12345678901", "020 7946 0958"});
   expect(phone_country_unknown, {"+0441234567", "+999 1234 5678"});
   expect(phone_impossible, {"+", "+12345678901234567", "+86 138 0013 800", "+44 20 7946",
-                            "+86 138 0013 80000", "+229 01 97 12 34 567"});
+                            "+86 138 0013 80000", "+33 6 12 34 56 78 901"});
   expect(phone_too_long, {"+" + std::string(60'000, '2')});
 }
 

@@ -3,6 +3,7 @@
 #include "retail/documents/invoice_pdf.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/documents/invoice_ubl.h"
+#include "test/retail/documents/pdf_pages.h"
 
 namespace chepiao {
 namespace {
@@ -76,15 +77,11 @@ TEST(invoice, is_written_in_the_words_of_the_european_standard) {
 }
 
 TEST(invoice, goes_on_to_another_page_when_there_are_many_tickets) {
-  auto const pages = [](std::string const& pdf) {
-    auto const at = pdf.find("/Count ");
-    return at == std::string::npos ? 0 : std::stoi(pdf.substr(at + 7));
-  };
   auto i = some_invoice();
-  EXPECT_EQ(pages(pdf_of(std::vector{i})), 1);
-  EXPECT_EQ(pages(pdf_of(std::vector{i, i})), 2);
+  EXPECT_EQ(test::pdf_pages(pdf_of(std::vector{i})), 1);
+  EXPECT_EQ(test::pdf_pages(pdf_of(std::vector{i, i})), 2);
   i.lines.resize(64, i.lines.front());
-  EXPECT_EQ(pages(pdf_of(std::vector{i})), 3);
+  EXPECT_EQ(test::pdf_pages(pdf_of(std::vector{i})), 3);
 }
 
 TEST(invoice_terms, say_what_part_of_a_price_is_tax_on_a_day) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/render/aztec.h"
+#include "test/retail/documents/pdf_pages.h"
 #include "test/retail/documents/some_tickets.h"
 
 namespace chepiao {
@@ -10,13 +11,9 @@ namespace {
 
 // An independent reader looks at what is drawn: ./dev test papers-read.
 TEST(ticket_pdf, has_a_page_for_three_tickets) {
-  auto const pages = [](std::string const& pdf) {
-    auto const at = pdf.find("/Count ");
-    return at == std::string::npos ? 0 : std::stoi(pdf.substr(at + 7));
-  };
-  EXPECT_EQ(pages(pdf_of(test::some_order(1), paper_language::zh)), 1);
-  EXPECT_EQ(pages(pdf_of(test::some_order(3), paper_language::en)), 1);
-  EXPECT_EQ(pages(pdf_of(test::some_order(4), paper_language::en)), 2);
+  EXPECT_EQ(test::pdf_pages(pdf_of(test::some_order(1), paper_language::zh)), 1);
+  EXPECT_EQ(test::pdf_pages(pdf_of(test::some_order(3), paper_language::en)), 1);
+  EXPECT_EQ(test::pdf_pages(pdf_of(test::some_order(4), paper_language::en)), 2);
 }
 
 TEST(aztec, is_square_with_a_bullseye_in_the_middle) {
