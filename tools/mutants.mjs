@@ -247,6 +247,9 @@ async function hunt(mutant) {
 
 const results = []
 const queue = [...wanted]
+// A run that is told to stop still records the bugs that it has played.
+let unplayed = 0
+process.once('SIGTERM', () => (unplayed = queue.splice(0).length))
 await Promise.all(
   Array.from({ length: jobs }, async () => {
     for (let next = queue.shift(); next; next = queue.shift()) {
@@ -265,8 +268,8 @@ await Promise.all(
 results.sort((a, b) => a.mutant.name.localeCompare(b.mutant.name))
 const missed = results.filter((r) => !r.found)
 function finish() {
-  console.log(`${results.length - missed.length} passed, ${missed.length} failed`)
-  process.exit(missed.length ? 1 : 0)
+  console.log(`${results.length - missed.length} passed, ${missed.length} failed${unplayed ? `, ${unplayed} skipped` : ''}`)
+  process.exit(missed.length || unplayed ? 1 : 0)
 }
 if (noTable) finish()
 
