@@ -114,9 +114,18 @@ group_column group_column_of(grouping by) {
       return {fields::kMethod, "method", kMethodNames};
     case grouping::cause:
       return {fields::kCause, "cause", kCauseNames};
-    default:
-      return {fields::kClass, "place_class", {}};
+    case grouping::place_class:
+    // The rest have tables of their own.
+    case grouping::period:
+    case grouping::train:
+    case grouping::pair:
+    case grouping::departure:
+    case grouping::product:
+    case grouping::passenger_type:
+    case grouping::tender:
+      break;
   }
+  return {fields::kClass, "place_class", {}};
 }
 
 report_label group_label(timetable const& schedule, group_column const& column, int value) {

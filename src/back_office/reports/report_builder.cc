@@ -28,10 +28,15 @@ build_function builder_of(report_request const& request) {
       return build_vouchers;
     case report_kind::tenders:
       return build_tenders;
-    default:
-      return request.by == grouping::train || request.by == grouping::pair ? build_sales_ranking
-                                                                           : build_amounts;
+    case report_kind::sales:
+    case report_kind::revenue:
+    case report_kind::refunds:
+    case report_kind::origin_destination:
+    case report_kind::channels:
+      break;
   }
+  return request.by == grouping::train || request.by == grouping::pair ? build_sales_ranking
+                                                                       : build_amounts;
 }
 
 // A filter that would be ignored is refused, because the figures would be misread.

@@ -30,9 +30,11 @@ refusal_id refusal_of(write_outcome outcome) {
       return refusal_code::storage_failed;
     case write_outcome::stopping:
       return refusal_code::stopping;
-    default:
-      return refusal_code::overloaded;
+    case write_outcome::overloaded:
+    case write_outcome::durable:
+      break;
   }
+  return refusal_code::overloaded;
 }
 
 write_queue::write_queue(std::unique_ptr<identity_db> db,

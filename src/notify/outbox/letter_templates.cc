@@ -185,9 +185,15 @@ letter_template in_chinese(letter_kind kind) {
 *{journey}*
 
 如果不是您本人操作，请忽略此邮件。)"};
-    default:
-      std::unreachable();
+    case letter_kind::confirm_email:
+    case letter_kind::recover_password:
+    case letter_kind::password_changed:
+    case letter_kind::new_sign_in:
+    case letter_kind::seats_seen:
+    case letter_kind::watch_stopped:
+      break;  // template_of has these
   }
+  std::unreachable();
 }
 
 letter_template in_english(letter_kind kind) {
@@ -373,9 +379,15 @@ You asked us to resend the link to this booking:
 *{journey}*
 
 If you did not request it, you can safely ignore this email.)"};
-    default:
-      std::unreachable();
+    case letter_kind::confirm_email:
+    case letter_kind::recover_password:
+    case letter_kind::password_changed:
+    case letter_kind::new_sign_in:
+    case letter_kind::seats_seen:
+    case letter_kind::watch_stopped:
+      break;  // template_of has these
   }
+  std::unreachable();
 }
 
 }  // namespace

@@ -166,9 +166,28 @@ headline headline_for(draft const& d, order_news const& news) {
               d.say("email.news.waitlist_joined", {{"reference", reference}})};
     case letter_kind::order_link:
       return {d.say("email.subject.link"), d.say("email.news.link", {{"reference", reference}})};
-    default:
-      return news.tickets == 0 ? waitlist_headline(d, news) : train_headline(d, news);
+    case letter_kind::train_cancelled:
+    case letter_kind::order_moved:
+    case letter_kind::schedule_changed:
+    case letter_kind::train_delayed:
+    case letter_kind::platform_changed:
+    case letter_kind::connection_missed:
+    case letter_kind::not_running:
+    case letter_kind::running_again:
+    // The rest are never news of an order.
+    case letter_kind::confirm_email:
+    case letter_kind::recover_password:
+    case letter_kind::password_changed:
+    case letter_kind::new_sign_in:
+    case letter_kind::seats_seen:
+    case letter_kind::watch_stopped:
+    case letter_kind::report:
+    case letter_kind::agency_notice:
+    case letter_kind::staff_invitation:
+    case letter_kind::departure_message:
+      break;
   }
+  return news.tickets == 0 ? waitlist_headline(d, news) : train_headline(d, news);
 }
 
 // The trains that the news of this kind is about, each once, by departure.
