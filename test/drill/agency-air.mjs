@@ -103,6 +103,7 @@ async function parameters(check, { agency, caller, native, first, rawKey }) {
     ['extra', { ...booking, extra: [1] }],
     ['extra', { ...booking, extra: { a: { b: { c: { d: { e: {} } } } } } }],
     ['extra', { ...booking, extra: '{"a":1e400}' }],
+    ['extra', { ...booking, extra: '{"a":{"b":[-1e400]}}' }],
     ['kind', { ...booking, kind: 'sea' }],
     ['seat', { ...booking, seat: '12A' }],
   ]

@@ -1,6 +1,7 @@
 #include "agency/service/air_parameters.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include <boost/json.hpp>
@@ -208,6 +209,18 @@ result<void> read_air_office(task_type type,
   return {};
 }
 
+// A number beyond the range of a double is read as infinite, and could not be shown as it was sent.
+bool has_only_finite_numbers(json::value const& value) {
+  if (auto const* const members = value.if_object()) {
+    return std::ranges::all_of(
+        *members, [](auto const& each) { return has_only_finite_numbers(each.value()); });
+  }
+  if (auto const* const items = value.if_array()) {
+    return std::ranges::all_of(*items, has_only_finite_numbers);
+  }
+  return !value.is_double() || std::isfinite(value.get_double());
+}
+
 // The depth is what a schedule's body leaves for it, so that every way in accepts the same.
 bool is_extra(std::string_view text) {
   constexpr auto kBytesMax = std::size_t{32} * 1024;
@@ -216,10 +229,8 @@ bool is_extra(std::string_view text) {
   if (text.size() > kBytesMax) return false;
   auto failed = boost::system::error_code{};
   auto const parsed = json::parse(text, failed, {}, options);
-  // A number beyond the range of a double would be shown as Infinity, which is not JSON.
-  auto const can_be_shown = parse_object(json::serialize(parsed)).has_value();
   auto const has_unique_keys = !member_text(with_member("{}", "extra", text), "extra").empty();
-  return can_be_shown && has_unique_keys;
+  return parsed.is_object() && has_only_finite_numbers(parsed) && has_unique_keys;
 }
 
 }  // namespace
