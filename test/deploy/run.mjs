@@ -9,6 +9,7 @@ import { read, root } from '../../tools/reference/repository.mjs'
 import { reservePorts } from '../cluster/ports.mjs'
 import { runCases } from '../dev/cases.mjs'
 import { newFolder, program, removeFolder } from '../drill/server.mjs'
+import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
 
 // A copy, so that no secrets are made in the source tree.
 const copy = newFolder('deploy')
@@ -65,7 +66,10 @@ try {
       const env = {
         SECRETS_DIR: secrets, PATRONI_NAME: 'db1', PATRONI_ETCD_HOSTS: `127.0.0.1:${etcd.address().port}`, PATRONI_POSTGRESQL_DATA_DIR: join(copy, 'data'),
         PATRONI_RESTAPI_LISTEN: `127.0.0.1:${nextPort()}`, PATRONI_POSTGRESQL_LISTEN: `127.0.0.1:${nextPort()}`,
+        PATRONI_POSTGRESQL_BIN_DIR: POSTGRES_BIN, // this machine may have another version than the image
       }
+      const [, version] = read('deploy/patroni/Containerfile').match(/ postgresql-(\d+) /)
+      assert.ok(read('deploy/patroni/patroni.yml').includes(`bin_dir: /usr/lib/postgresql/${version}/bin\n`))
       assert.equal(output(['deploy/patroni/start-patroni.sh', '--validate-config', 'deploy/patroni/patroni.yml'], { env }), '')
     },
   })

@@ -11,10 +11,10 @@ const entryPattern = new RegExp(
   [
     /^ {2}(?<name>\S+)/,
     /(?: (?<type>TEXT|U?INT|FLOAT|PATH|DIR|FILE)(?::(?<constraint>INT in \[.*?\]|[^\s=]+))?)?/,
-    /(?:=(?<fallback>\S+))?/,
+    /(?:(?:=| \[)(?<fallback>\S+?)\]?(?= |$))?/, // CLI11 2.1 writes TEXT=x, and 2.4 TEXT [x]
     /(?<repeatable> \.\.\.)?/,
     /(?<required> REQUIRED)?/,
-    /(?: Needs:(?<needs>(?: --\S+)+))?/,
+    /(?: +Needs:(?<needs>(?: --\S+)+))?/,
     /(?: +(?<description>.*))?$/,
   ]
     .map((part) => part.source)
