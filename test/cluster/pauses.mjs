@@ -70,6 +70,9 @@ async function assertPaused() {
 
 /** `end` undoes what `begin` did. With `isWriting`, a hold is under way meanwhile. */
 async function assertRidesOut(begin, end, { isWriting } = {}) {
+  // A synchronous command stalls this process's proxy, and on a busy machine for long enough to pause the leader.
+  await untilLeads(leader)
+  await until('the end of an earlier pause', () => leader.log.lastIndexOf('the leader pauses') <= leader.log.lastIndexOf('the leader resumes'))
   const before = { epoch: epoch(), logged: leader.log.length }
   const log = () => leader.log.slice(before.logged)
   await begin()
@@ -151,6 +154,7 @@ await runCases({
     const { code, out } = check('--allow-no-standby')
     assert.equal(code, 0, out)
     await assertRidesOut(() => standby.kill('SIGSTOP'), () => standby.kill('SIGCONT'), { isWriting: true })
+      .finally(() => standby.kill('SIGCONT')) // or every later commit would hang
   },
 
   async 'a paused leader exits once it learns of its successor, and stores nothing late'() {
