@@ -36,13 +36,12 @@ constexpr auto kReferencePolicy =
     "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
     "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
-auto reference_page() {
+result<http::response> get_reference_page(public_context const& c) {
+  // On first use, because it would be a large part of every start.
   static auto const page = openapi_page(openapi_text());
-  return [](public_context const& c) -> result<http::response> {
-    auto response = shared_answer(c.request, "text/html; charset=utf-8", page);
-    response.headers.emplace_back("Content-Security-Policy", kReferencePolicy);
-    return response;
-  };
+  auto response = shared_answer(c.request, "text/html; charset=utf-8", page);
+  response.headers.emplace_back("Content-Security-Policy", kReferencePolicy);
+  return response;
 }
 
 }  // namespace
@@ -56,7 +55,7 @@ http::response plain_text(std::string_view text) {
 void add_static_endpoints(endpoint_table& table) {
   table.add<op::getHealth>(get_health);
   table.add<op::getOpenApi>(get_openapi);
-  table.add<op::getApiPage>(reference_page());
+  table.add<op::getApiPage>(get_reference_page);
   table.add<op::getApiStyle>(get_reference_style);
 }
 
