@@ -115,7 +115,7 @@ async function record(check, folder, { operations, clients, days }) {
   const buyers = Array.from({ length: clients }, (_, n) => new Buyer(n, server, client, tokens, recorder))
   const work = buyers.map((b) => b.work(departures, () => recorder.lines.length >= operations))
 
-  while (recorder.lines.length < operations / 2) await new Promise((done) => setImmediate(done))
+  while (recorder.lines.length < operations / 2) await new Promise((done) => setTimeout(done, 5))
   let open
   server.up = new Promise((resolve) => (open = resolve))
   await server.kill()
