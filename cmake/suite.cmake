@@ -9,7 +9,8 @@ endif()
 #
 # The command runs in the project's root and ends with "N passed, M failed", or is a GoogleTest
 # program. INPUTS are folders that it reads and most suites do not (tools/test/changes.mjs). TIER is
-# `quick` (./dev test), `ci` (the default) or `full`. SECONDS is a rough duration: the slowest suites start first.
+# `quick` (./dev test), `ci` (the default) or `full`; test/extended_suites.cmake moves suites to a fourth one.
+# SECONDS is a rough duration: the slowest suites start first.
 function(chepiao_suite name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIER;SECONDS" "PROGRAMS;INPUTS;COMMAND")
   add_test(NAME ${name} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"

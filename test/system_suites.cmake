@@ -91,12 +91,17 @@ foreach(application IN ITEMS console agency shop watch)
     chepiao_suite(${group}/${story} TIER ${tier} PROGRAMS chepiao INPUTS web SECONDS 60
                   COMMAND node web/e2e/${application}/run.mjs ${story})
     chepiao_read(text "${PROJECT_SOURCE_DIR}/web/e2e/${application}/${story}.story.mjs")
-    if(NOT story STREQUAL pages AND NOT text MATCHES "\nexport const variants = \\['[a-z-]+'\\]")
-      chepiao_suite(${group}/${story}/other-variants TIER full PROGRAMS chepiao INPUTS web SECONDS 60
+    if(NOT text MATCHES "\nexport const variants = \\['[a-z-]+'\\]")
+      set(tier full)
+      if(${group}/${story} STREQUAL shop/pages) # passengers use phones
+        set(tier ci)
+      endif()
+      chepiao_suite(${group}/${story}/other-variants TIER ${tier} PROGRAMS chepiao INPUTS web SECONDS 60
                     COMMAND node web/e2e/${application}/run.mjs ${story} --other-variants)
     endif()
   endforeach()
 endforeach()
+set_tests_properties(agency-console/pages console/pages PROPERTIES COST 200)
 chepiao_suite(web/wechat-pay PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-pay.mjs)
 chepiao_suite(web/components TIER quick INPUTS web locales SECONDS 150
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
@@ -116,8 +121,8 @@ chepiao_unit_command(platform/base)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               ${target} SECONDS 180 COMMAND node test/dev/commands.mjs)
 chepiao_suite(tools/slow-commands TIER full SECONDS 270 COMMAND node test/dev/commands.mjs --slow)
-# Alone, because a cluster's leases must not stall, and the loads of the benchmark last a second at most, in which a
-# starved server answers nothing.
+# Alone, because they build what other suites run. Also, a cluster's leases must not stall, and the loads of the benchmark
+# last a second at most, in which a starved server answers nothing.
 set_tests_properties(tools/commands tools/slow-commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
 chepiao_suite(tools/libfuzzer TIER full INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)

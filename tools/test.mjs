@@ -12,7 +12,7 @@ import { choose, tiersByPreset } from './test/tiers.mjs'
 
 const flag = { type: 'boolean', default: false }
 const { values: options, positionals: words } = parseArgs({
-  options: { changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag, build: flag },
+  options: { changed: flag, ci: flag, extended: flag, sanitizers: flag, full: flag, list: flag, build: flag },
   allowPositionals: true,
 })
 const tally = new Tally()
@@ -48,7 +48,7 @@ function runSuites(preset, chosen) {
     record.record(suite, tally.add(`${preset} ${suite.name}`, read(suite, 'log', 'it did not start'), Number(read(suite, 'status', 1))))
   }
 
-  const isOneWholeTier = words.length === 0 && !options.changed && !options.full
+  const isOneWholeTier = words.length === 0 && !options.changed && suites.every(({ tier }) => tier === suites[0].tier) && !options.full
   const budget = isOneWholeTier && judgeBudget(`${preset} ${suites[0].tier}`, minutes)
   if (!budget) return
   say(`${budget.text}. The costliest:`)
@@ -64,7 +64,7 @@ const plan = Object.entries(tiersByPreset(options, words)).map(([preset, tiers])
 requireKnown(words, plan.flatMap(([, chosen]) => chosen))
 for (const [preset, chosen] of plan) {
   if (options.list) {
-    for (const { name, tier } of chosen) console.log(`${tier.padEnd(6)}${preset.padEnd(8)}${name}`)
+    for (const { name, tier } of chosen) console.log(`${tier.padEnd(9)}${preset.padEnd(8)}${name}`)
   } else if (chosen.length > 0) {
     if (chosen.some((suite) => suite.tier !== 'quick')) install('install_ci_packages')
     runSuites(preset, chosen)

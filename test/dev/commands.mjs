@@ -95,7 +95,7 @@ const commands = {
   fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^full +dev +tools\/libfuzzer$/m),
 }
 
-const slow = ['bench', 'mutants']
+const slow = ['bench', 'cluster', 'mutants']
 
 await runCases({
   'every command has a smoke test'() {

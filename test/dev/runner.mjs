@@ -32,7 +32,7 @@ function isAffectedBy(file) {
   return record().hasChanged(suite)
 }
 
-const tiered = [{ name: 'drill/kill', tier: 'quick' }, { name: 'drill/disk', tier: 'ci' }, { name: 'drill/long', tier: 'full' }]
+const tiered = [{ name: 'drill/kill', tier: 'quick' }, { name: 'drill/disk', tier: 'ci' }, { name: 'drill/kafka', tier: 'extended' }, { name: 'drill/long', tier: 'full' }]
 const planOf = (options, ...words) => Object.entries(tiersByPreset(options, words))
   .flatMap(([preset, tiers]) => choose(tiered, tiers, words, options).map(({ name }) => `${preset} ${name}`))
 
@@ -82,11 +82,13 @@ await runCases({
   'the tiers leave no suite out, and run none twice on one build'() {
     assert.deepEqual(planOf({}), ['dev drill/kill'])
     assert.deepEqual(planOf({ ci: true }), ['dev drill/disk'])
+    assert.deepEqual(planOf({ extended: true }), ['dev drill/kafka'])
+    assert.deepEqual(planOf({ ci: true, extended: true }), ['dev drill/disk', 'dev drill/kafka'])
     assert.deepEqual(planOf({ sanitizers: true }), ['asan drill/disk', 'tsan drill/disk'])
-    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'asan drill/disk', 'asan drill/long', 'tsan drill/disk', 'tsan drill/long', 'release drill/long'])
+    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'dev drill/kafka', 'asan drill/disk', 'asan drill/long', 'tsan drill/disk', 'tsan drill/long', 'release drill/long'])
   },
   'a name reaches past the quick tier, but only a whole name reaches a long suite'() {
-    assert.deepEqual(planOf({}, 'drill'), ['dev drill/kill', 'dev drill/disk'])
+    assert.deepEqual(planOf({}, 'drill'), ['dev drill/kill', 'dev drill/disk', 'dev drill/kafka'])
     assert.deepEqual(planOf({}, 'drill/long'), ['dev drill/long'])
   },
   'the excerpt of a failed suite ends with the cause'() {
@@ -95,8 +97,8 @@ await runCases({
     const shown = excerpt([...cause, ...Array(100).fill('[       OK ] a.c'), ...summary].join('\n')).split('\n')
     assert.deepEqual(shown.slice(-7, -2).map((line) => line.replace(/^ +\| /, '')), cause)
   },
-  'every tier of CI has a budget that it can break'() {
-    for (const [preset, [tier]] of [{}, { ci: true }, { sanitizers: true }].flatMap((options) => Object.entries(tiersByPreset(options, [])))) {
+  'every tier but the full one has a budget that it can break'() {
+    for (const [preset, [tier]] of [{}, { ci: true }, { extended: true }, { sanitizers: true }].flatMap((options) => Object.entries(tiersByPreset(options, [])))) {
       assert.deepEqual([0.5, 60].map((minutes) => judgeBudget(`${preset} ${tier}`, minutes).isBroken), [false, true])
     }
   },

@@ -1,14 +1,15 @@
-// The choice of suites for a run of `./dev test`. Each suite has a tier: quick, ci or full (cmake/suite.cmake).
+// The choice of suites for a run of `./dev test`. Each suite has a tier: quick, ci, extended or full (cmake/suite.cmake).
 import { answersTo } from './suites.mjs'
 
 /** @typedef {import('./suites.mjs').Suite} Suite */
-/** @typedef {{ ci?: boolean, sanitizers?: boolean, full?: boolean }} Options */
+/** @typedef {{ ci?: boolean, extended?: boolean, sanitizers?: boolean, full?: boolean }} Options */
 
 /** @param {Options} options @param {string[]} words @returns {Record<string, string[]>} the tiers to run on each preset */
-export function tiersByPreset({ ci, sanitizers, full }, words) {
-  if (full) return { dev: ['quick', 'ci'], asan: ['ci', 'full'], tsan: ['ci', 'full'], release: ['full'] }
-  if (ci || sanitizers) return { ...(ci && { dev: ['ci'] }), ...(sanitizers && { asan: ['ci'], tsan: ['ci'] }) }
-  return { dev: words.length > 0 ? ['quick', 'ci'] : ['quick'] }
+export function tiersByPreset({ ci, extended, sanitizers, full }, words) {
+  if (full) return { dev: ['quick', 'ci', 'extended'], asan: ['ci', 'full'], tsan: ['ci', 'full'], release: ['full'] }
+  const dev = [ci && 'ci', extended && 'extended'].filter(Boolean)
+  if (dev.length > 0 || sanitizers) return { ...(dev.length > 0 && { dev }), ...(sanitizers && { asan: ['ci'], tsan: ['ci'] }) }
+  return { dev: words.length > 0 ? ['quick', 'ci', 'extended'] : ['quick'] }
 }
 
 /**

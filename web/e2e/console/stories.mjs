@@ -1,6 +1,6 @@
 // Runs the stories of a console in Chromium, each against a server of its own.
 // A story is NAME.story.mjs: a default function, and optionally `server` (for startServer), `browser` (for launch), its own `startServer` and `variants`.
-// A story plays the first of its variants, and the rest with --other-variants. `pages` plays all of them at once.
+// A story plays the first of its variants, and the rest with --other-variants.
 // CMake finds the stories without other variants by their text, so `variants` must be a literal list on one line.
 import { readdirSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -9,10 +9,9 @@ import { Checks } from '../checks.mjs'
 import { openPerson } from './harness.mjs'
 import { translator } from './messages.mjs'
 
-function variantsToPlay(storyName, { variants = ['zh-desktop', 'en-phone'] }, options) {
+function variantsToPlay({ variants = ['zh-desktop', 'en-phone'] }, options) {
   if (options.variant) return options.variant
-  const defaultCount = storyName === 'pages' ? variants.length : 1
-  return options['other-variants'] ? variants.slice(defaultCount) : variants.slice(0, defaultCount)
+  return options['other-variants'] ? variants.slice(1) : variants.slice(0, 1)
 }
 
 // `application` is the console's path and the folder of its stories. Returns the exit code.
@@ -23,7 +22,7 @@ export async function runStories(application, startServer) {
   const checks = new Checks()
   for (const storyName of positionals.length ? positionals : all) {
     const story = await import(new URL(`${storyName}.story.mjs`, folder))
-    const variants = variantsToPlay(storyName, story, values)
+    const variants = variantsToPlay(story, values)
     if (variants.length === 0) continue
     const skipsConsoleAxe = process.env.CONSOLE_AXE_STORIES?.split(',').includes(storyName) === false
     const browser = await launch({ ...story.browser, flags: [...lowCpuFlags, ...(story.browser?.flags ?? [])] })
