@@ -3,6 +3,7 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 #include <boost/json.hpp>
@@ -15,7 +16,7 @@
 #include "cli/commands/progress_bar.h"
 #include "cli/commands/schedule_time.h"
 #include "planning/catalog_versions/import_report_json.h"
-#include "planning/catalog_versions/snapshot_builder.h"
+#include "planning/catalog_versions/selling_settings.h"
 #include "platform/base/clock.h"
 #include "platform/base/io.h"
 #include "server/settings/commands.h"
@@ -77,6 +78,15 @@ std::string notice_for(import_request const& request,
   return is_first && request.preset.empty() && is_neutral(preset) ? preset_notice(preset.code) : "";
 }
 
+int presale_days_of(catalog_bundle const& content) {
+  auto limits = sale_limits{};
+  auto changes = change_rules{};
+  auto problems = std::vector<catalog_problem>{};  // the activation reports them
+  selling_settings::of(read_preset(content.preset)).apply_to(limits, changes);
+  selling_settings::parse(content.settings, problems).apply_to(limits, changes);
+  return limits.presale_days;
+}
+
 }  // namespace
 
 int import_feed(import_arguments const& arguments) {
@@ -88,7 +98,7 @@ int import_feed(import_arguments const& arguments) {
   auto const& preset = read_preset(feed.bundle.preset);
   auto const notice = notice_for(request, target->base(), preset);
   // The importers do not know the operator's settings.
-  auto const days = build_preview(target->base().content, {})->limits.presale_days;
+  auto const days = presale_days_of(feed.bundle);
   feed.report.departures = count_departures(schedule, schedule.today(request.now), days);
   auto const at = asked.at.empty() ? std::nullopt : parse_schedule_time(asked.at, schedule);
   if (!asked.at.empty() && (!at || *at <= request.now)) {

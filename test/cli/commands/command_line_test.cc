@@ -132,6 +132,11 @@ TEST_F(first_import, in_euros_names_its_preset_and_the_flag_for_the_old_rules) {
   EXPECT_EQ(import_from("demo/coach").err, "");
 }
 
+TEST_F(first_import, counts_the_departures_on_sale_under_its_preset) {
+  auto const first = import_from("demo/coach");
+  EXPECT_TRUE(first.out.contains("presale window of 60 days")) << first.out;
+}
+
 TEST_F(first_import, names_both_within_its_json) {
   auto const answer = import_from("demo/coach", {"--json"});
   auto const report = boost::json::parse(answer.out + answer.err);
