@@ -21,6 +21,10 @@ target_compile_options(strict INTERFACE -Wall -Wextra -Wconversion -Wshadow -Wno
 # appear changes with what is inlined, and so with the optimisation level and the batch.
 target_compile_options(strict INTERFACE
   "$<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object;-Wno-maybe-uninitialized;-Wno-stringop-overread;-Wno-stringop-overflow>")
+# Debian 13's gcc 12 adds one for `vector = {one}`. Debian 12's still checks for that warning.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.3)
+  target_compile_options(strict INTERFACE -Wno-array-bounds)
+endif()
 # libstdc++ 12 uses what it declares deprecated, and mixes struct and class. Leaving fields to their
 # defaults is our style.
 target_compile_options(strict INTERFACE

@@ -84,8 +84,9 @@ class page {
 
   lxw_workbook* begin(std::filesystem::path const& file) {
     // Rows go to a file beside the finished one, not to memory.
-    auto options = lxw_workbook_options{
-        .constant_memory = LXW_TRUE, .tmpdir = folder_.data(), .use_zip64 = LXW_FALSE};
+    auto options = lxw_workbook_options{};  // its members differ between versions
+    options.constant_memory = LXW_TRUE;
+    options.tmpdir = folder_.data();
     auto* const out = workbook_new_opt(file.c_str(), &options);
     if (out == nullptr) {
       throw std::runtime_error{"a spreadsheet cannot be written"};
