@@ -1,5 +1,5 @@
 # The extended tier: suites that are too costly for every run of CI. Each line names one, and then the suites of CI that
-# test the same rules. Every story is also backed by web/components and by its application's story `pages`.
+# test the same rules. Stories are also backed by web/components and by the stories `journey` and `pages`.
 set(extended_suites
   # More samples, or larger ones.
   "sim/seeds-251                    sim/seeds-1"
