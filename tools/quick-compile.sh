@@ -24,5 +24,6 @@ tools=$(dirname "$0")
 export PATH=$PATH:$tools CCACHE_PREFIX=quick-bitcode.sh CCACHE_EXTRAFILES=$tools/quick-bitcode.sh
 [[ ${parse[0]} == env ]] || parse=("$CCACHE_PREFIX" "${parse[@]}")
 trap 'rm -f "$object.bc"' EXIT
-"${parse[@]}" -Xclang -disable-llvm-passes -emit-llvm -o "$object.bc"
+# The later steps use neither the types of loads nor the order of uses.
+"${parse[@]}" -fno-strict-aliasing -Xclang -no-emit-llvm-uselists -Xclang -disable-llvm-passes -emit-llvm -o "$object.bc"
 clang-19 "${generate[@]}" -O0 -fno-verify-intermediate-code -x ir -c "$object.bc" -o "$object"

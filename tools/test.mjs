@@ -66,7 +66,7 @@ for (const [preset, chosen] of plan) {
   if (options.list) {
     for (const { name, tier } of chosen) console.log(`${tier.padEnd(9)}${preset.padEnd(8)}${name}`)
   } else if (chosen.length > 0) {
-    if (chosen.some((suite) => suite.tier !== 'quick')) install('install_ci_packages')
+    if (!options.build && chosen.some((suite) => suite.tier !== 'quick')) install('install_ci_packages')
     runSuites(preset, chosen)
   }
 }
