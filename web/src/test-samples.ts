@@ -1,11 +1,11 @@
-import type { BoardingTicket, Booking, BookingJourney, ExtraOffer, FareOffer, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderCard, OrderLeg, Product, Schemas, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, Booking, BookingJourney, ExtraOffer, FareOffer, Job, JourneyLeg, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderCard, OrderLeg, Product, Schemas, SaleEntry, Ticket, TicketAction, TicketActions, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
 const to = { code: 'AOH', name: '上海虹桥', name_en: 'Shanghai Hongqiao' }
 export const yuan = (amount: number) => ({ amount: amount * 100, currency: 'CNY' })
 
-// For vi.setSystemTime: what a ticket allows depends on whether its train has left.
+// For vi.setSystemTime.
 export const beforeSampleTrip = '2026-12-17T18:00:00+08:00'
 
 export const sampleLeg = (changes: Partial<Leg> = {}): Leg => ({
@@ -45,9 +45,18 @@ export const sampleJourney = (changes: Partial<BookingJourney> = {}, tickets = [
   passengers: tickets.map(({ passenger, place, ticket_id }) => ({ ...passenger, on_lap: place === 'lap', ticket_ids: [ticket_id] })), ...changes,
 })
 
+export const refusedAction = (detail: string, code = 'departed'): TicketAction => ({ allowed: false, refusal: { code, detail, detail_zh: detail } })
+
+// Everything is allowed until the ticket is used.
+export function sampleActions({ ticket_id, checked_in }: Ticket, changes: Partial<TicketActions> = {}): TicketActions {
+  const action = checked_in ? refusedAction('The ticket has been used', 'checked_in') : { allowed: true }
+  return { ticket_id, refund: action, change: action, seat: action, extras: action, ...changes }
+}
+
 export const sampleBooking = (changes: Partial<Booking> = {}, tickets = [sampleTicket(1)]): Booking => ({
   booking_id: 'abc', reference: 'K7QM2XPD', orders: [sampleOrder({ tickets })], journeys: [sampleJourney({}, tickets)],
-  money: { paid: yuan(553), refunded: yuan(0), fees: yuan(0), discount: yuan(0), history: [] }, ...changes,
+  money: { paid: yuan(553), refunded: yuan(0), fees: yuan(0), discount: yuan(0), history: [] },
+  actions: tickets.filter(({ status }) => status === 'TICKETED').map((ticket) => sampleActions(ticket)), ...changes,
 })
 
 export const sampleNotice = (number: number, changes: Partial<Notice> = {}): Notice => ({

@@ -47,9 +47,9 @@ function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex:
     const stands = quoted ? quoted.place === 'standing' : fallback === 'standing' && position >= (offer?.available ?? 0)
     const seat = isItemised ? seats?.[position] : undefined
     const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class, mode)
-    const fare = pass ?? product
-    const price = quoted ? fareIn(quoted) : estimate(offer, who)
-    return { name: [typeName(kindOf(who)), fare && nameOf(fare), place].filter(Boolean).join(' · '), price: price && pass ? { ...price, amount: 0 } : price, extras }
+    const fare = estimate(offer, who)
+    const price = quoted ? fareIn(quoted) : fare && pass ? { ...fare, amount: 0 } : fare
+    return { name: [typeName(kindOf(who)), pass && nameOf(pass), product && nameOf(product), place].filter(Boolean).join(' · '), price, extras }
   })
   return [...(isItemised ? tickets : counted(tickets)), ...extraLines(tickets)]
 }
@@ -75,7 +75,7 @@ const total = computed(() => {
         </li>
       </ul>
     </div>
-    <p v-for="{ name, price } in discountLines(quote?.tickets ?? [])" :key="name" class="flex justify-between gap-4 text-sm text-rail-deep">
+    <p v-for="({ name, price }, index) in discountLines(quote?.tickets ?? [])" :key="index" class="flex justify-between gap-4 text-sm text-rail-deep">
       <span>{{ name }}</span>
       <span class="whitespace-nowrap">−{{ money(price) }}</span>
     </p>

@@ -1,7 +1,7 @@
 // The lines of the booking form's price.
 import type { Money, OrderQuote } from '@/api/types'
 import { groupedExtras } from '@/features/product/extraChoice'
-import { countedName, nameOf, productText as pt } from '@/features/product/productText'
+import { countedName, discountName, nameOf } from '@/features/product/productText'
 
 export interface PriceLine {
   name: string
@@ -16,7 +16,7 @@ export const itemisedMax = 5
 const total = (amounts: readonly Money[]): number => amounts.reduce((sum, { amount }) => sum + amount, 0)
 
 // A quoted price includes extras and discounts, which get lines of their own.
-export const fareIn = ({ price, extras = [], discounts = [] }: OrderQuote['tickets'][number]): Money => ({
+export const fareIn = ({ price, extras = [], discounts = [] }: PricedTicket & { price: Money }): Money => ({
   ...price,
   amount: price.amount - total(extras.map((extra) => extra.price)) + total(discounts.map(({ amount }) => amount)),
 })
@@ -36,7 +36,7 @@ export const extraLines = (tickets: readonly PricedTicket[]): PriceLine[] =>
 export function discountLines(tickets: readonly PricedTicket[]): { name: string; price: Money }[] {
   const all = tickets.flatMap(({ discounts = [] }) => discounts)
   return [...new Map(all.map((discount) => [discount.kind, discount.amount]))].map(([kind, amount]) => ({
-    name: pt(`discounts.${kind}`),
+    name: discountName(kind),
     price: { ...amount, amount: total(all.filter((discount) => discount.kind === kind).map((discount) => discount.amount)) },
   }))
 }

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 // Reviews and confirms a change: its trains, classes, seats and cost. The slot offers ways around a refusal.
 import { computed, defineAsyncComponent, reactive, ref, watch } from 'vue'
-import { api } from '@/api/endpoints'
 import type { BookingChange, FareOffer, Order, SeatChoice, Ticket } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { useLoad } from '@/composables/useLoad'
+import { fareIn } from '@/features/booking/priceLines'
 import ChangeCost from '@/features/itinerary/ChangeCost.vue'
 import ConnectionNote from '@/features/itinerary/ConnectionNote.vue'
-import { useOrderActions } from '@/features/order/useOrderActions'
 import DroppedExtras from '@/features/product/DroppedExtras.vue'
+import { hasChosenSeat } from '@/features/product/extraChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
 import { extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
@@ -21,6 +21,7 @@ import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import type { NewLeg } from './newRoute'
+import { useQuotedChange } from './useQuotedChange'
 
 const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
 
@@ -46,12 +47,10 @@ const request = computed<BookingChange>(() => ({
   })),
 }))
 
-const { data: quote, problem: noQuote, pending: quoting, load } = useLoad(() => api.changeQuote(bookingId, request.value))
-const { change } = useOrderActions(() => bookingId)
-const problem = computed(() => noQuote.value ?? change.problem.value)
+const { quote, noQuote, quoting, pending, problem, retry, confirm } = useQuotedChange(bookingId, () => request.value)
 
 const catalog = useProductStore()
-const payingTypes = computed(() => tickets.filter(({ pass, place }) => !pass && place !== 'lap').map(({ passenger }) => passenger.type))
+const payingTypes = computed(() => tickets.filter((ticket) => ticket.place !== 'lap' && (!ticket.pass || fareIn(ticket).amount > 0)).map(({ passenger }) => passenger.type))
 function faresOn(leg: NewLeg): FareOffer[] {
   const fares = leg.classes.find((offer) => offer.class === leg.class)?.products ?? []
   return fares.length > 1 && payingTypes.value.length ? fares : []
@@ -61,23 +60,14 @@ watch(() => choices.some((leg) => faresOn(leg).length), (hasFares) => hasFares &
 const quotedFare = computed(() => quote.value && (quote.value.tickets.find((line) => line.new_product)?.new_product?.code ?? 'standard'))
 
 const seatFee = useLoad(async (signal) => {
-  const isPaidFor = tickets.every(({ extras }) => extras?.some(({ category }) => category === 'seat_choice'))
-  return choices[0] && !isPaidFor && sellsExtras() ? seatFeeIn(await extrasOn(choices[0], choices[0].class, signal))?.price : undefined
+  return choices[0] && !tickets.every(hasChosenSeat) && sellsExtras() ? seatFeeIn(await extrasOn(choices[0], choices[0].class, signal))?.price : undefined
 })
 watch(() => choices[0]?.class, seatFee.load, { immediate: true })
 
-function quoteAgain(): void {
-  change.problem.value = undefined
-  void load()
-}
-
-async function confirm(): Promise<void> {
-  const done = quote.value && (await change.run(request.value, quote.value.quote))
+async function submit(): Promise<void> {
+  const done = await confirm()
   if (done) emit('changed', done)
-  else if (change.problem.value?.code.startsWith('quote_')) void load()
 }
-
-watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
 </script>
 
 <template>
@@ -113,12 +103,12 @@ watch(() => JSON.stringify(request.value), quoteAgain, { immediate: true })
       <p v-if="lacksSeats" role="status" class="text-warn">{{ $t('seat.incomplete') }}</p>
       <UiLoading v-if="quoting && !quote" :label="$t('common.loading')" :rows="1" />
       <ChangeCost v-if="quote && !noQuote" :quote="quote" class="border-t border-line pt-3" :class="{ 'opacity-50': quoting }" :aria-busy="quoting" aria-live="polite" />
-      <UiProblem :problem="problem" :retry="noQuote && (!noQuote.status || noQuote.status >= 429) ? quoteAgain : undefined" />
+      <UiProblem :problem="problem" :retry="retry" />
       <DroppedExtras v-model="droppedExtras" :refusal="problem" />
       <slot :refusal="problem?.code" />
       <div class="flex flex-wrap justify-end gap-3">
         <UiButton @click="$emit('close')">{{ $t('common.back') }}</UiButton>
-        <UiButton v-if="!noQuote" variant="primary" :disabled="!quote || quoting || lacksSeats" :pending="change.pending.value" @click="confirm">
+        <UiButton v-if="!noQuote" variant="primary" :disabled="!quote || quoting || lacksSeats" :pending="pending" @click="submit">
           {{ $t(quote?.to_pay.amount ? 'change.confirmPay' : 'change.confirm') }}
         </UiButton>
       </div>

@@ -5,10 +5,12 @@ import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
 import type { Booking, Settings } from '@/api/types'
 import { useProductStore } from '@/features/product/productStore'
+import SeatPicker from '@/features/seat/SeatPicker.vue'
 import { sampleBooking, sampleCatalog, sampleJourney, sampleJourneyLeg, sampleOrder, sampleProduct, sampleTicket, yuan } from '@/test-samples'
 import ChangeForm from './ChangeForm.vue'
 import ChangeSearch from './ChangeSearch.vue'
 import JourneyRemedies from './JourneyRemedies.vue'
+import SeatDialog from './SeatDialog.vue'
 
 config.global.stubs = { RouterLink: { template: '<a><slot /></a>' }, ChangeSearch: true }
 
@@ -37,6 +39,26 @@ const quoted = () => vi.mocked(api.changeQuote).mock.lastCall?.[1]
 it('changes no tickets that were used at a gate', async () => {
   await review(sampleBooking({}, [sampleTicket(1, { checked_in: true }), sampleTicket(2), sampleTicket(3)]))
   expect(quoted()?.ticket_ids).toEqual(['abc-2', 'abc-3'])
+})
+
+it('moves a ticket to another seat by a change to its own leg', async () => {
+  const change = vi.spyOn(api, 'change').mockResolvedValue(sampleOrder())
+  vi.mocked(api.changeQuote).mockResolvedValue({ ...quote, to_pay: yuan(3) })
+  const view = mount(SeatDialog, { props: { booking: sampleBooking(), ticket: sampleTicket(1) }, global: { stubs: { SeatPicker: true } } })
+  expect(api.changeQuote).not.toHaveBeenCalled()
+  const seats = [{ coach: '02', seat: '7F' }]
+  await view.getComponent(SeatPicker).setValue(seats)
+  await flushPromises()
+  expect(view.text()).toContain('¥3 to pay')
+  await press(view, 'Continue to payment')
+  const legs = [{ departure_id: '24-20261231', from: 'VNP', to: 'AOH', class: 'second', seats }]
+  expect(change).toHaveBeenCalledWith('abc', { ticket_ids: ['abc-1'], legs }, 'q', expect.any(String))
+  expect(view.emitted('close')).toHaveLength(1)
+})
+
+it('says that a change gives back a discount', async () => {
+  vi.mocked(api.changeQuote).mockResolvedValue({ ...quote, returned_discount: yuan(5) })
+  expect((await review(sampleBooking())).text()).toContain('includes ¥5 of discount')
 })
 
 it('claims no limit on changes that the rules may not have', async () => {

@@ -1,16 +1,17 @@
 import { serverNow } from '@/api/clock'
 import type { Booking, BookingJourney, JourneyLeg } from '@/api/types'
-import { ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import { isUnused } from '@/features/ticket/isUnused'
+import { ticketIdsOf } from '@/features/itinerary/bookingTickets'
+import { ticketsAllowing } from '@/features/itinerary/openTickets'
 
 // The legs of a journey that a change can take, with only their tickets that it can take. A train that has arrived
 // counts as travelled, unless it is the last or the passenger has asked to change its ticket `pressed`.
 export function changeableLegs(booking: Booking, { legs, remedies }: BookingJourney, pressed = ''): JourneyLeg[] {
   const isAhead = (leg: JourneyLeg): boolean => (remedies ? leg.leg >= remedies.first_open_leg : Date.parse(leg.expected_arrives_at ?? '') > serverNow())
   const first = legs.findIndex((leg) => isAhead(leg) || leg.ticket_ids.includes(pressed) || leg === legs.at(-1))
+  const allowed = ticketsAllowing(booking, 'change').map(({ ticket_id }) => ticket_id)
   return legs
     .slice(first)
-    .map((leg) => (leg.state === 'lost' ? leg : { ...leg, ticket_ids: ticketsOf(booking, leg.ticket_ids).filter(isUnused).map(({ ticket_id }) => ticket_id) }))
+    .map((leg) => (leg.state === 'lost' ? leg : { ...leg, ticket_ids: leg.ticket_ids.filter((id) => allowed.includes(id)) }))
     .filter(({ ticket_ids }) => ticket_ids.length)
 }
 

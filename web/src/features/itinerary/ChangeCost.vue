@@ -29,6 +29,7 @@ const lines = computed(() => ({
       </div>
     </dl>
     <p v-if="quote.lost_discount?.amount" class="text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
+    <p v-if="quote.returned_discount?.amount" class="text-sm text-muted">{{ pt('refund.returnedDiscount', { amount: money(quote.returned_discount) }) }}</p>
     <p v-if="quote.discount?.amount" class="text-sm wrap-anywhere text-rail-deep">
       {{ $t('change.keptDiscount', { code: quote.promo_code, amount: money(quote.discount) }) }}
     </p>

@@ -10,6 +10,8 @@ export function ticketsOf(booking: Booking, ids: readonly string[]): Ticket[] {
 
 export const ticketIdsOf = ({ legs }: Pick<BookingJourney, 'legs'>): string[] => legs.flatMap(({ ticket_ids }) => ticket_ids)
 
+export const orderIdOf = ({ ticket_id }: Pick<Ticket, 'ticket_id'>): string => ticket_id.slice(0, ticket_id.lastIndexOf('-'))
+
 export const isLive = ({ status }: Ticket): boolean => status === 'TICKETED' || status === 'RESERVED'
 
 export const isBroken = ({ legs }: BookingJourney): boolean => legs.some(({ state }) => state !== 'valid')

@@ -2,14 +2,11 @@
 // The tickets of a booking by journey and train, and then those that are no longer valid.
 import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { RouteLocationRaw } from 'vue-router'
+import { useRouter, type RouteLocationRaw } from 'vue-router'
 import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
-import { ticketsToChange, ticketsToRefund } from '@/features/itinerary/openTickets'
-import { isSelectable } from '@/features/product/extraChoice'
-import { sellsExtras } from '@/features/product/rideExtras'
-import { useUnchangeableTickets } from '@/features/terms/useUnchangeableTickets'
+import { actionsOf, ticketsAllowing, type ActionKind } from '@/features/itinerary/openTickets'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
@@ -19,24 +16,29 @@ import UiButton from '@/ui/UiButton.vue'
 import LegNews from './LegNews.vue'
 
 const ExtrasDialog = defineAsyncComponent(() => import('@/features/product/ExtrasDialog.vue'))
+const SeatDialog = defineAsyncComponent(() => import('@/features/change/SeatDialog.vue'))
 
 const { booking } = defineProps<{ booking: Booking }>()
 
 const { t } = useI18n()
+const router = useRouter()
 const refunding = ref<string[]>()
-const unchangeable = useUnchangeableTickets(() => booking)
-const refundable = computed(() => ticketsToRefund(booking))
-const changeable = computed(() => ticketsToChange(booking).filter(({ ticket_id }) => !unchangeable.value.includes(ticket_id)))
+const refundable = computed(() => ticketsAllowing(booking, 'refund'))
+const changeable = computed(() => ticketsAllowing(booking, 'change'))
 const countOf = (tickets: Ticket[], ids: string[]): number => tickets.filter(({ ticket_id }) => ids.includes(ticket_id)).length
 // A ticket that was reissued with other extras goes on as the new one.
 const ended = computed(() => {
   const reissued = ticketedOrders(booking).flatMap(({ replaces }) => (replaces?.extras_only ? replaces.ticket_ids : []))
   return [...new Set([firstOrder(booking), ...ticketedOrders(booking)])].flatMap(({ tickets }) => tickets.filter((ticket) => !isLive(ticket) && !reissued.includes(ticket.ticket_id)))
 })
-const editingExtras = shallowRef<Ticket>()
-const takesExtras = (ticket: Ticket): boolean => refundable.value.includes(ticket) && ticket.place !== 'lap' && (sellsExtras() || (ticket.extras?.some(isSelectable) ?? false))
-const orderOf = ({ ticket_id }: Ticket): string => ticket_id.slice(0, ticket_id.lastIndexOf('-'))
+const editing = shallowRef<{ kind: 'seat' | 'extras'; ticket: Ticket }>()
 const changePage = (query: Record<string, string>): RouteLocationRaw => ({ name: 'change', params: { id: booking.booking_id }, query })
+
+function act(kind: ActionKind, ticket: Ticket): void {
+  if (kind === 'refund') refunding.value = [ticket.ticket_id]
+  else if (kind === 'change') void router.push(changePage({ ticket: ticket.ticket_id }))
+  else editing.value = { kind, ticket }
+}
 
 function headingOf({ from, to }: BookingJourney, index: number): string {
   const direction = directionOf(booking.journeys, index)
@@ -61,12 +63,8 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
           v-for="ticket in ticketsOf(booking, leg.ticket_ids).filter(isLive)"
           :key="ticket.ticket_id"
           :ticket="ticket"
-          :can-change="changeable.includes(ticket)"
-          :can-refund="refundable.includes(ticket)"
-          :can-change-extras="takesExtras(ticket)"
-          @extras="editingExtras = ticket"
-          @change="$router.push(changePage({ ticket: ticket.ticket_id }))"
-          @refund="refunding = [ticket.ticket_id]"
+          :actions="actionsOf(booking, ticket)"
+          @act="act($event, ticket)"
         />
       </template>
     </section>
@@ -86,6 +84,6 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
       :paid-by-voucher="booking.orders.some((order) => order.paid_by_voucher)"
       @close="refunding = undefined"
     />
-    <ExtrasDialog v-if="editingExtras" :order-id="orderOf(editingExtras)" :ticket="editingExtras" @close="editingExtras = undefined" />
+    <component :is="editing.kind === 'seat' ? SeatDialog : ExtrasDialog" v-if="editing" :booking="booking" :ticket="editing.ticket" @close="editing = undefined" />
   </div>
 </template>

@@ -11,6 +11,8 @@ export type ExtraCounts = Record<string, number>
 // The fee for a seat is added by the server.
 export const isSelectable = ({ category }: Pick<ExtraOffer, 'category'>): boolean => category !== 'seat_choice'
 
+export const hasChosenSeat = ({ extras = [] }: Pick<Ticket, 'extras'>): boolean => !extras.every(isSelectable)
+
 // The operator chooses the codes, so `constructor` may be one.
 export const unitsOf = (counts: ExtraCounts | undefined, code: string): number => (counts && Object.hasOwn(counts, code) ? counts[code]! : 0)
 

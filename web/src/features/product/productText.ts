@@ -9,4 +9,7 @@ export { nameOf }
 export const descriptionOf = ({ description, description_en }: { description: string; description_en: string }): string =>
   nameOf({ name: description, name_en: description_en })
 
+// The server may add kinds.
+export const discountName = (kind: string): string => productText(i18n.global.te(`product.discounts.${kind}`) ? `discounts.${kind}` : 'discount')
+
 export const countedName = (name: string, count: number): string => (count > 1 ? `${count} × ${name}` : name)

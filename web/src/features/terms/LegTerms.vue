@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import UiChevron from '@/ui/UiChevron.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import TermsTables from './TermsTables.vue'
 import { useTermsText } from './termsText'
 import { useTicketTerms, type TermsLeg } from './useTicketTerms'
 
@@ -25,25 +26,7 @@ const topics = useTermsText(() => data.value)
         </span>
         <span class="ms-6 flex items-center gap-1 text-rail">{{ $t('terms.details') }}<UiChevron class="group-open:rotate-180" /></span>
       </summary>
-      <template v-for="topic in topics" :key="topic.heading">
-        <div v-if="topic.rows.length" class="mt-4 text-[0.95rem]">
-          <table class="w-full">
-            <caption class="pb-1 text-start font-semibold">{{ topic.heading }}</caption>
-            <tbody>
-              <tr v-for="row in topic.rows" :key="row.when" class="border-t border-line align-top">
-                <th scope="row" class="w-42 py-2 pe-3 text-start font-normal text-muted sm:w-52">{{ row.when }}</th>
-                <td class="space-y-1 py-2">
-                  <p v-for="line in row.lines" :key="line">{{ line }}</p>
-                </td>
-              </tr>
-            </tbody>
-          </table>
-          <ul v-if="topic.notes.length" class="mt-1 list-disc space-y-0.5 ps-5 text-sm text-muted">
-            <li v-for="note in topic.notes" :key="note">{{ note }}</li>
-          </ul>
-        </div>
-      </template>
-      <p class="mt-3 text-sm text-muted">{{ $t('terms.localTime') }}</p>
+      <TermsTables :topics="topics" />
     </details>
   </div>
 </template>

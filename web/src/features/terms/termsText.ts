@@ -16,7 +16,7 @@ export interface TermsTopic {
 }
 
 // The end of a day is 24:00 of that day, as in timetables.
-const deadline = (at: string): string =>
+export const deadline = (at: string): string =>
   clockTime(at) === '00:00' ? `${dayText(addDays(dayOf(at), -1))} 24:00` : `${dayText(dayOf(at))} ${clockTime(at)}`
 
 export function useTermsText(terms: () => TicketTerms | undefined): ComputedRef<TermsTopic[]> {

@@ -1,18 +1,24 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Ticket } from '@/api/types'
+import { useI18n } from 'vue-i18n'
+import type { Ticket, TicketActions } from '@/api/types'
+import type { ActionKind } from '@/features/itinerary/openTickets'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
+import { hasChosenSeat, isSelectable } from '@/features/product/extraChoice'
 import { nameOf, productText as pt } from '@/features/product/productText'
+import { sellsExtras } from '@/features/product/rideExtras'
 import TicketProducts from '@/features/product/TicketProducts.vue'
+import ActionTerms from '@/features/terms/ActionTerms.vue'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
-const { ticket } = defineProps<{ ticket: Ticket; canChange?: boolean; canRefund?: boolean; canChangeExtras?: boolean }>()
-defineEmits<{ change: []; refund: []; extras: [] }>()
+const { ticket, actions } = defineProps<{ ticket: Ticket; actions?: TicketActions }>()
+defineEmits<{ act: [kind: ActionKind] }>()
 
+const { t } = useI18n()
 const placeText = usePlaceText()
 
 const now = computed(() => asItRuns(ticket))
@@ -25,6 +31,17 @@ const className = computed(() => nameOf({ name: ticket.class_name, name_en: tick
 const days = computed(() =>
   now.value.departs_at && now.value.arrives_at ? dayShift(now.value.departs_at, now.value.arrives_at) : 0,
 )
+// A passenger without a seat has none to choose, and an operator may sell no extras.
+const kinds = computed(() => {
+  const hasExtras = ticket.place !== 'lap' && (ticket.extras?.some(isSelectable) || sellsExtras())
+  return (['seat', 'extras', 'change', 'refund'] as const).filter((kind) => (kind === 'seat' ? Boolean(ticket.seat) : kind !== 'extras' || hasExtras))
+})
+const labels = computed(() => ({
+  seat: t(hasChosenSeat(ticket) ? 'ticket.changeSeat' : 'ticket.chooseSeat'),
+  extras: pt('extras.change'),
+  change: t('ticket.change'),
+  refund: t('ticket.refund'),
+}))
 </script>
 
 <template>
@@ -79,6 +96,7 @@ const days = computed(() =>
         </p>
       </div>
       <TicketProducts :ticket="ticket" class="-mt-1 px-5 pb-4" />
+      <ActionTerms v-if="actions && !checkedIn" :actions="actions" :kinds="kinds" class="mx-5 border-t border-line py-3" />
     </div>
     <div v-if="valid" class="stub flex shrink-0 items-center justify-center gap-5 p-5 sm:w-52 sm:flex-col sm:gap-3">
       <TicketCode :ticket="ticket" />
@@ -86,28 +104,14 @@ const days = computed(() =>
       <div v-else class="text-center">
         <p class="text-sm text-muted">{{ $t(ticket.passenger.document_number ? 'ticket.boardingWithId' : 'ticket.boarding') }}</p>
         <button
-          v-if="canChangeExtras"
+          v-for="kind in actions ? kinds.filter((each) => actions?.[each].allowed) : []"
+          :key="kind"
           type="button"
-          class="mt-1 inline-flex min-h-11 items-center px-2 text-rail underline-offset-4 hover:underline"
-          @click="$emit('extras')"
+          class="mt-1 inline-flex min-h-11 items-center px-2 underline-offset-4 hover:underline"
+          :class="kind === 'refund' ? 'text-danger' : 'text-rail'"
+          @click="$emit('act', kind)"
         >
-          {{ pt('extras.change') }}
-        </button>
-        <button
-          v-if="canChange"
-          type="button"
-          class="mt-1 inline-flex min-h-11 items-center px-2 text-rail underline-offset-4 hover:underline"
-          @click="$emit('change')"
-        >
-          {{ $t('ticket.change') }}
-        </button>
-        <button
-          v-if="canRefund"
-          type="button"
-          class="mt-1 inline-flex min-h-11 items-center px-2 text-danger underline-offset-4 hover:underline"
-          @click="$emit('refund')"
-        >
-          {{ $t('ticket.refund') }}
+          {{ labels[kind] }}
         </button>
       </div>
     </div>

@@ -12,7 +12,7 @@ const props = defineProps<{ booking: Booking; isStale: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const step = defineModel<AfterSaleStep | undefined>({ required: true })
 
-const interrupted = (['refund', 'change', 'extras'] as const).find((kind) => findRequest(`${kind}.${props.booking.booking_id}`))
+const interrupted = (['refund', 'change', 'seat', 'extras'] as const).find((kind) => findRequest(`${kind}.${props.booking.booking_id}`))
 if (interrupted) step.value = { kind: interrupted }
 
 function close() {

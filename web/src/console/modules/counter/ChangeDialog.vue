@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Changes a journey of any booking or the extras of a ticket, and takes or pays out the difference. Render it with v-if.
+// Changes a journey of any booking or the seat or extras of a ticket, and takes or pays out the difference. Render it with v-if.
 import { computed, onMounted, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Booking, BookingJourney, Money, Order } from '@/api/types'
 import DroppedExtras from '@/features/product/DroppedExtras.vue'
@@ -22,13 +22,14 @@ import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
 import QuoteSummary from './QuoteSummary.vue'
 import RequestProblem from './RequestProblem.vue'
+import SeatChangeChoice from './SeatChangeChoice.vue'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
 import { useLoadWait, useRequestWait } from './typeAhead'
 import { useAfterSale } from './useAfterSale'
 import { ignoreHeldEnter } from './useShortcuts'
 
-const props = withDefaults(defineProps<{ booking: Booking; kind?: 'change' | 'extras'; journeyId?: string }>(), { kind: 'change', journeyId: undefined })
+const props = withDefaults(defineProps<{ booking: Booking; kind?: 'change' | 'seat' | 'extras'; journeyId?: string }>(), { kind: 'change', journeyId: undefined })
 const emit = defineEmits<{ close: [] }>()
 
 useAdmissionStore()
@@ -121,6 +122,7 @@ function close() {
     </div>
     <form v-else class="space-y-3" novalidate @submit.prevent="confirm" @keydown="ignoreHeldEnter">
       <ExtrasChoice v-if="isExtras" ref="picker" :booking="booking" :inert="isUncertain" @chosen="choice = $event" @keydown.enter.prevent="focusSubmit" />
+      <SeatChangeChoice v-else-if="kind === 'seat'" ref="picker" :booking="booking" :rejected="(quoted.problem ?? problem)?.code === 'seat_taken'" :inert="isUncertain" @chosen="choice = $event" />
       <div v-else class="space-y-3" :inert="isUncertain">
         <UiSelect v-if="journeys.length > 1" v-model="chosenId" :label="$t('c.orders.journey')" :options="journeys.map(optionOf)" />
         <ChangeChoice v-if="journey" ref="picker" :key="chosenId" :booking="booking" :journey="journey" @chosen="choice = $event" @next="focusSubmit" />

@@ -66,6 +66,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
       <UiButton v-if="can.find" aria-keyshortcuts="F3" @click="isFinding = true">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
       <InvoiceButton v-if="booking.data" :booking="booking.data" />
       <UiButton v-if="can.change" aria-keyshortcuts="F4" @click="open('change')">{{ $t('c.counter.change') }} <KeyHint name="F4" /></UiButton>
+      <UiButton v-if="can.seat" @click="open('seat')">{{ $t('ticket.changeSeat') }}</UiButton>
       <UiButton v-if="can.extras" aria-keyshortcuts="F7" @click="open('extras')">{{ $t('c.counter.options.extras') }} <KeyHint name="F7" /></UiButton>
       <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="open('refund')">{{ $t(booking.data && cardOrder(booking.data) ? 'c.counter.card.refund' : 'c.counter.refund') }} <KeyHint name="F9" /></UiButton>
     </template>
@@ -76,7 +77,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
           <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
           <PageSection v-if="allTickets(data).length" :heading="$t('c.counter.tickets')">
-            <TicketLines :tickets="currentTickets(data).length ? currentTickets(data) : allTickets(data)" />
+            <TicketLines :tickets="currentTickets(data).length ? currentTickets(data) : allTickets(data)" :booking="data" />
           </PageSection>
         </div>
         <div class="min-w-0 space-y-4">

@@ -2,7 +2,7 @@
 // Refunds tickets or the card of any booking, with the fee of their rules. Render it with v-if.
 import { computed, ref, useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
 import type { Booking } from '@/api/types'
-import { ticketsToRefund } from '@/features/itinerary/openTickets'
+import { ticketsAllowing } from '@/features/itinerary/openTickets'
 import { productText as pt } from '@/features/product/productText'
 import TicketChoice from '@/features/ticket/TicketChoice.vue'
 import { useSettingsStore } from '@/stores/settings'
@@ -25,7 +25,7 @@ const props = defineProps<{ booking: Booking; ticketIds?: string[] }>()
 const emit = defineEmits<{ close: [] }>()
 
 const id = props.booking.booking_id
-const tickets = computed(() => ticketsToRefund(props.booking))
+const tickets = computed(() => ticketsAllowing(props.booking, 'refund'))
 const chosen = ref(props.ticketIds ?? tickets.value.map(({ ticket_id }) => ticket_id))
 const ofCard = cardOrder(props.booking)
 const offersCredit = useSettingsStore().settings?.vouchers && ofCard?.card?.kind !== 'gift_card' && !props.booking.money.no_credit

@@ -1,16 +1,18 @@
 <script setup lang="ts">
-// Tickets, a line each.
-import type { Ticket } from '@/api/types'
+// Tickets, a line each. With their `booking`, each says what its refund and change cost.
+import type { Booking, Ticket } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { actionsOf } from '@/features/itinerary/openTickets'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import TicketProducts from '@/features/product/TicketProducts.vue'
+import ActionTerms from '@/features/terms/ActionTerms.vue'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import StatusTag from '../../ui/StatusTag.vue'
 
-defineProps<{ tickets: Ticket[] }>()
+defineProps<{ tickets: Ticket[]; booking?: Booking }>()
 const className = useClassName()
 const placeText = usePlaceText()
 </script>
@@ -27,6 +29,7 @@ const placeText = usePlaceText()
           <template v-if="ticket.place !== 'lap'"> · {{ placeText(ticket) }}</template>
         </p>
         <TicketProducts :ticket="ticket" class="mt-1" />
+        <ActionTerms v-if="booking && actionsOf(booking, ticket)" :actions="actionsOf(booking, ticket)!" class="mt-1 print:hidden" />
       </div>
       <div class="text-end">
         <p class="font-semibold">{{ money(ticket.price) }}</p>

@@ -1,6 +1,7 @@
 import { get, getBlob, post, put } from '@/api/client'
 import type { Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
+import { orderIdOf } from '@/features/itinerary/bookingTickets'
 import { isSelectable } from '@/features/product/extraChoice'
 
 export type BookingChange = Schemas['BookingChange']
@@ -13,7 +14,7 @@ export type NewCounterOrder = Schemas['NewCounterOrder']
 export type Shift = Schemas['Shift']
 
 const payOutQuery = (payOut: boolean) => ({ pay_out: payOut ? undefined : false, tenders: 'all' as const })
-const orderIdIn = ({ tickets }: ExtrasChange) => tickets[0]?.ticket_id.split('-')[0] ?? ''
+const orderIdIn = ({ tickets }: ExtrasChange) => orderIdOf(tickets[0]!)
 
 export const counterApi = {
   hold: (body: NewCounterOrder, key: string) => post('/admin/counter/orders', { body, key }),

@@ -19,7 +19,7 @@ it('gives a booking the status of its current tickets', () => {
 })
 
 it('changes a lost leg only while the journey has remedies, and never a used one', () => {
-  const booking = bookingOf({ tickets: [sampleTicket(1, { checked_in: true }), sampleTicket(2, { status: 'REFUNDED' }), sampleTicket(3)] })
+  const booking = sampleBooking({}, [sampleTicket(1, { checked_in: true }), sampleTicket(2, { status: 'REFUNDED' }), sampleTicket(3)])
   const legs = (['valid', 'lost', 'unreachable'] as const).map((state, index) => sampleJourneyLeg({ leg: index + 1, state, ticket_ids: [`abc-${index + 1}`] }))
   const ids = (remedies?: { first_open_leg: number }) => {
     const journey = sampleJourney({ legs, remedies })

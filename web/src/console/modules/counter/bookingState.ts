@@ -1,10 +1,10 @@
 import { serverNow } from '@/api/clock'
 import type { Booking, BookingJourney, Money, Order, OrderStatus, Ticket } from '@/api/types'
 import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import { idsInUnpaidChange, ticketsToChange } from '@/features/itinerary/openTickets'
+import { idsInUnpaidChange, ticketsAllowing } from '@/features/itinerary/openTickets'
 
 // A refund or change that staff have opened, with what is chosen at first.
-export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'extras' }
+export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'seat' | 'extras' }
 
 // A changed order, or a change that was never paid, does not end a booking.
 export const currentOrder = ({ orders }: Booking): Order =>
@@ -35,12 +35,12 @@ export const isReissued = ({ orders }: Booking, { ticket_id, status }: Ticket): 
 export const currentTickets = (booking: Booking): Ticket[] =>
   allTickets(booking).filter(isLive).sort((a, b) => Date.parse(a.departs_at ?? '') - Date.parse(b.departs_at ?? ''))
 
-// What a change can take of a journey: unused tickets, and those that a cancellation has refunded.
+// What a change can take of a journey: the tickets that allow one, and those that a cancellation has refunded.
 export function changeableTickets(booking: Booking, { legs, remedies }: BookingJourney): Ticket[] {
   const open = legs.filter(({ leg }) => leg >= (remedies?.first_open_leg ?? 1))
   const lost = remedies ? ticketIdsOf({ legs: open.filter(({ state }) => state === 'lost') }).filter((id) => !idsInUnpaidChange(booking).includes(id)) : []
-  const unused = ticketsToChange(booking)
-  return ticketsOf(booking, ticketIdsOf({ legs: open })).filter((ticket) => unused.includes(ticket) || lost.includes(ticket.ticket_id))
+  const allowed = ticketsAllowing(booking, 'change')
+  return ticketsOf(booking, ticketIdsOf({ legs: open })).filter((ticket) => allowed.includes(ticket) || lost.includes(ticket.ticket_id))
 }
 
 // The most likely one first: disrupted, then still ahead.

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Booking } from '@/api/types'
-import { ticketsToRefund } from '@/features/itinerary/openTickets'
+import { ticketsAllowing } from '@/features/itinerary/openTickets'
 import { isSelectable } from '@/features/product/extraChoice'
 import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
@@ -17,11 +17,11 @@ export function useOpenSteps(source: () => Booking | undefined): ComputedRef<Par
   return computed(() => {
     const booking = source()
     if (!booking) return {}
-    const tickets = ticketsToRefund(booking)
     return {
-      refund: refundableCard(booking) ? may('refundAnyOrder') : tickets.length > 0 && may('refundAnyBooking'),
+      refund: refundableCard(booking) ? may('refundAnyOrder') : ticketsAllowing(booking, 'refund').length > 0 && may('refundAnyBooking'),
       change: changeableJourneys(booking).length > 0 && may('changeAnyBooking'),
-      extras: tickets.some(({ extras }) => sellsExtras.value || extras?.some(isSelectable)) && may('changeAnyExtras'),
+      seat: ticketsAllowing(booking, 'seat').length > 0 && may('changeAnyBooking'),
+      extras: ticketsAllowing(booking, 'extras').some(({ extras }) => sellsExtras.value || extras?.some(isSelectable)) && may('changeAnyExtras'),
     }
   })
 }

@@ -1,16 +1,15 @@
-import { beforeEach, expect, it, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { h } from 'vue'
 import { signInWith } from '@/test-access'
 import { mountPage } from '@/test-console'
-import { beforeSampleTrip, sampleBooking, sampleOrder, yuan } from '@/test-samples'
+import { refusedAction, sampleBooking, sampleOrder, yuan } from '@/test-samples'
 import { counterApi } from '../counter/api'
 import OrderActions from './OrderActions.vue'
 
 const replaces = { order_id: 'abc', reference: '', fee: yuan(0), ticket_ids: ['abc-1'] }
 const change = sampleOrder({ order_id: 'new', status: 'RESERVED', due: yuan(20), tickets: [], replaces })
-const booking = sampleBooking({ orders: [sampleOrder(), change] })
-
-beforeEach(() => void vi.setSystemTime(beforeSampleTrip))
+const blocked = refusedAction('A change awaits payment', 'change_pending')
+const booking = sampleBooking({ orders: [sampleOrder(), change], actions: [{ ticket_id: 'abc-1', refund: blocked, change: blocked, seat: blocked, extras: blocked }] })
 
 it('cancels an unpaid change after asking', async () => {
   await signInWith('cancelCounterOrder')
@@ -27,5 +26,5 @@ it('cancels an unpaid change after asking', async () => {
 it('offers no cancelling without the permission, and nothing that the unpaid change blocks', async () => {
   await signInWith('refundAnyBooking', 'changeAnyBooking')
   const { button } = await mountPage({ render: () => h(OrderActions, { booking }) })
-  expect(['Cancel unpaid change', 'Refund', 'Change'].filter(button)).toEqual([])
+  expect(['Cancel unpaid change', 'Refund', 'Change', 'Change seat'].filter(button)).toEqual([])
 })

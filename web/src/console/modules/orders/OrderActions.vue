@@ -60,6 +60,7 @@ const moreActions = computed(() => [
   <UiButton v-if="unpaid?.replaces && may('cancelCounterOrder')" @click="cancelChange(unpaid)">{{ $t('c.orders.cancelChange.action') }}</UiButton>
   <PrintButtons :order="currentOrder(booking)" />
   <UiButton v-if="can.change" @click="$emit('open', { kind: 'change' })">{{ $t('c.orders.change') }}</UiButton>
+  <UiButton v-if="can.seat" @click="$emit('open', { kind: 'seat' })">{{ $t('ticket.changeSeat') }}</UiButton>
   <UiButton v-if="can.extras" @click="$emit('open', { kind: 'extras' })">{{ $t('c.counter.options.extras') }}</UiButton>
   <UiButton v-if="can.refund" @click="$emit('open', { kind: 'refund' })">{{ $t(cardOrder(booking) ? 'c.counter.card.refund' : 'c.orders.refund') }}</UiButton>
   <ActionMenu v-if="ticketed.length" :label="$t('c.orders.more')" :actions="moreActions" />

@@ -1,7 +1,7 @@
 import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { signInWith } from '@/test-access'
-import { beforeSampleTrip, sampleBooking, sampleOrder, sampleOrderLeg, sampleTicket } from '@/test-samples'
+import { refusedAction, sampleActions, sampleBooking, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
 import { ordersApi } from './api'
 import OrderTickets from './OrderTickets.vue'
 
@@ -31,12 +31,12 @@ it('does not offer them without the permission', async () => {
 })
 
 it.each([
-  [beforeSampleTrip, undefined, true],
-  [beforeSampleTrip, true, false],
-  ['2026-12-31T07:00:00+08:00', undefined, false],
-] as const)('at %s, with checked_in %s, promises a free refund: %s', async (now, checked_in, promises) => {
+  [{ allowed: true, to_return: yuan(553) }, true, '¥553 back'],
+  [refusedAction('The train has left'), false, 'The train has left'],
+])('promises a free refund only if the server allows one, and says why not: %j', async (refund, promises, text) => {
   await signInWith('getAnyBooking')
-  vi.setSystemTime(now)
-  const booking = sampleBooking({ orders: [sampleOrder({ legs: [sampleOrderLeg({ fee_free: true })], tickets: [sampleTicket(1, { checked_in })] })] })
-  expect(mount(OrderTickets, { props: { booking }, global: { stubs: { RouterLink: RouterLinkStub } } }).text().includes('Free refund')).toBe(promises)
+  const booking = sampleBooking({ orders: [sampleOrder({ legs: [sampleOrderLeg({ fee_free: true })] })], actions: [sampleActions(sampleTicket(1), { refund })] })
+  const shown = mount(OrderTickets, { props: { booking }, global: { stubs: { RouterLink: RouterLinkStub } } }).text()
+  expect(shown.includes('Free refund')).toBe(promises)
+  expect(shown).toContain(text)
 })

@@ -6,9 +6,10 @@ import type { Booking, Order, Passengers, Ticket } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { isLive } from '@/features/itinerary/bookingTickets'
-import { ticketsToRefund } from '@/features/itinerary/openTickets'
+import { actionsOf } from '@/features/itinerary/openTickets'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import TicketProducts from '@/features/product/TicketProducts.vue'
+import ActionTerms from '@/features/terms/ActionTerms.vue'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, money } from '@/i18n/format'
@@ -42,12 +43,11 @@ async function correctName(orderId: string, { ticket_id }: Ticket, name: string)
   return t('c.orders.correct.name.done')
 }
 
-const withPerson = (ticket: Ticket) => ({ ...ticket, person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
-const openIds = computed(() => ticketsToRefund(booking).map(({ ticket_id }) => ticket_id))
+const withPerson = (ticket: Ticket) => ({ ...ticket, actions: actionsOf(booking, ticket), person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
 const legsOf = (order: Order) =>
   order.legs.map((leg) => {
     const tickets = order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson)
-    const isFree = leg.fee_free && tickets.some(({ ticket_id }) => openIds.value.includes(ticket_id))
+    const isFree = leg.fee_free && tickets.some(({ actions }) => actions?.refund.allowed)
     return { ...asItRuns(leg), sold: leg, orderId: order.order_id, reference: order.reference, tickets, isCurrent: tickets.some(isLive), isFree }
   })
 const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent) || Date.parse(a.sold.departs_at ?? '') - Date.parse(b.sold.departs_at ?? '')))
@@ -89,6 +89,7 @@ const legs = computed(() => booking.orders.flatMap(legsOf).sort((a, b) => Number
             </StatusTag>
           </div>
           <TicketProducts :ticket="ticket" class="order-2 col-span-full" />
+          <ActionTerms v-if="ticket.actions" :actions="ticket.actions" class="order-2 col-span-full" />
           <p class="order-2 col-span-full text-xs wrap-anywhere text-muted">{{ $t('c.orders.tickets.number') }} <span class="font-mono">{{ ticket.ticket_id }}</span></p>
         </li>
       </ul>
