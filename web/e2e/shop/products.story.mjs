@@ -9,7 +9,7 @@ import { signInToApi } from '../console/harness.mjs'
 import { startServer as startDemoServer } from '../console/server.mjs'
 import { openBooking, placedOrder } from './booking.steps.mjs'
 import { departuresIn, euros, nextDeparture, productSteps } from './products.steps.mjs'
-import { allTrainsListed } from './search.steps.mjs'
+import { allTrainsListed, chooseDate, chooseParty, chooseStations, chooseTrain } from './search.steps.mjs'
 import { readSaved, until } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
@@ -47,11 +47,10 @@ export default async function ({ open, step, server, t }) {
     const order = await buy()
     assert.deepEqual(order.tickets.map(({ product, price }) => [product.code, price]), [['saver', saver.price], ['saver', saver.price]])
     assert.equal((await checkIn('Anna Berg')).product.code, 'saver')
-    await button(t('ticket.refund'), ticketOf('Ben Berg')).click()
-    await visible(dialog.getByRole('alert'))
-    assert(await button(t('ticket.refundConfirm'), dialog).isDisabled())
+    const { refusal } = (await api('GET', `/bookings/${order.order_id}`)).actions.find(({ ticket_id }) => ticket_id === order.tickets[1].ticket_id).refund
+    await visible(ticketOf('Ben Berg').getByText(buyer.language === 'zh' ? refusal.detail_zh : refusal.detail))
+    assert.equal(await button(t('ticket.refund')).count(), 0)
     await inspect('saver-refund')
-    await button(t('common.back'), dialog).click()
   })
 
   let creditCode
@@ -135,6 +134,75 @@ export default async function ({ open, step, server, t }) {
     await visible(ticketOf('Gus Holm').getByText(named('flex')))
   })
 
+  await step('a seat that is chosen later costs the seat fee', async () => {
+    await book(later, ['Gerd Holm'], 'saver')
+    await buy()
+    await button(t('ticket.chooseSeat')).click()
+    const seat = dialog.locator('[data-seat]:not([aria-disabled=true])').last()
+    const label = await seat.getAttribute('data-seat')
+    await seat.click()
+    await visible(dialog.getByText(t('change.pay', { amount: '€2.50' })))
+    await inspect('seat')
+    await button(t('change.confirmPay'), dialog).click()
+    await pay({ amount: 250 }, t('order.confirmed.CHANGED'))
+    await visible(ticketOf('Gerd Holm').getByText(label, { exact: false }))
+    await visible(button(t('ticket.changeSeat')))
+  })
+
+  async function startSearch(from, to, party) {
+    await buyer.goto('/')
+    await chooseStations(buyer, { from, to })
+    await chooseDate(buyer, later.date)
+    await chooseParty(buyer, party)
+  }
+
+  // Returns the text of the first result that can be chosen.
+  async function chooseFirstResult(picture) {
+    await button(t('search.submit')).click()
+    await allTrainsListed(buyer)
+    await inspect(picture)
+    const text = await page.locator('[data-choice]:enabled').first().innerText()
+    await chooseTrain(buyer)
+    return text
+  }
+
+  await step('a party is refused before anybody types a name, and then pays the total of its search', async () => {
+    await (await signInToApi(server.url, 'owner')).api('POST', '/admin/promo-codes', { code: 'FAMILY', percent_off: 20 })
+    await startSearch('Nuremberg', 'Vienna', { childAges: [8] })
+    await field(t('search.withChanges')).check()
+    await page.getByRole('group', { name: t('party.otherTypes') }).getByLabel(buyer.language === 'zh' ? '长者' : 'Senior').selectOption('1')
+    await field(named('bicycle')).selectOption('1')
+    await button(t('promo.add')).click()
+    await field(t('promo.label')).fill('FAMLY')
+    await page.keyboard.press('Enter')
+    await button(t('search.submit')).click()
+    await visible(field(t('promo.label')).and(page.locator('[aria-invalid=true]:focus')))
+    await inspect('party-refused')
+    await field(t('promo.label')).fill('FAMILY')
+    await page.keyboard.press('Enter')
+    const result = await chooseFirstResult('party-results')
+    for (const [index, name] of ['Ina Jung', 'Jo Jung', 'Kim Jung'].entries()) await field(t('passenger.name')).nth(index).fill(name)
+    await visible(summary.getByText(t('booking.total'), { exact: true }))
+    await inspect('party-form')
+    const { total, tickets, promo_code: code } = await buy()
+    assert(result.includes(t('journey.fromPrice', { price: euros(total) })), `${result} is not ${euros(total)}`)
+    const firstLeg = tickets.filter(({ leg }) => leg === 1).map(({ passenger, extras = [] }) => [passenger.type, ...extras.map((extra) => extra.code)])
+    assert.deepEqual([code, firstLeg], ['FAMILY', [['adult', 'bicycle'], ['senior'], ['child']]])
+  })
+
+  await step('a pet is added to both legs of that journey', async () => {
+    await button(p('extras.change'), ticketOf('Jo Jung')).click()
+    await dialog.getByRole('checkbox', { name: named('pet') }).check()
+    await visible(dialog.getByRole('checkbox', { name: p('extras.wholeJourney'), checked: true }))
+    await visible(button(t('change.confirmPay'), dialog))
+    await inspect('journey-extras')
+    await button(t('change.confirmPay'), dialog).click()
+    await visible(page.getByRole('heading', { name: p('extras.unpaid') }))
+    const { due, tickets } = (await api('GET', `/bookings/${(await placedOrder(buyer)).order_id}`)).orders.at(-1)
+    assert.deepEqual(tickets.map(({ extras }) => extras[0].code), ['pet', 'pet'])
+    await pay(due, p('extras.confirmed'))
+  })
+
   await step('refunds from two orders of a booking show as one voucher', async () => {
     await book(later, ['Hal Iser', 'Hanna Iser'], 'flex')
     const { total } = await buy()
@@ -171,6 +239,12 @@ export default async function ({ open, step, server, t }) {
     const pass = await placedOrder(buyer)
     const barcode = await scan(page)
     await inspect('pass')
+    await startSearch('Munich', 'Vienna', {})
+    await field(t('party.pass')).selectOption(pass.order_id)
+    const beyond = await chooseFirstResult('pass-results')
+    await visible(summary.getByText(named('ten-trips')))
+    const rest = (await summary.locator('p', { has: page.getByText(t('booking.total'), { exact: true }) }).innerText()).split(/\s/).at(-1)
+    assert(rest !== '€0' && beyond.includes(rest), `${beyond} is not ${rest}`)
     await openBooking(buyer, soon)
     await visible(page.getByRole('checkbox', { name: p('pass.use', { name: named('ten-trips'), holder: 'Olga Prinz' }), checked: true }))
     await visible(summary.getByText(t('booking.total'), { exact: true }))
@@ -200,7 +274,7 @@ export default async function ({ open, step, server, t }) {
     await inspect('statement')
   })
 
-  await step('the waitlist takes no bicycle, but a watch job books one', async () => {
+  await step('the waitlist keeps a bicycle, and a watch job books one', async () => {
     const [full] = await departuresIn(api, route, 10)
     await openBooking(buyer, full)
     await enterNames(['Pia Quandt'])
@@ -208,7 +282,8 @@ export default async function ({ open, step, server, t }) {
     const { api: other } = await signInToApi(server.url, 'demo2')
     const legs = [{ departure_id: full.leg.departure_id, from: route.from, to: route.to, class: route.classCode }]
     const group = await other('POST', '/orders', { legs, passengers: Array.from({ length: full.seats }, (_, n) => ({ name: `Singer ${'a'.repeat(n + 1)}` })) })
-    await visible(page.getByText(p('extras.waitlist')))
+    await visible(button(t('waitlist.submit')))
+    await visible(summary.getByText(named('bicycle')))
     await inspect('waitlist')
     await button(t('watch.offer')).click()
     await visible(page.getByRole('checkbox', { name: named('bicycle'), checked: true }))

@@ -18,6 +18,7 @@ export const api = {
     get('/journeys', { query: { ...query, only_available: 'true' }, signal }),
   lowestFares: (query: Query<'/lowest-fares'>, signal?: AbortSignal) =>
     get('/lowest-fares', { query, signal }).then(({ days }) => days),
+  describeParty: (party: Schemas['NewParty'], signal?: AbortSignal) => post('/parties', { body: party, signal }),
   alerts: (query: Query<'/alerts'>, signal?: AbortSignal) =>
     get('/alerts', { query, signal }).then(({ alerts }) => alerts),
   departure: (id: string) => get('/departures/{id}', { path: { id } }),
@@ -84,6 +85,7 @@ export const api = {
     post('/bookings/{reference}/refund-quotes', { path: { reference }, body: { ticket_ids: ticketIds, as_credit: asCredit } }),
   refund: (reference: string, ticketIds: string[], quote: string, key: string, asCredit?: true) =>
     post('/bookings/{reference}/refunds', { path: { reference }, body: { ticket_ids: ticketIds, quote, as_credit: asCredit }, key }),
+  passes: (signal?: AbortSignal) => get('/passes', { signal }).then(({ orders }) => orders),
   orderCard: (order: Schemas['NewCardOrder'], key: string) => post('/card-orders', { body: order, key }),
   refundCard: (id: string, refund: Schemas['NewRefund'], key: string) => post('/orders/{id}/refunds', { path: { id }, body: refund, key }),
   changeExtras: (id: string, change: Schemas['ExtrasChange'], key: string) => post('/orders/{id}/extras', { path: { id }, body: change, key }),

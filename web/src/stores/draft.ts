@@ -2,7 +2,8 @@ import { computed, watch } from 'vue'
 import { defineStore } from 'pinia'
 import type { Journey, NewPassenger } from '@/api/types'
 import { defaultDocument } from '@/features/passenger/defaultDocument'
-import { ageGroupOf, isBlank, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
+import { ageGroupOf, isBlank, kindOf, lapInfant, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
+import { extrasBody, type ExtraCounts } from '@/features/product/extraChoice'
 import { useOrderStore } from './orders'
 import { clearTabState, tabRef } from './tabState'
 
@@ -11,6 +12,17 @@ export interface Chosen {
   classes: string[] // of each leg
   resultsPath?: string // the page on which it was chosen
 }
+
+// The party of a search, which the booking form starts from.
+export interface SearchedParty {
+  kinds: PassengerKind[]
+  extras?: ExtraCounts[] // of each passenger
+  passId?: string
+  promoCode?: string
+}
+
+const hasExtras = ({ extras = [] }: SearchedParty): boolean => extras.some((counts) => extrasBody(counts).length > 0)
+const passengersKey = ({ kinds, extras }: SearchedParty): string => JSON.stringify(kinds.map((kind, index) => [kind, extrasBody(extras?.[index] ?? {})]))
 
 // The last order placed from this draft.
 interface Placed {
@@ -26,11 +38,16 @@ export const useDraftStore = defineStore('draft', () => {
   const chosen = tabRef<Chosen | undefined>('checkout.outward', () => undefined)
   const inbound = tabRef<Chosen | undefined>('checkout.inbound', () => undefined)
   const passengers = tabRef('checkout.passengers', () => [blankPassenger()])
-  const searchedParty = tabRef<PassengerKind[]>('checkout.party', () => ['adult'])
+  const promoCode = tabRef('checkout.promoCode', () => '')
+  const searchedParty = tabRef<SearchedParty>('checkout.searchedParty', () => ({ kinds: ['adult'] }))
   const placed = tabRef<Placed | undefined>('checkout.placed', () => undefined)
 
   const chosenJourneys = computed<Chosen[]>(() => (chosen.value ? [chosen.value, ...(inbound.value ? [inbound.value] : [])] : []))
   const seatsNeeded = computed(() => passengers.value.filter(({ on_lap }) => !on_lap).length)
+  // While it is, the totals of the search apply.
+  const isSearchedParty = computed(
+    () => passengersKey(searchedParty.value) === passengersKey({ kinds: passengers.value.map(kindOf), extras: passengers.value.map(({ extraCounts }) => extraCounts?.[0] ?? {}) }),
+  )
 
   // The settings may arrive after this store was created.
   watch(defaultDocument, (document_type) => (passengers.value = passengers.value.map((each) => (isBlank(each) ? { ...each, document_type } : each))))
@@ -62,17 +79,23 @@ export const useDraftStore = defineStore('draft', () => {
   }
 
   // Fits those already typed in to the party of a search. The same party again leaves the form as it was edited.
-  function setParty(kinds: PassengerKind[]): void {
-    if (kinds.join() === searchedParty.value.join()) return
-    searchedParty.value = kinds
+  function setParty({ kinds, extras, passId, promoCode: code = '' }: SearchedParty): void {
+    const [before, party] = [searchedParty.value, { kinds, extras, passId, promoCode: code }]
+    searchedParty.value = party
+    if (code !== (before.promoCode ?? '')) promoCode.value = code
+    if (passengersKey(party) === passengersKey(before)) return
     const typed = passengers.value.filter((each) => !isBlank(each))
     const take = (fits: (who: NewPassenger) => boolean): NewPassenger | undefined => (typed.some(fits) ? typed.splice(typed.findIndex(fits), 1)[0] : undefined)
-    const matched = kinds.map((kind) => take((who) => ageGroupOf(who) === kind))
-    // A child may have moved from a lap to a seat, or back.
-    passengers.value = kinds.map((kind, index) => matched[index] ?? withKind(take(({ type }) => type === 'child' && kind !== 'adult') ?? blankPassenger(), kind))
+    const matched = kinds.map((kind) => take((who) => kindOf(who) === kind)).map((who, index) => who ?? take((other) => ageGroupOf(other) === kinds[index]))
+    passengers.value = kinds.map((kind, index) => {
+      // A child may have moved between a lap and a seat, and an adult to another type.
+      const who = matched[index] ?? withKind(take(({ type }) => (type === 'child') === (kind === 'child' || kind === lapInfant)) ?? blankPassenger(), kind)
+      const counts = extras?.[index] ?? {}
+      return hasExtras(party) || hasExtras(before) ? { ...who, extraCounts: { 0: counts, 1: counts } } : who
+    })
   }
 
-  return { chosen, inbound, chosenJourneys, passengers, seatsNeeded, placed, choose, chooseInbound, setClass, setParty }
+  return { chosen, inbound, chosenJourneys, passengers, promoCode, searchedParty, isSearchedParty, seatsNeeded, placed, choose, chooseInbound, setClass, setParty }
 })
 
 export const blankPassenger = (): NewPassenger => ({

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The buyer's passes, the passes and gift cards on sale, and a voucher's balance.
 import { computed, watch } from 'vue'
-import { get } from '@/api/client'
+import { api } from '@/api/endpoints'
 import { useLoad } from '@/composables/useLoad'
 import CardOffer from '@/features/card/CardOffer.vue'
 import CardSummary from '@/features/card/CardSummary.vue'
@@ -20,7 +20,7 @@ const session = useSessionStore()
 const store = useSettingsStore()
 void products.load()
 
-const own = useLoad(async (signal) => (session.signedIn ? (await get('/passes', { signal })).orders : []))
+const own = useLoad(async (signal) => (session.signedIn ? api.passes(signal) : []))
 watch(() => session.username, own.load, { immediate: true })
 
 const sections = computed(() =>

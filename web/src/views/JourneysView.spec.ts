@@ -19,7 +19,7 @@ function withSeats(available: number) {
   return { date: '2026-12-31', journeys: [{ legs: [{ ...sampleLeg(), classes }], classes, duration_minutes: 60, fares_assumed: false, formation_assumed: false }] }
 }
 
-async function openResults(alerts = Promise.resolve<Alert[]>([]), date = '2026-12-31') {
+async function openResults(alerts = Promise.resolve<Alert[]>([]), date = '2026-12-31', party = {}) {
   setActivePinia(createPinia())
   useSettingsStore().settings = { today: '2026-12-30', first_date: '2026-12-30', last_date: '2027-01-13', passengers_max: 5, legs_max: 4 } as Settings
   vi.spyOn(api, 'lowestFares').mockResolvedValue([])
@@ -28,7 +28,7 @@ async function openResults(alerts = Promise.resolve<Alert[]>([]), date = '2026-1
     stations: [], more: false, match: q === '北京' ? beijing : null, ambiguous: false, suggestions: [],
   }))
   const router = createRouter({ history: createMemoryHistory(), routes: [{ name: 'journeys', path: '/', component: JourneysView }] })
-  await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date } })
+  await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date, ...party } })
   const view = mount(JourneysView, { global: { plugins: [router] } })
   await flushPromises()
   return { view, router }
@@ -92,6 +92,29 @@ it('lists the trains although the alerts are late, and adds those when they come
   expect(view.findAllComponents(JourneyCard)).toHaveLength(1)
   await vi.advanceTimersByTimeAsync(10_000)
   expect(view.text()).toContain('Snow')
+})
+
+it('shows what the server says that a family pays, and offers no class without a total', async () => {
+  vi.spyOn(api, 'describeParty').mockResolvedValue({ party: 'adult,child:7', passengers: [{ type: 'adult', on_lap: false }, { type: 'child', on_lap: false }] })
+  const [journey] = withSeats(20).journeys
+  const [second] = journey!.classes
+  const classes = [{ ...second!, total: yuan(7) }, { ...second!, class: 'first', name_en: 'First' }, { ...second!, class: 'sleeper', name_en: 'Sleeper', available: 0 }]
+  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2027-01-05', journeys: [{ ...journey!, legs: [sampleLeg()], classes }] })
+  const { view } = await openResults(undefined, '2027-01-05', { children: '7' })
+  for (const search of [api.direct, api.lowestFares]) expect(vi.mocked(search).mock.lastCall?.[0].party).toBe('adult,child:7')
+  const tiles = view.findAll<HTMLButtonElement>('[data-choice]').map((tile) => [tile.text(), tile.element.disabled])
+  expect(tiles).toEqual([['Second¥720 left', false], ['FirstNot for these passengers', true], ['Sleeper¥5per adultWaitlist', false]])
+  vi.mocked(api.lowestFares).mockResolvedValue([{ date: '2027-01-06', status: 'available', price: yuan(5), total: yuan(8) }])
+  await view.get('[data-date="2027-01-06"]').trigger('click')
+  await flushPromises()
+  expect(view.get('[data-date="2027-01-06"]').text()).toContain('¥8')
+})
+
+it('says why the party of an address cannot be sold, and searches nothing', async () => {
+  vi.spyOn(api, 'describeParty').mockRejectedValue(new ApiError({ code: 'invalid_field', status: 422, text: { zh: '原因', en: 'Not sold' }, field: 'passengers[1].type' }))
+  const direct = vi.spyOn(api, 'direct')
+  expect((await openResults(undefined, undefined, { types: 'pilot' })).view.get('[role=alert]').text()).toBe('Not sold')
+  expect(direct).not.toHaveBeenCalled()
 })
 
 it('says that there is no service only after a search with changes', async () => {

@@ -23,10 +23,10 @@ const store = useSettingsStore()
 const summary = useTemplateRef('summary')
 const list = useTemplateRef('list')
 
-const { trip, kinds, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
+const { trip, party: { checked, problem: partyProblem, check }, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
 const refreshes = ref(0)
 const { results, problem, load } = useJourneyResults(
-  () => query.value && { ...query.value, child_prices: kinds.value.includes('child') || undefined },
+  () => query.value && { ...query.value, child_prices: checked.value?.kinds.includes('child') || undefined },
   () => (refreshes.value += 1),
 )
 
@@ -36,11 +36,17 @@ async function submit(next: Trip): Promise<void> {
   await search(next)
   if (JSON.stringify(query.value) !== before) return
   refreshes.value += 1
-  await load()
+  await (partyProblem.value ? check() : load())
 }
 
 // A waitlist request is for one direction.
-const party = computed<Party>(() => ({ passengers: trip.value ? seatsOf(trip.value.party) : 1, kinds: kinds.value, mayStand: true, mayWait: !trip.value?.inbound }))
+const party = computed<Party>(() => ({
+  ...checked.value,
+  passengers: trip.value ? seatsOf(trip.value.party) : 1,
+  hasTotals: Boolean(query.value?.party),
+  mayStand: true,
+  mayWait: !trip.value?.inbound,
+}))
 
 // The other direction is a new page to the passenger, though its path is the same.
 watch(
@@ -76,7 +82,8 @@ watch(
       :refreshes="refreshes"
       @update:model-value="setWhen({ date: $event })"
     />
-    <template v-if="problem">
+    <UiProblem v-if="partyProblem" :problem="partyProblem" :retry="partyProblem.field ? undefined : check" />
+    <template v-else-if="problem">
       <UiProblem :problem="problem" :retry="problem.suggestions ? undefined : load" />
       <PlaceSuggestions
         v-if="problem.suggestions?.length"

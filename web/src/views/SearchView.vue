@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import ModePicture from '@/features/search/ModePicture.vue'
 import SearchForm from '@/features/search/SearchForm.vue'
 import { oneAdult } from '@/features/search/party'
+import { usePrivatePartyStore } from '@/features/search/privatePartyStore'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
 import { tripParameters, wholeDay, type Trip } from '@/features/search/trip'
 import { cardsTitle } from '@/features/shop/cardsTitle'
@@ -21,6 +22,7 @@ function search(trip: Trip): void {
 
 function again({ from, to }: RecentSearch): void {
   rememberSearch({ from, to })
+  usePrivatePartyStore().remember({})
   search({ from: from.code, to: to.code, outward: wholeDay(store.clampDate(undefined)), party: oneAdult(), changes: false })
 }
 </script>

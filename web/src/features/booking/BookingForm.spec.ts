@@ -23,7 +23,7 @@ async function focusAfter(code: string, field: string): Promise<Element> {
   const draft = useDraftStore()
   draft.choose(journey, ['second'])
   draft.chooseInbound(journey, ['second'])
-  draft.setParty(['adult', lapInfant])
+  draft.setParty({ kinds: ['adult', lapInfant] })
   draft.passengers = draft.passengers.map((who, n) => ({ ...who, name: 'Li', document_type: 'passport', document_number: `E123456${n}` }))
   const form = mount(BookingForm, { attachTo: document.body, global: { stubs: { RouterLink: RouterLinkStub, TermsSection: true, LegalLinks: true } } })
   await form.get('form').trigger('submit')

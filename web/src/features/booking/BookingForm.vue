@@ -8,7 +8,6 @@ import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { atFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
-import { sellsExtras } from '@/features/product/rideExtras'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import SeatSection from '@/features/seat/SeatSection.vue'
 import TermsSection from '@/features/terms/TermsSection.vue'
@@ -126,36 +125,32 @@ async function focusError(): Promise<void> {
         </template>
       </JourneySection>
       <PassSection v-if="products.passes.usable.value.length" :passes="products.passes"><FormProblem :problem="problemAt('pass')" /></PassSection>
-      <UiNotice v-if="waitlist.active && legs.some(products.passes.covers)">{{ pt('pass.waitlist') }}</UiNotice>
-      <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')" :allows-infants="!waitlist.active">
+      <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')">
         <p v-if="groupDiscount && !waitlist.active" class="mb-2 text-sm text-rail-deep">{{ pt('group.discount', { count: groupDiscount.passengers_min, percent: groupDiscount.percent }) }}</p>
         <FormProblem :problem="problemAt('party')" />
       </PassengerSection>
       <FormProblem :problem="problemAt('waitlist')" />
-      <UiNotice v-if="waitlist.active && sellsExtras()">{{ pt('extras.waitlist') }}</UiNotice>
       <WaitlistSection v-if="waitlist.active" :request="waitlist" />
-      <template v-else>
-        <GuestCheckout />
-        <div v-if="products.extras.problem.value" tabindex="-1" data-form-error class="outline-none"><UiProblem :problem="products.extras.problem.value" :retry="products.extras.load" /></div>
-        <FormProblem :problem="problemAt('extras')" />
-        <PartyExtras v-if="products.extras.offers.value.flat().length" v-model="draft.passengers" :offers="products.extras.offers.value" :hint="pt('extras.optional')" />
-        <SeatSection
-          v-if="seatedLegs.length"
-          :legs="seatedLegs"
-          :wanted="draft.seatsNeeded"
-          :show-errors="showErrors"
-          :rejected="problem?.code === 'seat_taken'"
-          :fee-on="products.extras.seatFeeOn"
-          @select="selectSeats"
-        >
-          <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>
-        </SeatSection>
-      </template>
+      <GuestCheckout v-else />
+      <div v-if="products.extras.problem.value" tabindex="-1" data-form-error class="outline-none"><UiProblem :problem="products.extras.problem.value" :retry="products.extras.load" /></div>
+      <FormProblem :problem="problemAt('extras')" />
+      <PartyExtras v-if="products.extras.offers.value.flat().length" v-model="draft.passengers" :offers="products.extras.offers.value" :hint="pt(waitlist.active ? 'extras.watchHint' : 'extras.optional')" />
+      <SeatSection
+        v-if="seatedLegs.length"
+        :legs="seatedLegs"
+        :wanted="draft.seatsNeeded"
+        :show-errors="showErrors"
+        :rejected="problem?.code === 'seat_taken'"
+        :fee-on="products.extras.seatFeeOn"
+        @select="selectSeats"
+      >
+        <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>
+      </SeatSection>
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
     </div>
     <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
       <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :deposit="waitlist.active" />
-      <PromoCodeField v-model="promoCode" :deferred="waitlist.active" :problem="promoProblem" :discount="price?.discount" />
+      <PromoCodeField v-model="promoCode" :note="waitlist.active ? $t('promo.deferred') : undefined" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>
   </form>
   <HoldConflictDialog

@@ -8,7 +8,8 @@ import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { money } from '@/i18n/format'
 import { fallbacksOf } from './useBookingLegs'
 
-const { passengers, kinds, legCount } = defineProps<{ offers: readonly ClassOffer[]; passengers: number; kinds: PassengerKind[]; legCount: number }>()
+// `refused` are the classes that the search would not sell to this party.
+const { passengers, kinds, legCount, refused } = defineProps<{ offers: readonly ClassOffer[]; passengers: number; kinds: PassengerKind[]; legCount: number; refused: string[] }>()
 const chosen = defineModel<string>({ required: true })
 
 const { t } = useI18n()
@@ -16,7 +17,7 @@ const group = useId()
 const className = useClassName()
 
 const hasSeats = (offer: ClassOffer): boolean => offer.available >= passengers
-const isOpen = (offer: ClassOffer): boolean => offer.price !== null && (hasSeats(offer) || fallbacksOf(offer, passengers, legCount).length > 0)
+const isOpen = (offer: ClassOffer): boolean => offer.price !== null && !refused.includes(offer.class) && (hasSeats(offer) || fallbacksOf(offer, passengers, legCount).length > 0)
 
 function priceText(offer: ClassOffer): string {
   const { price } = atLowestFare(offer, { passengers, kinds })
@@ -26,6 +27,7 @@ function priceText(offer: ClassOffer): string {
 
 function availability(offer: ClassOffer): string {
   if (!offer.price) return t('booking.notSold')
+  if (refused.includes(offer.class)) return t('product.fare.notForParty')
   if (offer.available > 0) return t('booking.left', { count: offer.available })
   const [fallback] = fallbacksOf(offer, passengers, legCount)
   return t(fallback === 'standing' ? 'booking.standing' : fallback ? 'waitlist.join' : 'booking.soldOut')

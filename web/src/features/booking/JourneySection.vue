@@ -8,6 +8,7 @@ import JourneyTimes from '@/features/journey/JourneyTimes.vue'
 import LegHeading from '@/features/journey/LegHeading.vue'
 import { isSold } from '@/features/journey/legOffers'
 import LegState from '@/features/journey/LegState.vue'
+import { refusedClasses, totalsOf } from '@/features/journey/partyTotals'
 import { kindOf } from '@/features/passenger/passengerKind'
 import WatchOffer from '@/features/watch/WatchOffer.vue'
 import { dayOf, dayText } from '@/i18n/format'
@@ -17,11 +18,12 @@ import FallbackChoice from './FallbackChoice.vue'
 import type { BookingLeg, Fallback } from './useBookingLegs'
 
 // `legs` are those of the whole trip.
-const { index, legs } = defineProps<{ journey: Journey; index: number; legs: readonly BookingLeg[]; showErrors: boolean }>()
+const { journey, index, legs } = defineProps<{ journey: Journey; index: number; legs: readonly BookingLeg[]; showErrors: boolean }>()
 defineEmits<{ fallback: [leg: BookingLeg, fallback: Fallback] }>()
 
 const draft = useDraftStore()
 const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex === index))
+const refused = computed(() => refusedClasses(journey, { passengers: draft.seatsNeeded, hasTotals: draft.isSearchedParty && journey.classes.some((offer) => totalsOf(offer).length) }))
 </script>
 
 <template>
@@ -43,6 +45,7 @@ const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex ==
         :passengers="draft.seatsNeeded"
         :kinds="draft.passengers.map(kindOf)"
         :leg-count="legs.length"
+        :refused="refused"
         :class="journey.legs.length > 1 ? 'mt-2' : 'mt-4'"
         @update:model-value="draft.setClass(index, each.legIndex, $event)"
       />

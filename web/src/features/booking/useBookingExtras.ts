@@ -30,10 +30,11 @@ export function useBookingExtras(legs: () => readonly BookingLeg[], hold: () => 
   }))
   watch(rides, load, { immediate: true })
 
-  function offersOn({ key, leg }: BookingLeg): ExtraOffer[] {
+  function offersOn({ key, leg, fallback }: BookingLeg): ExtraOffer[] {
     const held = hold()?.tickets.flatMap(({ departure_id, extras = [] }) => (departure_id === leg.departure_id ? extras : [])) ?? []
-    const withHeld = (offer: ExtraOffer): ExtraOffer =>
-      offer.available === undefined ? offer : { ...offer, available: offer.available + held.filter(({ code }) => code === offer.code).length }
+    // The waitlist also waits for an extra that is fully booked.
+    const withHeld = ({ available, ...offer }: ExtraOffer): ExtraOffer =>
+      available === undefined || fallback === 'waitlist' ? offer : { ...offer, available: available + held.filter(({ code }) => code === offer.code).length }
     return data.value?.byLeg.get(key)?.map(withHeld) ?? []
   }
 
@@ -48,6 +49,7 @@ export function useBookingExtras(legs: () => readonly BookingLeg[], hold: () => 
     isReady: computed(() => data.value?.rides === rides.value || !hasChosen()),
     seatFeeOn: (leg) => seatFeeIn(offersOn(leg)),
     unitsOn: (leg, who) => chosenBy(who, leg.journeyIndex).flatMap(({ code, quantity }) => offersOn(leg).flatMap((offer) => (offer.code === code ? Array<ExtraOffer>(quantity).fill(offer) : []))),
-    bodyOf: (who) => offers.value.flatMap((_, journey) => chosenBy(who, journey).map((extra) => ({ ...extra, legs: positionsOf(journey) }))),
+    // A waitlist request has no legs to name.
+    bodyOf: (who) => (legs()[0]?.fallback === 'waitlist' ? chosenBy(who, 0) : offers.value.flatMap((_, journey) => chosenBy(who, journey).map((extra) => ({ ...extra, legs: positionsOf(journey) })))),
   }
 }

@@ -4,6 +4,7 @@ import type { FareOffer, NewPassenger } from '@/api/types'
 import { cheapestFare, hasEnough, hasFareChoice, isWaitable } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { dayOf } from '@/i18n/format'
+import { useDraftStore } from '@/stores/draft'
 import { tabRef } from '@/stores/tabState'
 import type { BookingLeg } from './useBookingLegs'
 
@@ -24,17 +25,25 @@ export interface BookingFares {
 
 // The lowest fare is preselected, because it is the price that the results showed.
 export function useBookingFares(legs: () => readonly BookingLeg[], payersOn: (leg: BookingLeg) => NewPassenger[]): BookingFares {
+  const draft = useDraftStore()
   const products = useProductStore()
   const selected = tabRef<Record<string, string>>('checkout.fares', () => ({}))
   const refreshed = shallowReactive(new Map<string, FareOffer[]>())
 
   watch(() => legs().some(({ offer }) => hasFareChoice(offer)), (hasFares) => hasFares && void products.load(), { immediate: true })
 
+  // The total of a journey with changes is for one fare on each leg.
+  function pricedFare({ journeyIndex, legIndex, classCode }: BookingLeg): string | undefined {
+    const cheapest = draft.chosenJourneys[journeyIndex]?.journey.cheapest
+    return cheapest?.total && cheapest.classes[legIndex] === classCode ? cheapest.products?.[legIndex] : undefined
+  }
+
   function faresOn(leg: BookingLeg): LegFares {
     const types = payersOn(leg).map(({ type }) => type)
     const all = (refreshed.get(leg.key) ?? leg.offer?.products ?? []).filter((fare) => leg.fallback !== 'waitlist' || isWaitable(fare))
     const offers = all.length > 1 && types.length ? all : []
-    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? cheapestFare(offers.filter((fare) => hasEnough(fare, types.length) && products.isForAll(fare.code, types)))
+    const open = offers.filter((fare) => hasEnough(fare, types.length) && products.isForAll(fare.code, types))
+    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? open.find(({ code }) => code === pricedFare(leg)) ?? cheapestFare(open)
     return { offers, chosen, types }
   }
 

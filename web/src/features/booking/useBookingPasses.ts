@@ -1,9 +1,9 @@
 import { computed, watch, type ComputedRef } from 'vue'
-import { get } from '@/api/client'
 import { api } from '@/api/endpoints'
 import type { NewPassenger, OrderCard } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { isHolder, isValidOn, ridesLeft } from '@/features/card/passRules'
+import { riddenStops } from '@/features/journey/riddenStops'
 import { defaultDocument } from '@/features/passenger/defaultDocument'
 import { isBlank } from '@/features/passenger/passengerRules'
 import { useDraftStore } from '@/stores/draft'
@@ -17,6 +17,8 @@ export interface UsablePass {
   id: string
   card: OrderCard
   legKeys: string[]
+  // Those of them that it covers from end to end.
+  wholeLegKeys: string[]
   hasRides: boolean
   // With the whole document number.
   holder: NewPassenger | undefined
@@ -24,8 +26,6 @@ export interface UsablePass {
 
 export interface BookingPasses {
   usable: ComputedRef<UsablePass[]>
-  // Whether the buyer has a pass for this leg, even if it has no seat to reserve.
-  covers: (leg: BookingLeg) => boolean
   passOf: (who: NewPassenger) => UsablePass | undefined
   isUsed: (pass: UsablePass) => boolean
   canUse: (pass: UsablePass) => boolean
@@ -41,22 +41,36 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
 
   // Also if no pass is on sale any more, because those that were sold stay valid.
   const { data, load } = useLoad(async (signal) => {
-    const orders = session.signedIn ? (await get('/passes', { signal })).orders : []
+    const orders = session.signedIn ? await api.passes(signal) : []
     return { orders, travellers: orders.some(({ card }) => card?.holder?.document_number) ? await api.travellers() : [] }
   })
   watch(() => session.username, load, { immediate: true })
+
+  // A pass for certain stations may cover a part of a ride.
+  const needsStops = computed(() => data.value?.orders.some(({ card }) => card?.scope?.stations.length) ?? false)
+  const stops = useLoad(async () => {
+    const found = (needsStops.value ? legs() : []).map(async ({ leg }) => {
+      const calls = (await api.departure(leg.departure_id)).stops
+      const { from, to } = riddenStops(calls, leg)
+      return [leg.departure_id, [leg.from, ...calls.slice(from + 1, Math.max(to, 0)), leg.to]] as const
+    })
+    return new Map(await Promise.all(found))
+  })
+  watch(() => needsStops.value && legs().map(({ leg }) => `${leg.departure_id} ${leg.from.code} ${leg.to.code}`).join(), stops.load)
 
   function holderOf(card: OrderCard): NewPassenger | undefined {
     const known = card.holder?.document_number ? data.value?.travellers.find((each) => isHolder(card, each)) : card.holder
     return known && { name: known.name, document_type: known.document_type ?? defaultDocument(), document_number: known.document_number, type: known.type }
   }
 
+  const isSearched = (id: string): boolean => id === draft.searchedParty.passId
   const usable = computed(() =>
-    (data.value?.orders ?? []).flatMap(({ order_id: id, card }): UsablePass | [] => {
+    [...(data.value?.orders ?? [])].sort((a, b) => Number(isSearched(b.order_id)) - Number(isSearched(a.order_id))).flatMap(({ order_id: id, card }): UsablePass | [] => {
       if (!card) return []
-      const legKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode) ? key : []))
+      const legKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode, stops.data.value?.get(leg.departure_id)) ? key : []))
+      const wholeLegKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode) ? key : []))
       const rides = ridesLeft(card) + heldRides(id)
-      return legKeys.length && rides ? { id, card, legKeys, hasRides: rides >= legKeys.length, holder: holderOf(card) } : []
+      return legKeys.length && rides ? { id, card, legKeys, wholeLegKeys, hasRides: rides >= legKeys.length, holder: holderOf(card) } : []
     }),
   )
 
@@ -64,7 +78,11 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
   // Namesakes without documents look the same, and only one of them holds it.
   const holderIn = ({ card }: UsablePass): NewPassenger | undefined => draft.passengers.find((who) => !who.on_lap && isHolder(card, who))
   const passOf = (who: NewPassenger): UsablePass | undefined => usable.value.find((pass) => isWanted(pass) && holderIn(pass) === who)
-  const blankFor = ({ holder }: UsablePass): number => draft.passengers.findIndex((who) => isBlank(who) && !who.on_lap && (who.type === 'child') === (holder?.type === 'child'))
+  function blankFor({ holder }: UsablePass): number {
+    const blank = (fits: (type: string) => boolean): number => draft.passengers.findIndex((who) => isBlank(who) && !who.on_lap && fits(who.type))
+    const sameType = blank((type) => type === holder?.type)
+    return sameType >= 0 ? sameType : blank((type) => (type === 'child') === (holder?.type === 'child'))
+  }
   const canAdd = (pass: UsablePass): boolean => pass.holder !== undefined && (blankFor(pass) >= 0 || draft.passengers.length < store.passengersMax)
 
   function addHolder(pass: UsablePass): void {
@@ -80,14 +98,13 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
     declined.value = [...new Set([...declined.value, ...sameHolder])].filter((id) => !used || id !== pass.id)
   }
 
-  watch(data, () => {
+  watch([data, stops.data], () => {
     const pass = usable.value.find((each) => isWanted(each) && blankFor(each) >= 0)
-    if (pass && draft.passengers.every(isBlank)) addHolder(pass)
+    if (pass && (isSearched(pass.id) || draft.passengers.every(isBlank))) addHolder(pass)
   })
 
   return {
     usable, passOf, setUsed,
-    covers: ({ leg, classCode }) => (data.value?.orders ?? []).some(({ card }) => card && ridesLeft(card) > 0 && isValidOn(card, leg, classCode)),
     isUsed: (pass) => draft.passengers.some((who) => passOf(who) === pass),
     canUse: (pass) => pass.hasRides && (holderIn(pass) !== undefined || canAdd(pass)),
   }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { effectScope, type EffectScope } from 'vue'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
-import type { ClassOffer, Journey, NewOrder, NewPassenger, OrderCard, Settings } from '@/api/types'
+import type { ClassOffer, Departure, Journey, NewOrder, NewPassenger, OrderCard, Settings } from '@/api/types'
 import { useDraftStore } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
@@ -92,22 +92,46 @@ it('fills in the holder of a valid pass, who can decline it', async () => {
   expect((await quoted()).passengers[0]).not.toHaveProperty('pass_id')
 })
 
-it('knows that a pass would cover a sold-out train, but does not use it', async () => {
-  passes = [samplePass()]
-  useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])
-  const { products, legs } = await open()
-  expect(legs.value.map(products.passes.covers)).toEqual([true])
-  expect(products.passes.usable.value).toEqual([])
+it('orders the fare with the lowest total of the search', async () => {
+  const products = [sampleFares[0]!, { ...sampleFares[1]!, total: yuan(180) }, { ...sampleFares[2]!, total: yuan(170) }]
+  useDraftStore().choose(journeyOf('1-20261231', { ...seat, products }), ['second'])
+  await open(person('A'), person('B'))
+  expect((await quoted()).legs[0]?.product).toBe('flex')
 })
 
-it('joins the waitlist with a fare that has no contingent, and a promo code', async () => {
+it('uses the pass of the search before another', async () => {
+  passes = [samplePass(), samplePass()]
+  useDraftStore().setParty({ kinds: ['adult'], passId: 'pass1' })
+  await open()
+  expect((await quoted()).passengers).toMatchObject([{ name: 'Li Hua', pass_id: 'pass1' }])
+})
+
+it('uses a pass for a part of the ride, with a fare for the rest', async () => {
+  const { from, to, departs_at, arrives_at } = sampleLeg()
+  const between = { ...from, code: 'TJP' }
+  vi.spyOn(api, 'departure').mockResolvedValue({ stops: [{ ...from, departs_at }, between, { ...to, arrives_at }] } as Departure)
+  passes = [samplePass({ scope: { ...samplePass().scope!, stations: [from, between] } })]
+  await open()
+  expect(await quoted()).toMatchObject({ legs: [{ product: 'saver' }], passengers: [{ pass_id: 'pass0' }] })
+})
+
+it('joins the waitlist with a pass and a lap infant', async () => {
+  const join = vi.spyOn(api, 'joinWaitlist').mockResolvedValue(sampleOrder())
+  passes = [samplePass()]
+  useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])
+  const checkout = await open(person('Li Hua'), { ...person('B'), type: 'child', on_lap: true })
+  await checkout.submit()
+  expect(join.mock.lastCall?.[0].passengers).toMatchObject([{ pass_id: 'pass0' }, { on_lap: true }])
+})
+
+it('joins the waitlist with a fare that has no contingent, extras and a promo code', async () => {
   const join = vi.spyOn(api, 'joinWaitlist').mockResolvedValue(sampleOrder())
   useDraftStore().choose(journeyOf('1-20261231', { ...seat, available: 0 }), ['second'])
   const checkout = await open({ ...person('A'), extraCounts: { 0: { bicycle: 1 } } })
   checkout.promoCode.value = 'SPRING'
   await checkout.submit()
   expect(join.mock.lastCall?.[0]).toMatchObject({ product: 'standard', promo_code: 'SPRING' })
-  expect(join.mock.lastCall?.[0].passengers).toEqual([person('A')])
+  expect(join.mock.lastCall?.[0].passengers).toEqual([{ ...person('A'), extras: [{ code: 'bicycle', quantity: 1 }] }])
 })
 
 it('blames the buyer’s unpaid order for a sold-out fare only if it holds that fare', () => {

@@ -19,17 +19,17 @@ export interface BookingProducts extends BookingFares {
   refreshAfter: (refusal: Problem) => void
 }
 
-// The fares, extras and passes of the booking form. The waitlist takes only a fare.
+// The fares, extras and passes of the booking form.
 export function useBookingProducts(legs: () => readonly BookingLeg[], hold: () => Order | undefined): BookingProducts {
   const draft = useDraftStore()
   const products = useProductStore()
-  const soldLegs = (): readonly BookingLeg[] => (legs().some(({ fallback }) => fallback === 'waitlist') ? [] : legs())
-  const passes = useBookingPasses(soldLegs, (id) => hold()?.tickets.filter(({ pass }) => pass?.pass_id === id).length ?? 0)
-  const extras = useBookingExtras(soldLegs, hold)
+  const passes = useBookingPasses(legs, (id) => hold()?.tickets.filter(({ pass }) => pass?.pass_id === id).length ?? 0)
+  const extras = useBookingExtras(legs, hold)
 
+  // A pass for a part of the ride leaves a fare to pay, which only the quote knows.
   function passOn({ key }: BookingLeg, who: NewPassenger): Ticket['pass'] {
     const pass = passes.passOf(who)
-    return pass?.legKeys.includes(key) ? { ...pass.card, pass_id: pass.id } : undefined
+    return pass?.wholeLegKeys.includes(key) ? { ...pass.card, pass_id: pass.id } : undefined
   }
   const fares = useBookingFares(legs, (leg) => draft.passengers.filter((who) => !who.on_lap && !passOn(leg, who)))
 

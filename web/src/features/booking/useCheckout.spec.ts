@@ -219,11 +219,21 @@ it('keeps the form over a reload, until signing out', async () => {
 
 it('keeps typed passengers when the party of the search changes', () => {
   const draft = useDraftStore()
-  draft.setParty(['adult', lapInfant])
+  draft.setParty({ kinds: ['adult', lapInfant] })
   draft.passengers = draft.passengers.map((who, index) => ({ ...who, name: `P${index}` }))
-  draft.setParty(['adult', 'adult', 'child'])
+  draft.setParty({ kinds: ['adult', 'adult', 'child'] })
   expect(draft.passengers.map(({ name, type }) => `${type} ${name}`)).toEqual(['adult P0', 'adult ', 'child P1'])
   expect(draft.seatsNeeded).toBe(3)
+})
+
+it('gives a typed adult the type, the extras and the promo code of a new search', () => {
+  const draft = useDraftStore()
+  draft.passengers = [{ ...draft.passengers[0]!, name: 'P0', type: 'adult' }]
+  draft.setParty({ kinds: ['senior'], extras: [{ bicycle: 1 }], promoCode: 'SPRING' })
+  expect(draft.passengers).toMatchObject([{ name: 'P0', type: 'senior', extraCounts: { 0: { bicycle: 1 }, 1: { bicycle: 1 } } }])
+  expect([draft.promoCode, draft.isSearchedParty]).toEqual(['SPRING', true])
+  draft.setParty({ kinds: ['senior'] })
+  expect([draft.promoCode, draft.passengers[0]?.extraCounts?.[0]]).toEqual(['', {}])
 })
 
 function expireSession(): void {

@@ -1,4 +1,4 @@
-import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
+import { computed, ref, toRef, watch, type ComputedRef, type Ref } from 'vue'
 import type { Problem } from '@/api/problem'
 import type { NewOrder, NewWaiting, Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
@@ -6,7 +6,6 @@ import { useBuyer } from '@/features/guest/useBuyer'
 import { passengerErrors, type PassengerErrors } from '@/features/passenger/passengerRules'
 import { useWaitlistRequest, type WaitlistRequest } from '@/features/waitlist/useWaitlistRequest'
 import { useDraftStore } from '@/stores/draft'
-import { tabRef } from '@/stores/tabState'
 import { heldPrice, isUnpaid, overlapsHold, type PriceDetails } from './ownHold'
 import { problemPlace, type ProblemPlace } from './problemPlace'
 import { useBookingLegs, type BookingLeg } from './useBookingLegs'
@@ -54,14 +53,14 @@ export function useCheckout(onPlaced: (order: Order) => void): Checkout {
   const booking = useBookingLegs(() => submission.active.value || replacing.value, () => own.hold.value)
   const waitlist = useWaitlistRequest(() => booking.legs.value.find(({ fallback }) => fallback === 'waitlist'))
   const products = useBookingProducts(() => booking.legs.value, () => own.hold.value)
-  const promoCode = tabRef('checkout.promoCode', () => '')
+  const promoCode = toRef(draft, 'promoCode')
   const showErrors = ref(false)
   const isPlaced = ref(false)
   const needsSignIn = ref(false)
 
   const isLegComplete = ({ tooFewSeats, fallback, seats }: BookingLeg): boolean =>
     tooFewSeats ? fallback !== undefined : seats.length === 0 || seats.length === draft.seatsNeeded
-  const errors = computed(() => passengerErrors(draft.passengers, !waitlist.active))
+  const errors = computed(() => passengerErrors(draft.passengers))
   const order = computed((): NewOrder | undefined => {
     const legs = booking.legs.value
     if (!legs.length || !legs.every(isLegComplete) || hasErrors(errors.value) || !products.extras.isReady.value) return undefined

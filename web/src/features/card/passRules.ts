@@ -10,12 +10,13 @@ function fitsAny(patterns: readonly string[], text: string): boolean {
   return !patterns.length || patterns.some((pattern) => asRegExp(pattern).test(text))
 }
 
-export function isValidOn({ scope, first_day = '', last_day = '' }: OrderCard, leg: Leg, classCode: string): boolean {
+// For the whole ride or, given the ride's `stops`, between any two of them.
+export function isValidOn({ scope, first_day = '', last_day = '' }: OrderCard, leg: Leg, classCode: string, stops: readonly { code: string }[] = [leg.from, leg.to]): boolean {
   const day = dayOf(leg.departs_at)
   if (!scope || day < first_day || day > last_day) return false
-  const hasStation = ({ code }: Leg['from']): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code)
+  const hasStation = ({ code }: { code: string }): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code)
   const hasClass = !scope.classes.length || scope.classes.includes(classCode)
-  return hasClass && hasStation(leg.from) && hasStation(leg.to) && fitsAny(scope.kinds, leg.kind) && leg.numbers.some((number) => fitsAny(scope.numbers, number))
+  return hasClass && stops.filter(hasStation).length > 1 && fitsAny(scope.kinds, leg.kind) && leg.numbers.some((number) => fitsAny(scope.numbers, number))
 }
 
 const daysAheadMax = 366

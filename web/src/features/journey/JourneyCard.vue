@@ -12,8 +12,9 @@ import ClassTile from './ClassTile.vue'
 import { departsAt } from './journeyFilter'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
-import { isSold, partyTotal, type Party } from './legOffers'
+import { isSold, type Party } from './legOffers'
 import LegState from './LegState.vue'
+import { isPriced, refusedClasses } from './partyTotals'
 import StopList from './StopList.vue'
 
 // `date` is the day searched. A search by arrival, or a delay past midnight, also finds trains of earlier days.
@@ -28,7 +29,7 @@ const day = computed(() => dayOf(departsAt(journey)))
 const trains = computed(() => journey.legs.map((leg) => leg.service).join(' · '))
 const mode = computed(() => commonMode(journey.legs.map((leg) => leg.mode)))
 const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
-const total = computed(() => (journey.cheapest ? partyTotal(journey.cheapest, party) : undefined))
+const refused = computed(() => refusedClasses(journey, party))
 // The classes of a direct train on which none has seats for the party.
 const soldOutClasses = computed(() => {
   if (legs.value.length > 1 || !legs.value.every(isSold) || opensAt.value) return []
@@ -64,7 +65,7 @@ const soldOutClasses = computed(() => {
       </p>
       <div v-else-if="journey.legs.length > 1" class="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-3">
         <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" />
-        <CheapestTile :cheapest="journey.cheapest" :total="total" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
+        <CheapestTile :cheapest="journey.cheapest" :has-totals="party.hasTotals" :refused="isPriced(journey, party) && !journey.cheapest?.total" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
       </div>
       <div v-else class="flex flex-wrap gap-1 sm:gap-2">
         <ClassTile
@@ -73,12 +74,13 @@ const soldOutClasses = computed(() => {
           :offer="offer"
           :party="party"
           :opens-at="opensAt"
+          :refused="refused.includes(offer.class)"
           class="grow basis-0 sm:basis-24 md:max-w-44"
           @choose="$emit('choose', [offer.class])"
         />
       </div>
     </div>
-    <WatchOffer v-if="party.kinds && legs[0] && soldOutClasses.length" :leg="legs[0]" :offers="soldOutClasses" :kinds="party.kinds" />
+    <WatchOffer v-if="party.kinds && legs[0] && soldOutClasses.length" :leg="legs[0]" :offers="soldOutClasses" :party="{ ...party, kinds: party.kinds }" />
     <div :id="stopsId">
       <template v-if="open">
         <StopList v-for="leg in journey.legs" :key="leg.departure_id" :leg="leg" class="mt-3 border-t border-line pt-3" />

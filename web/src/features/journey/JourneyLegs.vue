@@ -36,7 +36,7 @@ const before = (index: number) => journey.legs[index - 1] as Leg
           {{ placeName(leg.to) }}
         </p>
         <p v-for="offer in [cheapest(index)].filter((known) => known !== undefined)" :key="offer.class" class="text-sm text-muted">
-          {{ className(offer) }} {{ offer.price && money(offer.price) }} · {{ $t('journey.left', { count: offer.available }) }}
+          {{ className(offer) }} {{ offer.price && !journey.cheapest?.total ? money(offer.price) : '' }} · {{ $t('journey.left', { count: offer.available }) }}
         </p>
       </div>
     </li>

@@ -7,6 +7,7 @@ import { clockTime, duration, minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
+import { riddenStops } from './riddenStops'
 
 const { leg } = defineProps<{ leg: Leg }>()
 
@@ -16,11 +17,9 @@ const { run: load, pending, problem } = useAsyncAction(async () => {
 })
 void load()
 
-// A loop line calls twice at a station, so the instant decides which call is meant.
 const stops = computed(() => {
   const calls = departure.value?.stops ?? []
-  const from = calls.findIndex((stop) => stop.code === leg.from.code && stop.departs_at === leg.departs_at)
-  const to = calls.findIndex((stop) => stop.code === leg.to.code && stop.arrives_at === leg.arrives_at)
+  const { from, to } = riddenStops(calls, leg)
   return calls.map((stop, index) => ({
     ...stop, index, ridden: index >= from && index <= to, ends: index === from || index === to,
     delay: minutesBetween(stop.departs_at ?? stop.arrives_at ?? '', stop.expected_departs_at ?? stop.expected_arrives_at ?? ''),

@@ -2,6 +2,7 @@ import type { ClassOffer, Journey } from '@/api/types'
 import { atLowestFare } from '@/features/product/fareChoice'
 import { clockTime } from '@/i18n/format'
 import { hasRoom, isSold, legOffers, type Party } from './legOffers'
+import { refusedClasses, totalsOf } from './partyTotals'
 
 export type SortBy = 'departure' | 'arrival' | 'duration' | 'price' // arrival: the latest first
 export type Period = 'dawn' | 'forenoon' | 'afternoon' | 'evening'
@@ -32,8 +33,9 @@ const passes = (list: readonly string[], value: string | undefined): boolean => 
 
 // For each leg, the classes that the filter lets through.
 function offersByLeg(journey: Journey, filter: JourneyFilter, party: Party): ClassOffer[][] {
+  const refused = refusedClasses(journey, party)
   return journey.legs.map((leg, index) =>
-    legOffers(journey, index).filter((offer) => passes(filter.class, offer.class) && (!filter.onlyAvailable || (isSold(leg) && hasRoom(offer, party)))),
+    legOffers(journey, index).filter((offer) => passes(filter.class, offer.class) && (!filter.onlyAvailable || (isSold(leg) && hasRoom(offer, party) && !refused.includes(offer.class)))),
   )
 }
 
@@ -54,12 +56,18 @@ const lowestPrice = (journey: Journey, filter: JourneyFilter, party: Party): num
     .map((offers) => Math.min(...offers.map((offer) => atLowestFare(offer, party).price?.amount ?? Infinity)))
     .reduce((sum, amount) => sum + amount, 0)
 
+function lowestTotal({ classes, cheapest }: Journey, filter: JourneyFilter): number {
+  const totals = classes.filter((offer) => passes(filter.class, offer.class)).flatMap(totalsOf)
+  if (cheapest?.total && cheapest.classes.every((code) => passes(filter.class, code))) totals.push(cheapest.total)
+  return Math.min(...totals.map(({ amount }) => amount))
+}
+
 export function sorted(journeys: readonly Journey[], by: SortBy, filter: JourneyFilter, party: Party): Journey[] {
   const ranks: Record<SortBy, (journey: Journey) => number> = {
     departure: (journey) => Date.parse(departsAt(journey)),
     arrival: (journey) => -Date.parse(arrivesAt(journey)),
     duration: (journey) => journey.duration_minutes,
-    price: (journey) => lowestPrice(journey, filter, party),
+    price: (journey) => (party.hasTotals ? lowestTotal(journey, filter) : lowestPrice(journey, filter, party)),
   }
   return [...journeys].sort((a, b) => compare(ranks[by](a), ranks[by](b)) || compare(ranks.departure(a), ranks.departure(b)))
 }

@@ -1,10 +1,12 @@
 import type { ClassOffer, Journey, Leg, Money } from '@/api/types'
 import { lapInfant, type PassengerKind } from '@/features/passenger/passengerKind'
+import type { SearchedParty } from '@/stores/draft'
 
 // Who travels, and what they can do when seats run out.
-export interface Party {
+// It is described only in a search for new tickets.
+export interface Party extends Partial<SearchedParty> {
   passengers: number // who need a seat
-  kinds?: PassengerKind[] // of everybody, in a search for new tickets
+  hasTotals?: boolean // the search has priced it
   mayStand: boolean
   mayWait: boolean
 }
@@ -33,10 +35,4 @@ export function fareOf({ price, child_price }: Priced, kind: PassengerKind): Mon
   if (!price) return undefined
   if (kind === lapInfant) return { ...price, amount: 0 }
   return (kind === 'child' && child_price) || price
-}
-
-// Undefined where it would only repeat the adult's fare.
-export function partyTotal(offer: Priced, { passengers, kinds }: Party): Money | undefined {
-  if (!offer.price || !kinds || passengers < 2) return undefined
-  return { ...offer.price, amount: kinds.reduce((sum, kind) => sum + (fareOf(offer, kind)?.amount ?? 0), 0) }
 }

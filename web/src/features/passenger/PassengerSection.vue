@@ -11,7 +11,7 @@ import NameList from './NameList.vue'
 import PassengerForm from './PassengerForm.vue'
 import { passengerField, type PassengerErrors } from './passengerRules'
 
-defineProps<{ max: number; errors: readonly PassengerErrors[]; problem?: Problem; allowsInfants?: boolean }>()
+defineProps<{ max: number; errors: readonly PassengerErrors[]; problem?: Problem }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 const session = useSessionStore()
 const groupMin = 10
@@ -46,7 +46,7 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
         :removable="passengers.length > 1"
         :errors="errors[index]"
         :problem="passengerField(problem?.field)?.index === index ? problem : undefined"
-        :allows-infants="allowsInfants"
+        allows-infants
         class="py-3"
         @update:model-value="set(index, $event)"
         @remove="remove(index)"

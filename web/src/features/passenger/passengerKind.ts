@@ -12,7 +12,7 @@ export const withKind = ({ name, document_type, document_number, extraCounts }: 
   name, document_type, document_number, ...(extraCounts && { extraCounts }), ...(kind === lapInfant ? { type: 'child', on_lap: true } : { type: kind }),
 })
 
-// What a search can tell apart: students and disabled veterans are adults there.
+// A search for an adult may be for a student or a disabled veteran.
 export const ageGroupOf = (who: NewPassenger): PassengerKind => (who.type === 'child' ? kindOf(who) : 'adult')
 
 // It is here so that the search page does without the rules for documents.

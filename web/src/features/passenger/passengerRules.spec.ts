@@ -58,8 +58,7 @@ it('reads the field a problem names', () => {
   expect(passengerField(undefined)).toBeUndefined()
 })
 
-it('takes one lap infant for each adult, and only in an order', () => {
+it('takes one lap infant for each adult', () => {
   const infant: NewPassenger = { ...li, type: 'child', on_lap: true }
-  expect(passengerErrors([infant, li, infant], true).map(({ type }) => type)).toEqual([undefined, undefined, 'lapNeedsAdult'])
-  expect(passengerErrors([li, infant])[1]?.type).toBe('lapNotAllowed')
+  expect(passengerErrors([infant, li, infant]).map(({ type }) => type)).toEqual([undefined, undefined, 'lapNeedsAdult'])
 })

@@ -18,7 +18,7 @@ export type NumberError = ShapeError | 'numberMissing' | 'numberDuplicate'
 export interface PassengerErrors {
   name?: 'nameMissing' | 'nameTooLong'
   document_number?: NumberError
-  type?: 'lapNeedsAdult' | 'lapNotAllowed'
+  type?: 'lapNeedsAdult'
 }
 
 // The same shapes as the server checks; the server has the last word.
@@ -65,15 +65,13 @@ export function passengerBody(who: NewPassenger): NewPassenger {
   return body
 }
 
-// `allowsInfants`: orders take lap infants, but waitlists and watch jobs do not.
-export function passengerErrors(passengers: readonly NewPassenger[], allowsInfants = false): PassengerErrors[] {
+export function passengerErrors(passengers: readonly NewPassenger[]): PassengerErrors[] {
   // The server would sell a seat to an infant without a lap, unasked.
   let laps = passengers.filter(({ type }) => type !== 'child').length
   const documents = passengers.map(personKey)
   return passengers.map((passenger, index) => {
     const errors: PassengerErrors = {}
-    if (passenger.on_lap && !allowsInfants) errors.type = 'lapNotAllowed'
-    else if (passenger.on_lap && --laps < 0) errors.type = 'lapNeedsAdult'
+    if (passenger.on_lap && --laps < 0) errors.type = 'lapNeedsAdult'
     if (!visible.test(passenger.name)) errors.name = 'nameMissing'
     else if ([...passenger.name.trim()].length > nameLengthMax) errors.name = 'nameTooLong'
     if (!hasDocument(passenger) && !needsDocument(passenger)) return errors

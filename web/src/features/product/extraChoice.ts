@@ -25,6 +25,18 @@ export const chosenExtras = (who: NewPassenger, journey: number, offers: readonl
     return quantity && !who.on_lap && isForType(offer, who.type) ? { code: offer.code, quantity } : []
   })
 
+// The codes that each passenger gets of `units`. They are spread over those who may have them, because each ticket has a limit.
+export function spreadExtras(types: readonly string[], units: readonly Pick<ExtraOffer, 'code' | 'passenger_types'>[]): string[][] {
+  const given = types.map((): string[] => [])
+  units.forEach((unit, index) => {
+    const owners = given.filter((_, at) => isForType(unit, types[at]!))
+    const earlier = units.slice(0, index).filter(({ code }) => code === unit.code).length
+    const owner = owners[earlier % owners.length] ?? given[0]
+    owner?.push(unit.code)
+  })
+  return given
+}
+
 // One entry for each extra, with the price of all its units.
 export function groupedExtras(units: readonly TicketExtra[] = []): (TicketExtra & { count: number })[] {
   const groups = new Map<string, TicketExtra & { count: number }>()

@@ -1,13 +1,18 @@
 // Which of a class's fares a party can have.
-import type { ClassOffer, FareOffer } from '@/api/types'
+import type { ClassOffer, FareOffer, Product } from '@/api/types'
 import type { Party } from '@/features/journey/legOffers'
 import { lapInfant } from '@/features/passenger/passengerKind'
 import { useProductStore } from './productStore'
+import { nameOf, productText as pt } from './productText'
 
 export const hasEnough = ({ available }: FareOffer, passengers: number): boolean => available === undefined || available >= passengers
 
-export const cheapestFare = (fares: readonly FareOffer[]): FareOffer | undefined =>
-  fares.reduce<FareOffer | undefined>((best, fare) => (best && best.price.amount <= fare.price.amount ? best : fare), undefined)
+// By what the party pays, where the search has said so.
+export function cheapestFare(fares: readonly FareOffer[]): FareOffer | undefined {
+  const priced = fares.filter(({ total }) => total)
+  const cost = ({ total, price }: FareOffer): number => (total ?? price).amount
+  return (priced.length ? priced : fares).reduce<FareOffer | undefined>((best, fare) => (best && cost(best) <= cost(fare) ? best : fare), undefined)
+}
 
 export const atFare = (offer: ClassOffer, fare: FareOffer | undefined): ClassOffer => (fare ? { ...offer, price: fare.price, child_price: fare.child_price } : offer)
 
@@ -15,6 +20,13 @@ export const atFare = (offer: ClassOffer, fare: FareOffer | undefined): ClassOff
 export const isWaitable = ({ available }: FareOffer): boolean => available === undefined
 
 export const hasFareChoice = (offer: Pick<ClassOffer, 'products'> | undefined): boolean => (offer?.products?.length ?? 0) > 1
+
+// The fares of a catalog, for a select. The default one is first, with an empty value.
+export function fareOptions(products: readonly Product[]): { value: string; text: string }[] {
+  const all = products.filter(({ kind }) => kind === 'fare')
+  const usual = all.find((each) => each.default)
+  return [{ value: '', text: usual ? nameOf(usual) : pt('fare.standard') }, ...all.filter((each) => each !== usual).map((each) => ({ value: each.code, text: nameOf(each) }))]
+}
 
 type Travellers = Pick<Party, 'passengers' | 'kinds'>
 

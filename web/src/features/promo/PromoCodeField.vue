@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The promo code of an order: one button until it is opened. `problem` is the error code with which
-// the server refused the model, and `discount` what it took off. `deferred`: there is no quote that could check it.
+// the server refused the model, and `discount` what it took off. `note` says when it will count, where no quote follows.
 import { computed, nextTick, onScopeDispose, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { TicketPercent } from 'lucide-vue-next'
@@ -9,7 +9,7 @@ import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
 
-const { problem, discount } = defineProps<{ problem?: string; discount?: Money; deferred?: boolean }>()
+const { problem, discount } = defineProps<{ problem?: string; discount?: Money; note?: string }>()
 const code = defineModel<string>({ required: true })
 
 const { t, te } = useI18n()
@@ -86,7 +86,7 @@ function remove(): void {
         <p role="status" class="text-sm">
           <span v-if="error" class="sr-only">{{ error }}</span>
           <span v-else-if="isCurrent && discount" class="font-medium text-rail-deep">{{ t('promo.applied', { amount: money(discount) }) }}</span>
-          <span v-else-if="isCurrent" class="text-muted">{{ t(deferred ? 'promo.deferred' : 'promo.waiting') }}</span>
+          <span v-else-if="isCurrent" class="text-muted">{{ note ?? t('promo.waiting') }}</span>
         </p>
         <UiButton v-if="code && !problem" variant="quiet" class="-mr-4 text-sm" @click="remove">{{ t('promo.remove') }}</UiButton>
       </div>

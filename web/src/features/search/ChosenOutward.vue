@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { useClassName } from '@/composables/useClassName'
 import { arrivesAt, departsAt } from '@/features/journey/journeyFilter'
 import { legOffers, type Party } from '@/features/journey/legOffers'
+import { totalsOf } from '@/features/journey/partyTotals'
 import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import type { Chosen } from '@/stores/draft'
@@ -19,6 +20,10 @@ const days = computed(() => dayShift(departsAt(journey.value), arrivesAt(journey
 const offers = computed(() => chosen.classes.flatMap((code, index) => legOffers(journey.value, index).find((offer) => offer.class === code) ?? []))
 const classNames = computed(() => [...new Set(offers.value.map(className))].join(' / '))
 const price = computed(() => {
+  if (party.hasTotals) {
+    const [total, ...dearer] = journey.value.legs.length > 1 ? [journey.value.cheapest?.total] : offers.value.flatMap(totalsOf)
+    return total && (dearer.length ? t('journey.fromPrice', { price: money(total) }) : money(total))
+  }
   const first = offers.value[0]?.price
   const lowest = first && money({ ...first, amount: offers.value.reduce((sum, offer) => sum + (atLowestFare(offer, party).price?.amount ?? 0), 0) })
   return offers.value.some((offer) => faresLeft(offer, party).length > 1) ? t('journey.fromPrice', { price: lowest }) : lowest
@@ -33,7 +38,7 @@ const price = computed(() => {
         {{ clockTime(departsAt(journey)) }}–{{ clockTime(arrivesAt(journey)) }}
         <span v-if="days" class="font-normal whitespace-nowrap">{{ $t('journey.nextDay', { count: days }) }}</span>
       </span>
-      <span>{{ journey.legs.map((leg) => leg.service).join(' · ') }} · {{ classNames }} · {{ price }}</span>
+      <span>{{ [...journey.legs.map((leg) => leg.service), classNames, price].filter(Boolean).join(' · ') }}</span>
     </p>
     <button
       type="button"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The search form. It is complete before the settings arrive, so that the page does not shift when they do.
-import { computed, nextTick, ref, useTemplateRef, type Ref } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Station } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
@@ -9,10 +9,12 @@ import UiButton from '@/ui/UiButton.vue'
 import UiChevron from '@/ui/UiChevron.vue'
 import { noAge, oneAdult } from './party'
 import PartyFields from './PartyFields.vue'
+import { usePrivatePartyStore } from './privatePartyStore'
 import { rememberSearch } from './recent'
 import SegmentedChoice from './SegmentedChoice.vue'
 import StationFields from './StationFields.vue'
 import { inboundQuery, outwardQuery, wholeDay, type Trip, type When } from './trip'
+import { useCheckedParty } from './useCheckedParty'
 import { usePartyText } from './usePartyText'
 import WhenFields from './WhenFields.vue'
 
@@ -37,8 +39,14 @@ const outwardInput = field('outward', initial?.trip.outward ?? wholeDay(''))
 const inboundInput = field('inbound', initial?.trip.inbound ?? wholeDay(''))
 const party = field('party', initial?.trip.party ?? oneAdult())
 const changes = field('changes', initial?.trip.changes ?? false)
+const { checked, problem, check } = useCheckedParty(() => party.value)
 const partyOpen = ref(false)
 const submitted = ref(false)
+const partyLabel = computed(() => partyText(party.value).join(' · '))
+// A check that failed for another reason is repeated by the results page.
+const refusal = computed(() => (problem.value?.field ? problem.value : undefined))
+
+watch(refusal, (now) => now && (partyOpen.value = true))
 
 const tripTypes = computed(() => (['single', 'return'] as const).map((value) => ({ value, text: t(`search.tripTypes.${value}`) })))
 const legsMax = computed(() => store.settings?.legs_max ?? 2)
@@ -55,13 +63,15 @@ const trip = computed<Trip | undefined>(() => {
 
 async function submit(): Promise<void> {
   submitted.value = true
-  if (party.value.childAges.includes(noAge)) partyOpen.value = true
+  if (!checked.value) await check()
+  if (party.value.childAges.includes(noAge) || refusal.value) partyOpen.value = true
   else if (trip.value && from.value && to.value) {
     rememberSearch({ from: from.value, to: to.value })
+    usePrivatePartyStore().remember(party.value)
     return emit('search', trip.value)
   }
   await nextTick()
-  form.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+  form.value?.querySelector<HTMLElement>('[aria-invalid=true], [data-form-error]')?.focus()
 }
 </script>
 
@@ -75,7 +85,7 @@ async function submit(): Promise<void> {
         :model-value="outward"
         :direction="inbound ? 'outward' : 'single'"
         :first="store.settings?.first_date ?? ''"
-        :query="trip && outwardQuery(trip, legsMax)"
+        :query="trip && checked && outwardQuery(trip, legsMax, checked.text)"
         @update:model-value="outwardInput = $event"
       />
       <WhenFields
@@ -83,21 +93,21 @@ async function submit(): Promise<void> {
         :model-value="inbound"
         direction="inbound"
         :first="outward.date"
-        :query="trip && inboundQuery(trip, inbound, legsMax - 1)"
+        :query="trip && checked && inboundQuery(trip, inbound, legsMax - 1, checked.text)"
         @update:model-value="inboundInput = $event"
       />
       <div class="flex flex-wrap content-end items-center gap-x-4 gap-y-3" :class="inbound ? 'md:col-span-2' : 'md:pt-6'">
         <button
           type="button"
           :aria-expanded="partyOpen"
-          :aria-label="`${$t('search.passengers')} ${partyText(party)}`"
+          :aria-label="`${$t('search.passengers')} ${partyLabel}`"
           class="control flex w-auto! min-w-36 items-center justify-between gap-2 text-start xl:min-h-13!"
           @click="partyOpen = !partyOpen"
         >
-          {{ partyText(party) }}
+          {{ partyLabel }}
           <UiChevron :up="partyOpen" />
         </button>
-        <PartyFields v-if="partyOpen && store.settings" v-model="party" :settings="store.settings" :submitted="submitted" class="w-full" />
+        <PartyFields v-if="partyOpen && store.settings" v-model="party" :settings="store.settings" :submitted="submitted" :kinds="checked?.kinds" :problem="refusal" class="w-full" />
         <label class="flex min-h-11 cursor-pointer items-center gap-2 whitespace-nowrap">
           <input v-model="changes" type="checkbox" class="size-6 accent-rail" />
           {{ $t('search.withChanges') }}

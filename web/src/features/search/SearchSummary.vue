@@ -39,7 +39,7 @@ const details = computed(() => {
     t('trip.date', { day: dayText(date), weekday: weekdayText(date) }),
     time && t(`search.times.${mode}`, { time }),
     !returning && trip.inbound && t('search.returnOn', { date: dayText(trip.inbound.date) }),
-    partyText(trip.party),
+    ...partyText(trip.party),
   ].filter(Boolean)
 })
 

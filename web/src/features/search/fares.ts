@@ -12,9 +12,12 @@ export interface DayRange {
 
 const cellCharactersMax = 6
 
+// What the party of the search pays, or else one adult.
+export const priceOf = (fare: FareOfDay | undefined): Amount | undefined => fare?.total ?? fare?.price ?? undefined
+
 // The days with the lowest price; none when all prices are the same.
 export function cheapestDays(fares: Fares | undefined, days: readonly string[]): string[] {
-  const amountOn = (day: string): number | undefined => fares?.get(day)?.price?.amount
+  const amountOn = (day: string): number | undefined => priceOf(fares?.get(day))?.amount
   const amounts = days.flatMap((day) => amountOn(day) ?? [])
   const lowest = Math.min(...amounts)
   return amounts.some((amount) => amount > lowest) ? days.filter((day) => amountOn(day) === lowest) : []

@@ -1,11 +1,18 @@
 // Who travels, as entered in a search.
 import type { Settings } from '@/api/types'
-import { lapInfant, type PassengerKind } from '@/features/passenger/passengerKind'
 
-export interface SearchParty {
+// What a party keeps out of the address, because whoever has a link could use it.
+export interface PrivateParty {
+  pass?: { id: string; holderType: string }
+  promoCode?: string
+}
+
+export interface SearchParty extends PrivateParty {
   adults: number
   childAges: number[] // of children with a seat
   infants: number // on a lap
+  others?: string[] // the type of each passenger who has one of the operator's further types
+  extras?: string[] // a code for each unit
 }
 
 export const oldestChild = 17
@@ -13,16 +20,13 @@ export const oldestChild = 17
 export const noAge = -1
 
 export const oneAdult = (): SearchParty => ({ adults: 1, childAges: [], infants: 0 })
-export const seatsOf = ({ adults, childAges }: SearchParty): number => adults + childAges.length
+export const lapsOf = ({ adults, others = [] }: SearchParty): number => adults + others.length
+export const seatsOf = (party: SearchParty): number => lapsOf(party) + party.childAges.length
 
-// Children who have reached `childAgeLimit` need an adult's ticket.
-export const kindsOf = ({ adults, childAges, infants }: SearchParty, childAgeLimit: number): PassengerKind[] => [
-  ...Array<PassengerKind>(adults).fill('adult'),
-  ...childAges.map((age): PassengerKind => (age < childAgeLimit ? 'child' : 'adult')),
-  ...Array<PassengerKind>(infants).fill(lapInfant),
-]
+export const countOf = (codes: readonly string[] = [], code: string): number => codes.filter((each) => each === code).length
+export const withCount = (codes: readonly string[] = [], code: string, count: number): string[] => [...codes.filter((each) => each !== code), ...Array<string>(count).fill(code)].sort()
 
-export const adultsMin = ({ childAges }: SearchParty, { children_need_adult }: Settings): number => (childAges.length && !children_need_adult ? 0 : 1)
+export const adultsMin = ({ childAges, others }: SearchParty, { children_need_adult }: Settings): number => (others?.length || (childAges.length && !children_need_adult) ? 0 : 1)
 
 // Without a child's ticket, a child with a seat travels as an adult.
 export const sellsChildTickets = ({ passenger_types }: Settings): boolean => passenger_types?.some(({ code }) => code === 'child') ?? true
@@ -30,8 +34,10 @@ export const sellsChildTickets = ({ passenger_types }: Settings): boolean => pas
 // The nearest party that fits into one order and has a lap for each infant.
 export function withinLimits(party: SearchParty, settings: Settings): SearchParty {
   const passengersMax = settings.passengers_max
-  if (party.childAges.length && !sellsChildTickets(settings)) return withinLimits({ ...party, adults: seatsOf(party), childAges: [] }, settings)
+  if (party.childAges.length && !sellsChildTickets(settings)) return withinLimits({ ...party, adults: party.adults + party.childAges.length, childAges: [] }, settings)
   const adults = Math.min(Math.max(party.adults, adultsMin(party, settings)), passengersMax)
-  const childAges = party.childAges.slice(0, passengersMax - adults)
-  return { adults, childAges, infants: Math.max(Math.min(party.infants, adults, passengersMax - adults - childAges.length), 0) }
+  const others = party.others?.slice(0, passengersMax - adults)
+  const laps = lapsOf({ ...party, adults, others })
+  const childAges = party.childAges.slice(0, passengersMax - laps)
+  return { ...party, adults, others, childAges, infants: Math.max(Math.min(party.infants, laps, passengersMax - laps - childAges.length), 0) }
 }

@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest'
 import type { Settings } from '@/api/types'
-import { lapInfant } from '@/features/passenger/passengerKind'
-import { kindsOf } from './party'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, wholeDay } from './trip'
 
 const settings = { today: '2026-12-18', passengers_max: 5, legs_max: 4, children_need_adult: true } as Settings
@@ -19,11 +17,12 @@ it('allows only as many changes as fit into one order', () => {
   expect(readTrip(query, { ...settings, legs_max: 1 }).inbound).toBeUndefined()
 })
 
-it('needs no seat for a lap infant, and an adult ticket for an older child', () => {
-  const trip = readTrip({ adults: '2', children: '13,14', infants: '1' }, settings)
-  expect(outwardQuery(trip, 4).passengers).toBe(4)
-  expect(kindsOf(trip.party, 14)).toEqual(['adult', 'adult', 'child', 'adult', lapInfant])
-  expect(tripParameters(trip)).toMatchObject({ adults: 2, children: '13,14', infants: 1 })
+it('keeps the party in the address, but for its pass and promo code', () => {
+  const query = { adults: '0', children: '13,14', infants: '1', types: 'senior,senior', extras: 'bicycle' }
+  const trip = readTrip(query, settings)
+  const parameters = tripParameters({ ...trip, party: { ...trip.party, pass: { id: 'secret', holderType: 'adult' }, promoCode: 'secret' } })
+  expect(parameters).toMatchObject({ ...query, adults: 0, infants: 1 })
+  expect(JSON.stringify(parameters)).not.toContain('secret')
 })
 
 it('reads only parties that can be booked', () => {

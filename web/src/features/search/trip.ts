@@ -1,7 +1,7 @@
 // What the passenger searches for, and its form in the address of the results page.
 import type { LocationQuery, LocationQueryRaw } from 'vue-router'
 import type { JourneyQuery, Settings } from '@/api/types'
-import { oldestChild, seatsOf, withinLimits, type SearchParty } from './party'
+import { oldestChild, withinLimits, type SearchParty } from './party'
 
 export type TimeMode = 'depart_after' | 'arrive_by'
 
@@ -40,7 +40,8 @@ function readWhen(query: LocationQuery, prefix: string): When | undefined {
 function readParty(query: LocationQuery): SearchParty {
   const count = (name: string): number => Math.trunc(Number(text(query[name]))) || 0
   const childAges = text(query['children']).split(',').filter((age) => /^\d+$/.test(age)).map((age) => Math.min(Number(age), oldestChild))
-  return { adults: 'adults' in query ? count('adults') : count('passengers') || 1, childAges, infants: count('infants') }
+  const codes = (name: string): string[] | undefined => (text(query[name]) ? text(query[name]).split(',').filter(Boolean) : undefined)
+  return { adults: 'adults' in query ? count('adults') : count('passengers') || 1, childAges, infants: count('infants'), others: codes('types'), extras: codes('extras') }
 }
 
 // A value that makes no sense gives way to its default.
@@ -72,17 +73,20 @@ export function tripParameters({ from, to, outward, inbound, party, changes }: T
     adults: party.adults === 1 ? undefined : party.adults,
     children: party.childAges.join() || undefined,
     infants: party.infants || undefined,
+    types: party.others?.join() || undefined,
+    extras: party.extras?.join() || undefined,
     changes: changes ? '1' : undefined,
   }
 }
 
-function journeyQuery(trip: Trip, { date, mode, time }: When, legsLeft: number): JourneyQuery {
+// `party` is the text of the checked party.
+function journeyQuery(trip: Trip, { date, mode, time }: When, legsLeft: number, party?: string): JourneyQuery {
   const changes = trip.changes ? Math.min(changesMax, legsLeft - 1) : 0
-  return { from: trip.from, to: trip.to, date, passengers: seatsOf(trip.party), ...(changes > 0 && { changes }), ...(time && { [mode]: time }) }
+  return { from: trip.from, to: trip.to, date, ...(party ? { party } : { passengers: 1 }), ...(changes > 0 && { changes }), ...(time && { [mode]: time }) }
 }
 
 // Both directions go into one order, so the outward journey leaves a leg for the return.
-export const outwardQuery = (trip: Trip, legsMax: number): JourneyQuery => journeyQuery(trip, trip.outward, legsMax - (trip.inbound ? 1 : 0))
+export const outwardQuery = (trip: Trip, legsMax: number, party?: string): JourneyQuery => journeyQuery(trip, trip.outward, legsMax - (trip.inbound ? 1 : 0), party)
 
-export const inboundQuery = (trip: Trip, inbound: When, legsLeft: number): JourneyQuery =>
-  journeyQuery({ ...trip, from: trip.to, to: trip.from }, inbound, legsLeft)
+export const inboundQuery = (trip: Trip, inbound: When, legsLeft: number, party?: string): JourneyQuery =>
+  journeyQuery({ ...trip, from: trip.to, to: trip.from }, inbound, legsLeft, party)

@@ -2,19 +2,19 @@ import { computed, type ComputedRef } from 'vue'
 import { useRoute, useRouter, type LocationQueryRaw } from 'vue-router'
 import type { Journey, JourneyQuery } from '@/api/types'
 import { journeyKey } from '@/features/journey/journeyFilter'
-import type { PassengerKind } from '@/features/passenger/passengerKind'
 import { dayOf } from '@/i18n/format'
 import { useDraftStore, type Chosen } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
-import { kindsOf } from './party'
+import { usePrivatePartyStore } from './privatePartyStore'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, type Trip, type When } from './trip'
+import { useCheckedParty } from './useCheckedParty'
 
 export interface TripSearch {
   trip: ComputedRef<Trip | undefined> // once the settings have arrived
-  kinds: ComputedRef<PassengerKind[]> // of each passenger
+  party: ReturnType<typeof useCheckedParty>
   outward: ComputedRef<Chosen | undefined> // while the return is being chosen
   when: ComputedRef<When | undefined> // of the direction being chosen
-  query: ComputedRef<JourneyQuery | undefined>
+  query: ComputedRef<JourneyQuery | undefined> // once the party is checked
   firstDate: ComputedRef<string>
   search: (trip: Trip) => Promise<void>
   setWhen: (change: Partial<When>) => void
@@ -34,28 +34,34 @@ function justAfterArrival({ legs }: Journey): string {
   return new Date(latest + 60_000).toISOString()
 }
 
-// The state of the results page, all of it in the address. `outward` there names the journey in the draft.
+// The state of the results page, all of it in the address but for a pass and a promo code. `outward` there names the journey in the draft.
 export function useTripSearch(): TripSearch {
   const route = useRoute()
   const router = useRouter()
   const store = useSettingsStore()
   const draft = useDraftStore()
+  const privateParty = usePrivatePartyStore()
 
   // The route changes before this page is unmounted.
-  const trip = computed<Trip | undefined>((previous) => (route.name === 'journeys' ? store.settings && readTrip(route.query, store.settings) : previous))
+  const trip = computed<Trip | undefined>((previous) => {
+    if (route.name !== 'journeys') return previous
+    const read = store.settings && readTrip(route.query, store.settings)
+    return read && { ...read, party: { ...read.party, ...privateParty.party } }
+  })
   const outward = computed<Chosen | undefined>((previous) => {
     if (route.name !== 'journeys') return previous
     return trip.value?.inbound && draft.chosen && journeyKey(draft.chosen.journey) === route.query['outward'] ? draft.chosen : undefined
   })
-  const kinds = computed(() => (trip.value && store.settings ? kindsOf(trip.value.party, store.settings.child_age_limit) : []))
+  const party = useCheckedParty(() => trip.value?.party)
   const firstDate = computed(() => (outward.value ? store.clampDate(arrivalDay(outward.value.journey)) : (store.settings?.first_date ?? '')))
   const when = computed(() => (outward.value ? trip.value?.inbound : trip.value?.outward))
   const query = computed<JourneyQuery | undefined>(() => {
-    if (!trip.value || !store.settings) return undefined
+    if (!trip.value || !store.settings || !party.checked.value) return undefined
+    const { text } = party.checked.value
     const { legs_max } = store.settings
-    if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legs_max)
+    if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legs_max, text)
     const { journey } = outward.value
-    return { ...inboundQuery(trip.value, trip.value.inbound, legs_max - journey.legs.length), not_before: justAfterArrival(journey) }
+    return { ...inboundQuery(trip.value, trip.value.inbound, legs_max - journey.legs.length, text), not_before: justAfterArrival(journey) }
   })
 
   async function navigate(change: Partial<Trip>, more: LocationQueryRaw): Promise<void> {
@@ -78,8 +84,8 @@ export function useTripSearch(): TripSearch {
   }
 
   function choose(journey: Journey, classes: string[]): void {
-    if (!trip.value) return
-    draft.setParty(kinds.value)
+    if (!trip.value || !party.checked.value) return
+    draft.setParty(party.checked.value)
     if (outward.value) draft.chooseInbound(journey, classes, route.fullPath)
     else draft.choose(journey, classes, route.fullPath)
     if (draft.inbound || !trip.value.inbound) return void router.push({ name: 'book' })
@@ -88,7 +94,7 @@ export function useTripSearch(): TripSearch {
   }
 
   return {
-    trip, kinds, outward, when, query, firstDate, search, setWhen, choose,
+    trip, party, outward, when, query, firstDate, search, setWhen, choose,
     setChanges: (changes) => go({ changes }),
     changeOutward: () => go({}, { outward: undefined, period: undefined, ...noStationFilters }),
   }

@@ -53,7 +53,7 @@ export function useWaitlistRequest(first: () => BookingLeg | undefined): Waitlis
   // Standing places that can be bought now cannot be waited for.
   const offersStanding = computed(() => {
     const places = options.value.flatMap(({ offer }) => (offer.standing === undefined ? [] : offer.available + offer.standing))
-    return places.length > 0 && places.every((count) => count < draft.passengers.length)
+    return places.length > 0 && places.every((count) => count < draft.seatsNeeded)
   })
   const has = (option: WaitlistOption): boolean => options.value.some((other) => optionKey(other) === optionKey(option))
 

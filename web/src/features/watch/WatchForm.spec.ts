@@ -9,7 +9,8 @@ import { useProductStore } from '@/features/product/productStore'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import StationBox from '@/features/station/StationBox.vue'
 import { useSettingsStore } from '@/stores/settings'
-import { sampleCatalog, sampleLeg, sampleProduct, sampleWatchJob, yuan } from '@/test-samples'
+import { signInWith } from '@/test-access'
+import { sampleCatalog, sampleLeg, sampleOrder, samplePass, sampleProduct, sampleWatchJob, yuan } from '@/test-samples'
 import { useWatchDraftStore } from './watchDraft'
 import WatchForm from './WatchForm.vue'
 
@@ -61,7 +62,7 @@ function filledForm() {
   return mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })
 }
 
-it('asks for extras, which rule out the waitlist', async () => {
+it('asks for extras, also on the waitlist', async () => {
   const add = vi.spyOn(api, 'addWatchJob').mockResolvedValue(sampleWatchJob())
   useProductStore().catalog = sampleCatalog(
     sampleProduct('pet', 'Pet', { kind: 'extra', category: 'pet', percent: 25, amount: yuan(2) }),
@@ -73,9 +74,23 @@ it('asks for extras, which rule out the waitlist', async () => {
   const extras = form.get('[aria-label="Extras for Li Na"]')
   expect(extras.text()).toBe('Pet · 25% of the adult fare + ¥2')
   await extras.get('input').setValue(true)
-  expect([waitlist.element.checked, waitlist.element.disabled]).toEqual([false, true])
   await form.trigger('submit')
-  expect(add.mock.lastCall?.[0]).toMatchObject({ waitlist: false, passengers: [{ extras: [{ code: 'pet', quantity: 1 }] }] })
+  expect(add.mock.lastCall?.[0]).toMatchObject({ waitlist: true, passengers: [{ extras: [{ code: 'pet', quantity: 1 }] }] })
+})
+
+it('uses a pass only when asked to', async () => {
+  await signInWith()
+  const add = vi.spyOn(api, 'addWatchJob').mockResolvedValue(sampleWatchJob())
+  const holder = { name: 'Li Na', document_type: 'passport', document_number: 'E1****67', type: 'adult' } as const
+  vi.spyOn(api, 'passes').mockResolvedValue([sampleOrder({ order_id: 'pass', card: samplePass({ holder }) })])
+  const form = filledForm()
+  await flushPromises()
+  for (const isUsed of [false, true]) {
+    await form.get('[value=pass]').setValue(isUsed)
+    await form.trigger('submit')
+    await flushPromises()
+  }
+  expect(add.mock.calls.map(([job]) => job.passengers[0]?.pass_id)).toEqual([undefined, 'pass'])
 })
 
 it('does not show the refusal of one promo code at the next', async () => {

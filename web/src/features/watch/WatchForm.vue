@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, toRefs, useTemplateRef, watch } from 'vue'
+import { storeToRefs } from 'pinia'
 import { api } from '@/api/endpoints'
 import type { NewWatchJob, WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
@@ -14,7 +15,6 @@ import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import DateField from '@/features/search/DateField.vue'
 import { addDays } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
-import { tabRef } from '@/stores/tabState'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -23,6 +23,7 @@ import UiTextField from '@/ui/UiTextField.vue'
 import MoreWishes from './MoreWishes.vue'
 import { useWatchProducts } from './useWatchProducts'
 import { useWatchDraftStore } from './watchDraft'
+import WatchPasses from './WatchPasses.vue'
 import WaysField from './WaysField.vue'
 import { crossesMidnight, daysFrom, numbersIn, wishesToo } from './watchWish'
 
@@ -35,13 +36,13 @@ const key = useIdempotencyKey()
 const form = useTemplateRef<HTMLElement>('form')
 const { ways, firstDay, lastDay, classes, leavesFrom, leavesUntil, services, onlyTell, relay, longer, changes, waitlist, group, more, passengers } =
   toRefs(useWatchDraftStore().form)
-const promoCode = tabRef('watch.promoCode', () => '')
+const { promoCode, passIds } = storeToRefs(useWatchDraftStore())
 const tried = ref(false)
 watch(firstDay, (day) => (lastDay.value = day > lastDay.value ? day : lastDay.value))
 watch(() => store.clampDate(undefined), (today) => (firstDay.value ||= today), { immediate: true })
 
 const catalog = useProductStore()
-const { fare, fares, extras, allowsWaitlist, body } = useWatchProducts(passengers)
+const { fare, fares, passes, allowsWaitlist, body } = useWatchProducts(passengers, passIds)
 const joinsWaitlist = computed({ get: () => waitlist.value && allowsWaitlist.value, set: (joins) => (waitlist.value = joins) })
 
 // Days that are not on sale yet, too: the job begins when they are.
@@ -81,7 +82,7 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
   key.done()
   emit('added', job)
 })
-const passengerProblem = computed(() => (passengerField(problem.value?.field) && !problem.value?.field?.endsWith('.extras') ? problem.value : undefined))
+const passengerProblem = computed(() => (passengerField(problem.value?.field) && !/\.(extras|pass_id)\b/.test(problem.value?.field ?? '') ? problem.value : undefined))
 watch(promoCode, () => problem.value?.field === 'promo_code' && (problem.value = undefined))
 
 async function submit(): Promise<void> {
@@ -155,9 +156,10 @@ async function submit(): Promise<void> {
       </MoreWishes>
     </section>
     <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" :problem="passengerProblem" />
+    <WatchPasses v-if="passes.length" v-model="passIds" :passes="passes" />
     <UiProblem :problem="catalog.problem" :retry="catalog.load" />
-    <PartyExtras v-model="passengers" :offers="[extras]" :hint="pt('extras.watchHint')" />
-    <PromoCodeField v-model="promoCode" deferred :problem="problem?.field === 'promo_code' ? problem.code : undefined" />
+    <PartyExtras v-model="passengers" :offers="[catalog.extras]" :hint="pt('extras.watchHint')" />
+    <PromoCodeField v-model="promoCode" :note="$t('promo.deferred')" :problem="problem?.field === 'promo_code' ? problem.code : undefined" />
     <UiProblem v-if="!passengerProblem && problem?.field !== 'promo_code'" :problem="problem" />
     <div class="flex gap-3">
       <UiButton type="submit" variant="primary" :pending="pending" class="min-h-12 grow text-lg">{{ $t('watch.begin') }}</UiButton>

@@ -1,20 +1,19 @@
 <script setup lang="ts">
-// Opens the watch form for a sold-out train, with the passengers of the booking form. `kinds` is the party of a search.
+// Opens the watch form for a sold-out train, with the passengers of the booking form. `party` is that of a search.
 import { useRouter } from 'vue-router'
 import type { ClassOffer, Leg } from '@/api/types'
-import type { PassengerKind } from '@/features/passenger/passengerKind'
-import { useDraftStore } from '@/stores/draft'
+import { useDraftStore, type SearchedParty } from '@/stores/draft'
 import { useWatchDraftStore } from './watchDraft'
 
-const { leg, offers, kinds } = defineProps<{ leg: Leg; offers: readonly ClassOffer[]; kinds?: PassengerKind[] }>()
+const { leg, offers, party } = defineProps<{ leg: Leg; offers: readonly ClassOffer[]; party?: SearchedParty }>()
 
 const router = useRouter()
 const draft = useDraftStore()
 const watchDraft = useWatchDraftStore()
 
 function open(): void {
-  if (kinds) draft.setParty(kinds)
-  watchDraft.openFor(leg, offers, [...draft.passengers])
+  if (party) draft.setParty(party)
+  watchDraft.openFor(leg, offers, [...draft.passengers], { passId: draft.searchedParty.passId, promoCode: draft.promoCode })
   void router.push({ name: 'watch' })
 }
 </script>

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import type { ClassOffer, Leg, NewPassenger } from '@/api/types'
 import { asPlace } from '@/features/station/wholeCity'
 import { dayOf } from '@/i18n/format'
-import { blankPassenger } from '@/stores/draft'
+import { blankPassenger, type SearchedParty } from '@/stores/draft'
 import { clearTabState, tabRef } from '@/stores/tabState'
 import { noMoreWishes, type WishedWay } from './watchWish'
 
@@ -26,12 +26,16 @@ export const useWatchDraftStore = defineStore('watchDraft', () => {
     more: noMoreWishes(),
     passengers: [blankPassenger()],
   }))
+  const promoCode = tabRef('watch.promoCode', () => '')
+  const passIds = tabRef<string[]>('watch.passIds', () => [])
 
   const close = (): void => clearTabState('watch.')
 
   // A job tries its classes in order, so the cheapest comes first.
-  function openFor(leg: Leg, offers: readonly ClassOffer[], passengers: NewPassenger[]): void {
+  function openFor(leg: Leg, offers: readonly ClassOffer[], passengers: NewPassenger[], party: Pick<SearchedParty, 'passId' | 'promoCode'> = {}): void {
     close()
+    promoCode.value = party.promoCode ?? ''
+    passIds.value = party.passId ? [party.passId] : []
     form.value = {
       ...form.value,
       ways: [{ from: asPlace({ ...leg.from, kind: 'station' }), to: asPlace({ ...leg.to, kind: 'station' }) }],
@@ -44,5 +48,5 @@ export const useWatchDraftStore = defineStore('watchDraft', () => {
     isOpen.value = true
   }
 
-  return { isOpen, form, openFor, close }
+  return { isOpen, form, promoCode, passIds, openFor, close }
 })

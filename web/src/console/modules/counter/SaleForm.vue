@@ -61,7 +61,7 @@ const tried = ref(false)
 const { terms, request: termsRequest } = useTenders()
 const namesOptional = computed(() => terms.value?.names_required === false)
 const ownErrors = computed(() =>
-  passengerErrors(people.value, true).map((own, row) => (namesOptional.value && isBlank(people.value[row]!) ? { ...(own.type && { type: own.type }) } : own)),
+  passengerErrors(people.value).map((own, row) => (namesOptional.value && isBlank(people.value[row]!) ? { ...(own.type && { type: own.type }) } : own)),
 )
 
 const rides = computed(() => [offer.value, returnOffer.value].flatMap((each) => each?.rides ?? []))

@@ -2,7 +2,10 @@
 // What is sold, its price, and a button for each tender. It starts with one adult from the current stop to the last.
 import { computed, reactive, ref, watch } from 'vue'
 import type { Problem } from '@/api/problem'
-import { nameOf } from '@/features/product/productText'
+import { spreadExtras } from '@/features/product/extraChoice'
+import { fareOptions } from '@/features/product/fareChoice'
+import { nameOf, productText as pt } from '@/features/product/productText'
+import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import { money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
@@ -32,22 +35,25 @@ const classCode = ref(run.classes[0]!.code)
 const leg = computed(() => ({ from: stops[Number(from.value)]!.station.code, to: stops[Number(to.value)]!.station.code, class: classCode.value }))
 
 const people = reactive(new Map([[run.passenger_types[0]!.code, 1]]))
+const infants = ref(0)
+const fare = ref('')
+const catalog = useResource(counterApi.products)
+const fares = computed(() => fareOptions(catalog.data?.products ?? []))
+const promoCode = ref('')
 const typedPass = ref('')
 const pass = computed(() => scannedPass ?? (typedPass.value.replace(/[\s-]/g, '') || undefined))
 const units = reactive(new Map<string, number>())
 const { tenders, request: tendersRequest } = useTenders()
 const extras = useResource((signal) => counterApi.extras({ departure_id: run.departure_id, ...leg.value }, signal), { watch: leg })
 
-// Extras are spread over the passengers who may have them, because each ticket has a limit.
+const seatedTypes = computed(() => [...people].flatMap(([type, count]) => Array<string>(count).fill(type)))
 const ride = computed((): Ride => {
-  const passengers = [...people].flatMap(([type, count]) => Array.from({ length: count }, () => ({ type, extras: [] as string[] })))
-  for (const { code, passenger_types: types } of extras.data ?? []) {
-    const owners = passengers.filter(({ type }) => !types.length || types.includes(type))
-    for (let unit = 0; unit < (units.get(code) ?? 0); ++unit) (owners[unit % owners.length] ?? passengers[0])?.extras.push(code)
-  }
-  return { ...leg.value, passengers: passengers.map((each, index) => (index === 0 ? { ...each, pass: pass.value } : each)) }
+  const given = spreadExtras(seatedTypes.value, (extras.data ?? []).flatMap((extra) => Array<typeof extra>(units.get(extra.code) ?? 0).fill(extra)))
+  const seated = seatedTypes.value.map((type, index) => ({ type, extras: given[index], ...(index === 0 && { pass: pass.value }) }))
+  const onLaps = Array.from({ length: infants.value }, () => ({ type: 'child', on_lap: true }))
+  return { ...leg.value, product: fare.value || undefined, promo_code: promoCode.value || undefined, passengers: [...seated, ...onLaps] }
 })
-const isComplete = computed(() => ride.value.passengers.length > 0 && (!pass.value || pass.value.length >= referenceLength))
+const isComplete = computed(() => seatedTypes.value.length > 0 && (!pass.value || pass.value.length >= referenceLength))
 const quote = useResource(async (signal) => (isComplete.value ? driverApi.quote(run.departure_id, ride.value, signal) : undefined), { watch: () => JSON.stringify(ride.value) })
 watch(() => refusal, (now) => now && quote.reload())
 const total = computed(() => (quote.pending || quote.problem ? undefined : quote.data?.total))
@@ -60,6 +66,8 @@ const failed = computed(() => [quote, tendersRequest, extras].find(({ problem })
     <UiSelect v-model="to" :label="$t('c.driver.sale.to')" :options="destinations" />
     <UiSelect v-if="run.classes.length > 1" v-model="classCode" :label="$t('c.departures.class')" :options="run.classes.map((each) => ({ value: each.code, text: nameOf(each) }))" />
     <CountField v-for="type in run.passenger_types" :key="type.code" :model-value="people.get(type.code)" :label="nameOf(type)" :max="perTypeMax" @update:model-value="people.set(type.code, $event)" />
+    <CountField v-model="infants" :label="$t('passenger.types.infant')" :max="seatedTypes.length" />
+    <UiSelect v-if="fares.length > 1" v-model="fare" :label="pt('fare.heading')" :options="fares" />
     <details v-if="extras.data?.length" class="space-y-2">
       <summary class="cursor-pointer py-2 font-medium">{{ $t('c.driver.sale.extras') }}</summary>
       <CountField
@@ -67,7 +75,7 @@ const failed = computed(() => [quote, tendersRequest, extras].find(({ problem })
         :key="extra.code"
         :model-value="units.get(extra.code)"
         :label="`${nameOf(extra)} ${money(extra.price)}`"
-        :max="extra.per_ticket_max * ride.passengers.length"
+        :max="extra.per_ticket_max * seatedTypes.length"
         @update:model-value="units.set(extra.code, $event)"
       />
     </details>
@@ -75,6 +83,7 @@ const failed = computed(() => [quote, tendersRequest, extras].find(({ problem })
       <summary class="cursor-pointer py-2 font-medium">{{ $t('c.driver.pass.title') }}</summary>
       <UiTextField v-model="typedPass" :label="$t('c.driver.pass.reference')" :hint="$t('c.driver.pass.hint')" autocomplete="off" autocapitalize="characters" />
     </details>
+    <PromoCodeField v-model="promoCode" :problem="quote.problem?.field === 'promo_code' ? quote.problem.code : undefined" note="" />
     <div class="sticky bottom-0 space-y-2 border-t border-line bg-card py-2">
       <UiProblem :problem="failed?.problem ?? refusal" :retry="failed?.reload" />
       <p v-for="{ holder, rides_left } in total ? quote.data?.passes : []" :key="holder" class="font-medium wrap-anywhere">
