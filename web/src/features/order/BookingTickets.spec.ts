@@ -52,6 +52,7 @@ const gone = refusedAction('Too late')
 it.each<[string, Partial<TicketActions> | undefined, string[]]>([
   ['everything', {}, offers],
   ['no change', { change: gone }, ['without a fee', 'Choose a seat', 'Refund']],
+  ['a refund together with the child', { refund: refusedAction('A child travels with an adult', 'child_alone') }, offers],
   ['only a change', { refund: gone, seat: gone }, ['Change']],
   ['nothing, for a booking from a list', undefined, []],
 ])('offers what the server allows, whatever the clock says: %s', (_, actions, expected) => {

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Ticket, TicketActions } from '@/api/types'
-import type { ActionKind } from '@/features/itinerary/openTickets'
+import { isOffered, type ActionKind } from '@/features/itinerary/openTickets'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import { hasChosenSeat, isSelectable } from '@/features/product/extraChoice'
 import { nameOf, productText as pt } from '@/features/product/productText'
@@ -36,6 +36,7 @@ const kinds = computed(() => {
   const hasExtras = ticket.place !== 'lap' && (ticket.extras?.some(isSelectable) || sellsExtras())
   return (['seat', 'extras', 'change', 'refund'] as const).filter((kind) => (kind === 'seat' ? Boolean(ticket.seat) : kind !== 'extras' || hasExtras))
 })
+const offered = computed(() => kinds.value.filter((kind) => actions && isOffered(actions[kind])))
 const labels = computed(() => ({
   seat: t(hasChosenSeat(ticket) ? 'ticket.changeSeat' : 'ticket.chooseSeat'),
   extras: pt('extras.change'),
@@ -104,7 +105,7 @@ const labels = computed(() => ({
       <div v-else class="text-center">
         <p class="text-sm text-muted">{{ $t(ticket.passenger.document_number ? 'ticket.boardingWithId' : 'ticket.boarding') }}</p>
         <button
-          v-for="kind in actions ? kinds.filter((each) => actions?.[each].allowed) : []"
+          v-for="kind in offered"
           :key="kind"
           type="button"
           class="mt-1 inline-flex min-h-11 items-center px-2 underline-offset-4 hover:underline"

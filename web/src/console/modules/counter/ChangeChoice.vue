@@ -55,7 +55,7 @@ defineExpose({ focus: () => picker.value?.focusDate() })
     <RoutePicker v-if="mode === 'route'" ref="picker" v-model="route" :booking-id="booking.booking_id" :journey="journey" @next="$emit('next')" />
     <template v-else>
       <TicketChoice v-model="ticketIds" :tickets="tickets" />
-      <TripPicker v-if="start" ref="picker" :key="startKey" v-model="offer" :start="start" @next="$emit('next')" />
+      <TripPicker v-if="start" ref="picker" :key="startKey" v-model="offer" :start="start" only-direct @next="$emit('next')" />
       <FareSelect v-if="fares.length" v-model="fare" :fares="fares" />
     </template>
   </div>

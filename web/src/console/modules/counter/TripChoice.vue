@@ -38,7 +38,7 @@ defineExpose({ picker })
 </script>
 
 <template>
-  <TripPicker ref="picker" v-model="offer" :start="start" channel="counter" @next="toFares" />
+  <TripPicker ref="picker" v-model="offer" :start="start" @next="toFares" />
   <div v-if="fares.length" ref="choice" class="mt-3" @keydown.enter="press">
     <FarePicker v-model="fare" :offers="fares" :products="products" :passengers="passengerTypes.length" :passenger-types="passengerTypes" />
   </div>

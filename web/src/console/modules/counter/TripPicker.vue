@@ -16,8 +16,7 @@ import { useLoadWait } from './typeAhead'
 import { isPlainEnter } from './useShortcuts'
 import { useTypedDate } from './useTypedDate'
 
-// `channel` is the one whose fares are listed. A change has those of the shop, and only direct departures.
-const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string }; channel?: 'counter' }>()
+const props = defineProps<{ start?: { from?: Station; to?: Station; date?: string; class?: string }; onlyDirect?: boolean }>()
 defineEmits<{ next: [] }>()
 const offer = defineModel<Offer | undefined>({ required: true })
 
@@ -30,12 +29,12 @@ const dateField = useTemplateRef('dateField')
 const grid = useTemplateRef('grid')
 
 const date = useTypedDate(typedDate)
-const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: props.channel } : undefined))
+const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: 'counter' as const } : undefined))
 const queryText = computed(() => JSON.stringify(query.value))
 
 // Direct departures come first, and are sold even while the planner is overloaded.
 async function search(trip: NonNullable<typeof query.value>, signal: AbortSignal): Promise<Journey[]> {
-  if (!props.channel) return api.journeys(trip, signal)
+  if (props.onlyDirect) return api.journeys(trip, signal)
   const [direct, planned] = await Promise.allSettled([api.journeys(trip, signal), api.journeys({ ...trip, changes: 2, only_available: 'true' }, signal)])
   if (direct.status === 'rejected') throw direct.reason
   if (planned.status === 'fulfilled') return [...direct.value, ...planned.value.filter(({ legs }) => legs.length > 1)]
