@@ -72,6 +72,7 @@ operations:
     route: POST /api/v1/admin/jobs/{name}/pause
     summary: Pause a daily job
     permission: {zh: 暂停每日任务, en: Pause a daily job, roles: [technician]}
+    pool: console
     audit: with_response
     askedAgain: same
     parameters: [JobName]
@@ -83,6 +84,7 @@ operations:
     route: POST /api/v1/admin/jobs/{name}/resume
     summary: Resume a daily job
     permission: {zh: 恢复每日任务, en: Resume a daily job, roles: [technician]}
+    pool: console
     audit: with_response
     askedAgain: same
     parameters: [JobName]

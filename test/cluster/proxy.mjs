@@ -5,7 +5,7 @@ import { connect, createServer } from 'node:net'
 
 export class Proxy {
   #held = { requests: undefined, responses: undefined }
-  /** Called with the bytes that clients send, before they are passed on. */
+  /** Called with the bytes that a client sends and its socket, before they are passed on. */
   onRequest = () => {}
   /** Likewise for the server's bytes. */
   onResponse = () => {}
@@ -26,7 +26,7 @@ export class Proxy {
 
   #accept(client, target) {
     const server = connect({ port: target, host: '127.0.0.1', allowHalfOpen: true, noDelay: true })
-    client.on('data', (bytes) => this.onRequest(bytes))
+    client.on('data', (bytes) => this.onRequest(bytes, client))
     server.on('data', (bytes) => this.onResponse(bytes))
     for (const [from, to, direction] of [[client, server, 'requests'], [server, client, 'responses']]) {
       from.unref()

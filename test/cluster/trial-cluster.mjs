@@ -17,7 +17,7 @@ export async function startTrialCluster() {
   return {
     url,
     folder,
-    sql: (text) => execFileSync('psql', ['-XAtq', url, '-c', text], { encoding: 'utf8' }).trim(),
+    sql: (text) => execFileSync('psql', ['-XAtq', url, '-c', text], { encoding: 'utf8', timeout: 60_000 }).trim(),
     status: () => JSON.parse(run('cluster', 'status', '--database', url, '--json').out),
     // The lease is long, so that a busy machine causes no takeover.
     node(name, keyFile, ...flags) {

@@ -96,16 +96,20 @@ result<job_view> job_board::ask_for(std::string_view name) {
 }
 
 result<job_view> job_board::set_paused(std::string_view name, bool is_paused) {
-  auto const lock = std::lock_guard{mutex_};
+  auto const writing = std::lock_guard{file_mutex_};
+  auto lock = std::unique_lock{mutex_};
   auto* const e = find(name);
   if (e == nullptr) return refuse(refusal_code::unknown_job);
-  auto const before = std::exchange(e->history.is_paused, is_paused);
+  auto all = histories();
+  all[e->what.name].is_paused = is_paused;
+  lock.unlock();
   try {
-    save();
+    files_.write_atomic(file_, to_bytes(all));
   } catch (std::system_error const& failure) {  // after a restart nobody would know of it
-    e->history.is_paused = before;
     return refuse(report_failure("pausing a daily job", failure));
   }
+  lock.lock();
+  e->history.is_paused = is_paused;
   return view(*e);
 }
 
@@ -117,12 +121,12 @@ result<job_view> job_board::resume(std::string_view name) {
   return set_paused(name, false);
 }
 
-void job_board::save() const {
+std::map<std::string, job_history> job_board::histories() const {
   auto all = std::map<std::string, job_history>{};
   for (auto const& e : entries_) {
     all.emplace(e.what.name, e.history);
   }
-  files_.write_atomic(file_, to_bytes(all));
+  return all;
 }
 
 bool job_board::run_next() {
@@ -148,6 +152,7 @@ bool job_board::run_next() {
     said = e.what();
   }
   said = shortened(said, kSaidBytesMax);
+  auto const writing = std::lock_guard{file_mutex_};
   lock.lock();
   next->is_running = false;
   // A job that a pause of the cluster's leader has cut short gets one more run.
@@ -156,8 +161,10 @@ bool job_board::run_next() {
   next->history.ended_at = time_.now();
   next->history.outcome = outcome;
   next->history.said = std::move(said);
+  auto const all = histories();
+  lock.unlock();
   try {
-    save();
+    files_.write_atomic(file_, to_bytes(all));
   } catch (std::system_error const& e) {  // it is done again after a restart, no harm
     report_failure("recording a daily job", e);
   }

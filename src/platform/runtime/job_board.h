@@ -33,6 +33,7 @@ class job_board {
   std::optional<job_view> view_of(std::string_view name);  // also of one that is not listed
   // Refusals: unknown_job; job_running when it runs, or was asked to.
   result<job_view> ask_for(std::string_view name);
+  // These two block until the file is written.
   result<job_view> pause(std::string_view name);
   result<job_view> resume(std::string_view name);
 
@@ -52,13 +53,16 @@ class job_board {
   entry* find(std::string_view name);
   instant due_at(entry const&, instant now) const;
   job_view view(entry const&) const;
-  void save() const;
+  std::map<std::string, job_history> histories() const;
   result<job_view> set_paused(std::string_view name, bool is_paused);
 
   std::filesystem::path file_;
   io& files_;
   clock& time_;
   midnight midnight_;
+  // In a cluster, writing the file is a commit, which can wait for as long as the database is away.
+  // I/O threads take mutex_, so it is never held meanwhile.
+  std::mutex file_mutex_;  // taken first
   mutable std::mutex mutex_;
   std::vector<entry> entries_;
 };

@@ -1,7 +1,10 @@
 #include "platform/runtime/job_board.h"
 
 #include <chrono>
+#include <functional>
+#include <future>
 #include <stdexcept>
+#include <vector>
 
 #include <gtest/gtest.h>
 
@@ -100,6 +103,41 @@ TEST_F(job_board_at_work, runs_a_job_once_more_that_failed_while_the_leader_paus
                          midnight};
   run_all(board);
   EXPECT_EQ(runs, 2);
+}
+
+class observed_io final : public io {
+ public:
+  std::optional<std::vector<std::byte>> read(std::filesystem::path const&, std::uint64_t) override {
+    return std::nullopt;
+  }
+  void write_atomic(std::filesystem::path const&, std::span<std::byte const>) override {
+    on_write();
+  }
+  std::vector<std::string> list(std::filesystem::path const&) override { return {}; }
+  void remove(std::filesystem::path const&) override {}
+  void create_folders(std::filesystem::path const&) override {}
+
+  std::function<void()> on_write;
+};
+
+TEST_F(job_board_at_work, can_be_read_while_its_file_is_written) {
+  auto files = observed_io{};
+  auto const work = [] { return std::string{}; };
+  auto board = job_board{{{.name = "sweep", .text_zh = "", .text_en = "", .at = {}, .work = work}},
+                         "jobs",
+                         files,
+                         clock_,
+                         midnight};
+  auto reads = std::vector<std::future<std::vector<job_view>>>{};
+  files.on_write = [&] {
+    reads.push_back(std::async(std::launch::async, [&] { return board.list(); }));
+    EXPECT_EQ(reads.back().wait_for(seconds{30}), std::future_status::ready);
+  };
+  ASSERT_TRUE(board.run_next());
+  ASSERT_TRUE(board.pause("sweep").has_value());
+  ASSERT_EQ(reads.size(), 2U);
+  EXPECT_FALSE(reads[1].get()[0].history.is_paused);  // not before it is stored
+  EXPECT_TRUE(board.list()[0].history.is_paused);
 }
 
 TEST_F(job_board_at_work, starts_afresh_when_its_file_is_damaged) {
