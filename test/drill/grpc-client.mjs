@@ -21,6 +21,21 @@ export function compileProtos(folder) {
   return out
 }
 
+export const shown = (value) => JSON.stringify(value).slice(0, 600)
+export const failed = (outcome, status, code) => outcome.status === status && outcome.problem?.code === code
+export const passenger = (n) => ({ name: `旅客 ${n}`, document_type: 'DOCUMENT_TYPE_PASSPORT', document_number: `E${10_000_000 + n}`, type: 'PASSENGER_TYPE_ADULT' })
+export const hold = (departure, n, more) => ({ legs: [{ departure_id: departure, from_station: 'S0', to_station: 'S2', seat_class: 'second', ...more }], passengers: [passenger(n)] })
+export const sandbox = (id) => ({ order_id: id, method: 'PAYMENT_METHOD_SANDBOX' })
+
+// The paths of the members of an HTTP response that protobuf's JSON of a message lacks or changes.
+export function lost(http, grpc, path = '') {
+  if (http !== null && typeof http === 'object') {
+    return Object.entries(http).flatMap(([name, value]) => lost(value, grpc?.[name.replace(/_(.)/g, (_, c) => c.toUpperCase())], `${path}/${name}`))
+  }
+  if (grpc === undefined) return http ? [path] : []
+  return String(grpc) === String(http) || String(grpc).endsWith(`_${String(http).toUpperCase()}`) ? [] : [path]
+}
+
 export const grpcPortOf = (server) => Number(server.output.match(/gRPC +\S+:(\d+)/)[1])
 
 export class GrpcClient {

@@ -8,29 +8,16 @@ import { startTrialCluster } from '../cluster/trial-cluster.mjs'
 import { until } from '../cluster/wait.mjs'
 import { freeze } from '../support/freeze.mjs'
 import { Client, day, order } from './client.mjs'
-import { compileProtos, GrpcClient, grpcPortOf, openSilentCalls, rawCall } from './grpc-client.mjs'
+import { checkBookings } from './grpc-bookings.mjs'
+import { compileProtos, failed, GrpcClient, grpcPortOf, hold, lost, openSilentCalls, passenger, rawCall, sandbox, shown } from './grpc-client.mjs'
 import { importLine, newFolder, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'gRPC'
 
 const password = 'drill-password-1'
-const shown = (value) => JSON.stringify(value).slice(0, 600)
-const failed = (outcome, status, code) => outcome.status === status && outcome.problem?.code === code
-const passenger = (n) => ({ name: `旅客 ${n}`, document_type: 'DOCUMENT_TYPE_PASSPORT', document_number: `E${10_000_000 + n}`, type: 'PASSENGER_TYPE_ADULT' })
-const hold = (departure, n, more) => ({ legs: [{ departure_id: departure, from_station: 'S0', to_station: 'S2', seat_class: 'second', ...more }], passengers: [passenger(n)] })
-const sandbox = (id) => ({ order_id: id, method: 'PAYMENT_METHOD_SANDBOX' })
-
-// The paths of the members of an HTTP response that protobuf's JSON of a message lacks or changes.
-function lost(http, grpc, path = '') {
-  if (http !== null && typeof http === 'object') {
-    return Object.entries(http).flatMap(([name, value]) => lost(value, grpc?.[name.replace(/_(.)/g, (_, c) => c.toUpperCase())], `${path}/${name}`))
-  }
-  if (grpc === undefined) return http ? [path] : []
-  return String(grpc) === String(http) || String(grpc).endsWith(`_${String(http).toUpperCase()}`) ? [] : [path]
-}
 
 async function checkDiscovery(check, grpc) {
-  const services = ['Inventory', 'Orders', 'SeatAllocator', 'Sessions'].map((name) => `chepiao.v1.${name}`)
+  const services = ['Inventory', 'Bookings', 'Orders', 'SeatAllocator', 'Sessions'].map((name) => `chepiao.v1.${name}`)
   for (const version of ['v1', 'v1alpha']) {
     const reflect = (request) => grpc.call(`grpc.reflection.${version}.ServerReflection.ServerReflectionInfo`, request)
     const listed = (await reflect({ list_services: '' })).body.listServicesResponse.service.map((each) => each.name)
@@ -214,6 +201,7 @@ async function checkPlain(check, server, descriptors, { short, skip }) {
     await checkDiscovery(check, grpc)
     await checkSales(check, shop)
     await checkProducts(check, shop)
+    await checkBookings(check, shop, server)
     await checkRefusals(check, shop, port)
     await checkPermissions(check, shop, server)
     await checkDeadline(check, shop, server)

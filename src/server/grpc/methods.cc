@@ -49,31 +49,40 @@ constexpr auto kBindings = std::to_array<binding>({
     {"Orders.RedeemVoucher", "POST", "/api/v1/orders/{id}/vouchers"},
     {"Orders.GetOrderVoucher", "GET", "/api/v1/orders/{id}/voucher"},
     {"Orders.CheckVoucher", "POST", "/api/v1/voucher-checks"},
+    {"Bookings.GetBooking", "GET", "/api/v1/bookings/{id}"},
+    {"Bookings.ListBookings", "GET", "/api/v1/bookings"},
+    {"Bookings.ListAlternatives", "GET", "/api/v1/bookings/{id}/journeys/{id}/alternatives"},
+    {"Bookings.QuoteBookingRefund", "POST", "/api/v1/bookings/{id}/refund-quotes"},
+    {"Bookings.RefundBooking", "POST", "/api/v1/bookings/{id}/refunds"},
+    {"Bookings.QuoteBookingChange", "POST", "/api/v1/bookings/{id}/change-quotes"},
+    {"Bookings.ChangeBooking", "POST", "/api/v1/bookings/{id}/changes"},
     {"Sessions.SignIn", "POST", "/api/v1/sessions"},
     {"Sessions.Refresh", "POST", "/api/v1/sessions/refresh"},
     {"Sessions.SignOut", "DELETE", "/api/v1/sessions"},
 });
 
-// Moves the id from `members` into the path. The HTTP server's own parser checks it, so no id can
-// lead to another route or put a control character before a handler.
+// Moves the ids from `members` into the path. The HTTP server's own parser checks each, so no id
+// can lead to another route or put a control character before a handler.
 result<std::string> path_of(method const& called, boost::json::object& members) {
-  constexpr auto kPlaceholder = std::string_view{"{id}"};
-  auto path = std::string{called.pattern};
-  auto const at = path.find(kPlaceholder);
-  if (at == std::string::npos) {
-    return path;
+  constexpr auto kPlaceholder = std::string_view{"/{id}"};
+  auto path = std::string{};
+  auto rest = called.pattern;
+  for (auto field = 0; rest.contains(kPlaceholder); ++field) {
+    auto const& name = member_name(*called.descriptor->input_type()->field(field));
+    auto const* const id = members.if_contains(name);
+    if (id == nullptr) {
+      return refuse(refusal_code::invalid_field, name);
+    }
+    auto const segment = http::parse_target("/" + escaped(id->as_string()));
+    if (!segment) {
+      return refuse(refusal_code::invalid_field, name);
+    }
+    members.erase(name);
+    auto const at = rest.find(kPlaceholder);
+    path.append(rest.substr(0, at)).append(segment->path);
+    rest.remove_prefix(at + kPlaceholder.size());
   }
-  auto const& name = member_name(*called.descriptor->input_type()->field(0));
-  auto const* const id = members.if_contains(name);
-  if (id == nullptr) {
-    return refuse(refusal_code::invalid_field, name);
-  }
-  auto target = http::parse_target(path.replace(at, kPlaceholder.size(), escaped(id->as_string())));
-  if (!target) {
-    return refuse(refusal_code::invalid_field, name);
-  }
-  members.erase(name);
-  return std::move(target->path);
+  return path.append(rest);
 }
 
 result<metadata> query_of(boost::json::object const& members) {

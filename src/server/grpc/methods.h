@@ -18,7 +18,7 @@ namespace chepiao::api::rpc {
 struct method {
   pb::MethodDescriptor const* descriptor = nullptr;
   std::string_view verb;
-  std::string_view pattern;  // its {id} is the first field of the request message
+  std::string_view pattern;  // each {id} is the next of the request message's first fields
 };
 
 // An HTTP request that has passed its route's admission check and body limit.
