@@ -67,6 +67,10 @@ async function checkTravellers(check, { client, call }) {
   const twice = await call('POST', 'orders', { legs: [leg], passengers: [person('Ann', 'E7654321'), person('Bo', 'ｅ 765-4321')] })
   check('and one passenger in an order', twice.body.code === 'duplicate_passenger', twice.text)
 
+  const permit = (number) => person('陈大文', number, 'hk_macau_permit')
+  const both = await call('POST', 'orders', { legs: [leg], passengers: [permit('H12345678'), permit('H1234567801')] })
+  check('a permit with and without its issue count is one passenger', both.body.code === 'duplicate_passenger', both.text)
+
   const entrances = {
     orders: { legs: [leg] },
     'order-quotes': { legs: [leg] },
@@ -94,6 +98,12 @@ async function checkTravellers(check, { client, call }) {
   check('an invoice takes 200 Chinese characters and a tax number as typed', made.body.invoices?.[0].tax_number === 'DE123456789', made.text)
   const invisible = await invoice({ name: '\u200b' })
   check('but no invisible buyer', hasReason(invisible, 'name', /invisible/, /不可见/), invisible.text)
+
+  const first = await call('POST', 'orders', { legs: [leg], passengers: [permit('H1234567801')] })
+  check("a permit's ticket shows the number as typed", first.body.tickets?.[0].passenger.document_number === 'H1*******01', first.text)
+  await call('POST', `orders/${first.body.order_id}/payments`, { method: 'sandbox' })
+  const second = await call('POST', 'orders', { legs: [leg], passengers: [permit('H12345678')] })
+  check('and its other form gets no second ticket', second.body.code === 'ticket_exists', second.text)
 }
 
 async function check12306(check, { server }) {
@@ -140,10 +150,16 @@ async function checkAgency(check, { server, folder }) {
   }
 }
 
+class RealNameServer extends Server {
+  arguments() {
+    return super.arguments().map((word) => (word === 'any' ? 'one-journey' : word))
+  }
+}
+
 export async function drill(check) {
   const folder = newFolder('personal-fields')
   importLine(folder, { seats: 100, code: stationCodes })
-  const server = new Server(join(folder, 'data'), ...agencySettings, '--wire12306', '127.0.0.1:0')
+  const server = new RealNameServer(join(folder, 'data'), ...agencySettings, '--wire12306', '127.0.0.1:0')
   await server.start()
   const client = new Client(server.port)
   try {

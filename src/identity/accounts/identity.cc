@@ -15,6 +15,7 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/device_sign_ins.h"
+#include "identity/accounts/document_keys.h"
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/first_administrator.h"
 #include "identity/accounts/form.h"
@@ -97,7 +98,9 @@ struct identity::impl {
         seals{keys.ciphers, r},
         hasher{keys.password, {o.argon2_memory_kib, o.argon2_passes}, r},
         attempts{attempt_limit::settings{}},
-        writes{open_identity_writer(database_in(data_folder), keys.fingerprint), kWritesMax},
+        writes{with_earlier_permits(
+                   open_identity_writer(database_in(data_folder), keys.fingerprint), seals, keys),
+               kWritesMax},
         readers{kReaders, [&] { return open_identity_reader(database_in(data_folder)); }},
         hashing{static_cast<std::size_t>(std::max(o.hashing_threads, 1)), o.hashing_queue_max},
         sessions{means,
@@ -148,6 +151,8 @@ struct identity::impl {
   reader_pool<identity_db> readers;
   access_control access{readers.with([](identity_db& db) { return db.access.load(); }), writes,
                         time};
+  document_keys const documents =
+      readers.with([this](identity_db& db) { return document_keys{db, keys}; });
   hashing_pool hashing;
   identity_means const means{time, random, keys, seals, writes, readers, hasher, hashing, attempts};
   api_clients clients{means, access};
@@ -431,7 +436,7 @@ result<std::vector<known_traveller>> identity::ids_of(
            std::ranges::find(out, id, &known_traveller::passenger) != out.end()) {
       id = namesake_of(impl_->keys, id);
     }
-    out.push_back({.passenger = id, .document_key = document_of(impl_->keys, t)});
+    out.push_back({.passenger = id, .document_key = impl_->documents.of(t)});
   }
   return out;
 }

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "identity/accounts/document_keys.h"
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/name_corrections.h"
@@ -78,7 +79,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {10, kCategoryColumn},
           {11, kInvitationTable},
           {12, fmt::format("{}{}", kNameIndexTable, kCorrectionColumns)},
-          {13, "ALTER TABLE accounts ADD COLUMN email_set_by_staff INTEGER NOT NULL DEFAULT 0;"}};
+          {13, "ALTER TABLE accounts ADD COLUMN email_set_by_staff INTEGER NOT NULL DEFAULT 0;"},
+          {14, kEarlierPermitsTable}};
 }
 
 }  // namespace
@@ -103,12 +105,13 @@ store_definition identity_store() {
               [](std::filesystem::path const& folder, key_ring const& keys) {
                 open_identity_writer(folder / kName, keys.fingerprint);
               },
-          .additive_migrations = {{8, 13,
+          .additive_migrations = {{8, 14,
                                    "UPDATE installation SET was_set_up = "
                                    "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
-                                  {9, 13},
-                                  {10, 13},
-                                  {12, 13}},
+                                  {9, 14},
+                                  {10, 14},
+                                  {12, 14},
+                                  {13, 14}},
           .encrypted = std::move(encrypted),
           .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
           .expiring = {"invitations", "invoices", "travellers"},
@@ -119,6 +122,7 @@ store_definition identity_store() {
                      {"deleted after their own expiry time", {"proofs", "sessions", "tokens"}},
                      {"moved to travellers after a sales peak", {"pending_travellers"}},
                      {"deleted with their traveller", {"traveller_words"}},
+                     {"keyed hashes as in the journal, written once", {"earlier_permits"}},
                      {"configuration", {"grants", "installation", "roles"}}}};
 }
 

@@ -174,7 +174,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
       DROP TABLE traveller_words; DROP INDEX travellers_without_words;
       DROP INDEX travellers_corrected; ALTER TABLE travellers DROP COLUMN has_words;
       ALTER TABLE travellers DROP COLUMN corrects; ALTER TABLE travellers DROP COLUMN booking;
-      ALTER TABLE accounts DROP COLUMN email_set_by_staff;
+      ALTER TABLE accounts DROP COLUMN email_set_by_staff; DROP TABLE earlier_permits;
       DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;
       ALTER TABLE installation DROP COLUMN was_set_up; ALTER TABLE travellers DROP COLUMN category;
       DROP TABLE invitations; PRAGMA user_version = 4;

@@ -57,7 +57,7 @@ TEST_F(last_sign_ins, start_from_the_sessions_of_an_older_database) {
   ASSERT_TRUE(world.sign_in("wei"));
   world.close();
   database().execute(
-      "ALTER TABLE accounts DROP COLUMN email_set_by_staff;"
+      "ALTER TABLE accounts DROP COLUMN email_set_by_staff; DROP TABLE earlier_permits;"
       "DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;"
       "DROP TABLE traveller_words; DROP INDEX travellers_without_words;"
       "DROP INDEX travellers_corrected; ALTER TABLE travellers DROP COLUMN has_words;"
