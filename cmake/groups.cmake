@@ -32,8 +32,9 @@ chepiao_group(platform platform/base platform/text platform/crypto platform/db p
   platform/journal platform/cluster platform/render)
 chepiao_group(timetables catalog/feed catalog/timetable catalog/routing)
 chepiao_group(fares catalog/import catalog/fare catalog/bundle catalog/bundle_import catalog/export)
-chepiao_group(engine sales/journeys sales/booking sales/engine)
-chepiao_group(sales sales/event sales/inventory sales/quota sales/live_catalog sales/availability sales/pipeline
+chepiao_group(offers sales/journeys sales/offer sales/availability)
+chepiao_group(engine sales/booking sales/engine)
+chepiao_group(sales sales/event sales/inventory sales/quota sales/live_catalog sales/pipeline
   sales/orders sales/read_model sales/verify)
 chepiao_group(notify notify/outbox notify/push)
 chepiao_group(identity identity/abuse identity/accounts identity/oidc)

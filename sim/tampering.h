@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "platform/journal/journal.h"
-#include "sales/booking/rules.h"
+#include "sales/offer/rules.h"
 #include "sim/memory_files.h"
 #include "sim/steps.h"
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sales/booking/rules.h"
+#include "sales/offer/rules.h"
 #include "sales/command/sale_limits.h"
 #include "sim/quotas.h"
 

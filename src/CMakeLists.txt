@@ -69,12 +69,11 @@ chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
   PRIVATE catalog/fare
   EXTERNAL tomlplusplus::tomlplusplus)
-chepiao_library(sales/journeys PUBLIC catalog/timetable platform/i18n sales/command)
+chepiao_library(sales/journeys PUBLIC catalog/fare platform/i18n sales/command)
 chepiao_library(sales/live_catalog PUBLIC catalog/bundle catalog/routing sales/command sales/quota)
-chepiao_library(sales/availability
-  PUBLIC catalog/fare catalog/routing sales/command sales/quota
-  PRIVATE sales/journeys)
-chepiao_library(sales/booking PUBLIC sales/journeys sales/live_catalog PRIVATE platform/crypto)
+chepiao_library(sales/offer PUBLIC sales/journeys sales/live_catalog)
+chepiao_library(sales/availability PUBLIC sales/offer)
+chepiao_library(sales/booking PUBLIC sales/offer PRIVATE platform/crypto)
 chepiao_library(sales/engine PUBLIC sales/booking PRIVATE platform/crypto)
 chepiao_library(sales/pipeline
   PUBLIC platform/journal platform/runtime sales/journeys sales/live_catalog
@@ -102,7 +101,7 @@ chepiao_library(identity/abuse
   EXTERNAL PkgConfig::pangocairo)
 chepiao_library(identity/accounts
   PUBLIC notify/outbox platform/crypto platform/text sales/event
-  PRIVATE sales/live_catalog
+  PRIVATE sales/offer
   EXTERNAL PkgConfig::argon2 PkgConfig::icu contract phonenumber)
 chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
@@ -187,7 +186,7 @@ chepiao_library(agency/signing
   EXTERNAL Boost::json Boost::url)
 chepiao_library(agency/directory PUBLIC agency/dispatch agency/signing identity/accounts)
 chepiao_library(agency/host
-  PUBLIC agency/dispatch sales/live_catalog
+  PUBLIC agency/dispatch sales/offer
   PRIVATE identity/accounts sales/availability sales/orders sales/read_model
   EXTERNAL Boost::json)
 chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boost::json PkgConfig::icu)

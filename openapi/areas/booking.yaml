@@ -262,8 +262,8 @@ schemas:
         default: false
         description: "A child under 6 without a place of its own: free, one for each adult of the order. Further ones get seats and pay the child's
           fare."
-      extras: {type: array, items: {$ref: NewExtra}, maxItems: 20, description: Not on the waitlist.}
-      pass_id: {type: string, description: "The order of a pass that this passenger holds. It pays for every leg that it is valid for, and must be valid for one. Not on the waitlist."}
+      extras: {type: array, items: {$ref: NewExtra}, maxItems: 20}
+      pass_id: {type: string, description: "The order of a pass that this passenger holds. It pays for every leg or part of a leg that it is valid for, and must be valid for one."}
     additionalProperties: false
 
   NewOrder:
@@ -313,7 +313,6 @@ schemas:
         items: {$ref: NewPassenger, x-unchecked: [type]}
         minItems: 1
         maxItems: 256
-        description: "Lap children are not allowed here: declare them when ordering."
       ends_at:
         type: string
         x-max-bytes: 64

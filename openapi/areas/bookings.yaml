@@ -250,7 +250,40 @@ schemas:
         items: {$ref: BookingJourney}
         description: By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment.
       money: {$ref: BookingMoney}
+      actions:
+        type: array
+        items: {$ref: TicketActions}
+        description: For each paid ticket that has not been refunded or changed. Not in a list of bookings.
       guest_email: {type: string, description: "Where its emails go now. Only for a guest who reads their own booking."}
+
+  TicketActions:
+    type: object
+    description: What can be done now with one ticket alone. Several together can cost less, so get a quote before you act.
+    required: [ticket_id, refund, change, seat, extras]
+    properties:
+      ticket_id: {type: string}
+      refund: {$ref: TicketAction}
+      change: {$ref: TicketAction, description: "Its `fee` is that for a ticket of the same price. The new fare and lost discounts are not in it."}
+      seat: {$ref: TicketAction, description: "Another seat on the same ride: a change to the ticket's own leg that names `seats`."}
+      extras: {$ref: TicketAction, description: Adding or removing extras. It has no `fee`.}
+      terms: {$ref: TicketTerms, description: "Its terms from now on, by the expected time. Absent while a disruption makes it free."}
+
+  TicketAction:
+    type: object
+    required: [allowed]
+    properties:
+      allowed: {type: boolean}
+      fee: {$ref: Money}
+      to_return: {$ref: Money, description: Of a refund.}
+      until: {type: string, format: date-time, description: "Until when it is allowed at this fee, by the times expected now."}
+      refusal:
+        type: object
+        description: Why it is not allowed. As in `Problem`.
+        required: [code, detail, detail_zh]
+        properties:
+          code: {type: string}
+          detail: {type: string}
+          detail_zh: {type: string}
 
   Bookings:
     type: object

@@ -487,6 +487,7 @@ schemas:
             extra_sold_out,
             too_many_extras,
             extras_unchanged,
+            extra_for_part_of_journey,
             unknown_pass,
             pass_not_valid,
             pass_used_up,

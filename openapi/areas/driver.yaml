@@ -265,6 +265,8 @@ schemas:
       from: {<<: *code, description: Station code.}
       to: {<<: *code, description: Station code.}
       class: *code
+      product: {<<: *code, description: "A fare that is sold at the counter. Left out: the default fare."}
+      promo_code: {type: string, maxLength: 256, x-empty: allowed}
       passengers:
         type: array
         minItems: 1
@@ -274,6 +276,7 @@ schemas:
           required: [type]
           properties:
             type: *code
+            on_lap: {type: boolean, description: As in an order.}
             extras: {type: array, maxItems: 20, items: *code, description: A code for each unit.}
             pass: {type: string, maxLength: 1024, description: "The barcode or reference of a pass that pays the fare. The ticket gets its holder's type."}
 

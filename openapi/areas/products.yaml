@@ -215,6 +215,7 @@ schemas:
       terms: {$ref: FareTerms}
       available: {type: integer, minimum: 0, description: "Only with a contingent: how many are left of it. The class's seats limit it too."}
       child_price: {$ref: Money, description: Only with `child_prices`.}
+      total: {$ref: Money, description: "Only with `party`: what an order at this fare costs. Absent if it would be refused."}
 
   RideScope:
     type: object
@@ -310,7 +311,9 @@ schemas:
     type: object
     required: [kind, amount]
     properties:
-      kind: {type: string, enum: [transfer, return, group]}
+      kind:
+        type: string
+        description: "`transfer`, `return`, `group`, or `kept` for what a change has not taken back of an earlier discount. More may be added."
       amount: {$ref: Money}
 
   TicketPass:
@@ -336,6 +339,11 @@ schemas:
           properties:
             ticket_id: {type: string, x-max-bytes: 64, description: Of this order.}
             extras: {type: array, items: {$ref: NewExtra}, maxItems: 20, description: All that it is to have. A fee for its seat stays by itself.}
+      part_of_journey:
+        type: boolean
+        default: false
+        description: Allows a bicycle, pet, wheelchair place or luggage to be added to some legs of a journey only. Without it that is refused
+          as `extra_for_part_of_journey`.
       quote: {type: string, x-max-bytes: 256, maxLength: 256, description: "The quote for the same body: it is done at that cost, or refused."}
 
   NewCardOrder:

@@ -93,6 +93,16 @@ operations:
         description: The number of passengers without lap infants, up to the limit for one order.
         schema: {type: integer, minimum: 1, maximum: 64, default: 1}
         example: 2
+      - &party
+        name: party
+        in: query
+        required: false
+        description: "Who travels, in place of `passengers`. It adds each `total`, and a class counts as available only if the party's extras have
+          room too. Passengers are separated by commas. Each is a type, then optionally `:` and an age, `:lap`, and `.` and a code for each unit
+          of an extra. An age without a type gets the cheapest type that needs no proof. `POST /parties` gives the text for a party with a pass
+          or a promo code. A party that cannot be sold is refused as there."
+        schema: {type: string, maxLength: 4096}
+        example: adult,adult,child:7
       - name: channel
         in: query
         required: false
@@ -232,6 +242,7 @@ operations:
         description: The number of passengers, up to the limit for one order.
         schema: {type: integer, minimum: 1, maximum: 64, default: 1}
         example: 2
+      - *party
       - name: depart_after
         in: query
         required: false
@@ -264,6 +275,24 @@ operations:
                     - {date: 2026-11-24, status: sold_out, price: null}
                     - {date: 2026-11-25, status: available, price: {amount: 39800, currency: CNY}}
     errors: [NotFound, Conflict, Unprocessable, TooManyAttempts, Unavailable]
+
+  describeParty:
+    route: POST /api/v1/parties
+    tag: search
+    summary: Check a party, and get its text for searches
+    description: "Needs no names, and holds nothing. The text carries the present terms of the passes and the promo code, but neither their ids
+      nor the code, so it may stand in a URL. Errors name their field: `too_many_passengers`, `invalid_field` for a type that is not sold or an
+      age that does not fit it, `child_alone`, `unknown_product`, `product_not_offered`, `too_many_extras`, `unknown_pass`, `pass_used_up`, and
+      those of a promo code."
+    access: public
+    priority: browse
+    rateLimit: browse
+    pool: readers
+    askedAgain: same
+    body: NewParty
+    responses:
+      200: {description: The party can be sold., schema: Party}
+    errors: [BadRequest, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   getDeparture:
     route: GET /api/v1/departures/{id}
@@ -471,6 +500,40 @@ schemas:
       name: {type: string, description: Name in Chinese., examples: [二等座]}
       name_en: {type: string, description: Name in English., examples: [Second class]}
 
+  NewParty:
+    type: object
+    required: [passengers]
+    additionalProperties: false
+    properties:
+      passengers: {type: array, minItems: 1, maxItems: 256, items: {$ref: PartyMember}}
+      promo_code: {type: string, maxLength: 256, x-empty: allowed}
+      channel: {type: string, enum: [web, counter, agency], default: web, description: Who sells.}
+
+  PartyMember:
+    type: object
+    additionalProperties: false
+    properties:
+      type: {type: string, x-max-bytes: 64, description: "A passenger type's code. Left out: the cheapest for the `age` that needs no proof, or `adult`."}
+      age: {type: integer, minimum: 0, maximum: 130, description: On the day of travel.}
+      on_lap: {type: boolean, description: As in an order.}
+      extras: {type: array, items: {$ref: NewExtra}, maxItems: 20, description: On every leg.}
+      pass_id: {type: string, x-max-bytes: 64, description: As in an order.}
+
+  Party:
+    type: object
+    required: [party, passengers]
+    properties:
+      party: {type: string, description: For the parameter `party`.}
+      passengers:
+        type: array
+        description: As an order must name them.
+        items:
+          type: object
+          required: [type, on_lap]
+          properties:
+            type: {type: string}
+            on_lap: {type: boolean, description: False for a child for whom no lap is left.}
+
   ClassOffer:
     type: object
     required: [class, name, name_en, available, price]
@@ -492,6 +555,8 @@ schemas:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: Of one adult; null where there is no fare, so that it cannot be bought.
       child_price: {$ref: Money, description: "Of one child with a seat. Only with `child_prices`, and where there is a fare."}
+      total: {$ref: Money, description: "Only with `party`: what an order of this class at the default fare costs, with discounts and extras.
+        Absent if it would be refused."}
       products: {type: array, items: {$ref: FareOffer}, description: "The fares that can be bought today, sold out or not. `price` above is that of the default one."}
 
   Leg:
@@ -563,6 +628,7 @@ schemas:
     properties:
       price: {$ref: Money}
       child_price: {$ref: Money, description: As in ClassOffer.}
+      total: {$ref: Money, description: "Only with `party`: what an order of these classes and fares costs."}
       classes: {type: array, items: {type: string}, description: "The class of each leg, in order of travel.", minItems: 1}
       products: {type: array, items: {type: string}, description: "The fare of each leg, if the operator sells more than one."}
 
@@ -583,7 +649,7 @@ schemas:
         type: array
         items: {$ref: ClassOffer}
         description: "Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats, the fares that all of them
-          have, and the sum of the prices less what transfer fares take off; may be none. Return and group discounts are only in an order's quote."
+          have, and the sum of the prices less what transfer fares take off; may be none. Only `total` has the other discounts."
       fares_assumed: {type: boolean, description: "The feed had no fares: prices come from a table of ours."}
       formation_assumed: {type: boolean, description: "The feed named no coaches: they were chosen by the kind of service."}
 
@@ -982,4 +1048,5 @@ schemas:
         description: "The first of these that applies to a journey of the day. `not_bookable`: sales are closed or there is no fare. `no_service`:
           nothing runs, or everything has left or is cancelled."
       price: {oneOf: [{$ref: Money}, {type: "null"}], description: For one adult. Null unless `status` is `available`.}
+      total: {$ref: Money, description: "Only with `party`: the least that it pays. `price` and `product` are then those of that choice."}
       product: {type: string, description: "The fare with this price, if the operator sells more than one and all legs have the same."}

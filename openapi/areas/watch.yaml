@@ -159,7 +159,7 @@ schemas:
         type: boolean
         description: If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any
           order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the
-          job orders nothing else. Ignored with `only_tell` or `dry`. Not with extras, or a fare with a contingent.
+          job orders nothing else. Ignored with `only_tell` or `dry`. Not with a fare that has a contingent.
       dry:
         type: boolean
         description: "Dry run: do everything except place the order, once. The job then ends as `TOLD`, with `tried` in `news`."
@@ -188,7 +188,7 @@ schemas:
         maxLength: 256
         x-empty: allowed
         description: It must exist. If it is refused when there are seats, the job orders without it, and `news` has the reason.
-      passengers: {type: array, maxItems: 60, items: {$ref: NewPassenger, x-unchecked: [type]}, minItems: 1, description: "Without `on_lap` and `pass_id`. Their `extras` are for all legs."}
+      passengers: {type: array, maxItems: 60, items: {$ref: NewPassenger, x-unchecked: [type]}, minItems: 1, description: Their `extras` are for all legs.}
       fewest:
         type: integer
         minimum: 1

@@ -15,7 +15,7 @@
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
-#include "sales/booking/rules.h"
+#include "sales/offer/rules.h"
 #include "sales/command/command.h"
 
 namespace chepiao::test {

@@ -39,7 +39,7 @@ result<quote_view> cost_of(parts const& with, sales::order_request request) {
 
 result<quote_view> cost_of(parts const& with, refund_tickets request) {
   return await_result<quote_view>(
-      [&](auto done) { with.sales.quote(std::move(request), std::move(done)); });
+      [&](auto done) { host_orders(with).quote(std::move(request), std::move(done)); });
 }
 
 sales::order_request order_request_of(draft const& work,

@@ -16,8 +16,9 @@
 #include "catalog/timetable/local_dates.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
-#include "sales/availability/live_fare.h"
-#include "sales/availability/sale_start.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/sale_start.h"
 #include "sales/pipeline/pipeline.h"
 
 namespace chepiao::host {
@@ -48,7 +49,8 @@ std::vector<direct_journey> find_journeys(turn const& t, availability_question c
   auto found = direct_journeys(schedule, stations_of_city(schedule, q.from),
                                stations_of_city(schedule, q.to), q.day);
   std::erase_if(found, [&](direct_journey const& way) {
-    return way.departs <= t.now || minutes_of_departure(t, way) < q.after ||
+    return published_leg(schedule, t.with.sales.seats(), way).has_left(t.now) ||
+           minutes_of_departure(t, way) < q.after ||
            (!q.kind.empty() && schedule.find(way.departure.service)->kind != q.kind) ||
            (q.only_free && !has_seats(t, way));
   });
@@ -101,15 +103,12 @@ std::string classes_text(turn const& t,
   return out;
 }
 
-// An adult's price with the default fare; none if the class has no fare.
 std::optional<minor_units> adult_price(turn const& t,
                                        direct_journey const& way,
                                        class_left const& left) {
-  auto const& run = *t.with.schedule.find(way.departure.service);
-  auto const* const counts = t.with.sales.seats().find(way.departure);
-  auto const fare = live_fare(t.with.prices, t.with.schedule, run, way, *left.seats, counts, t.now);
-  if (!fare) return std::nullopt;
-  return product_price(t.with.version->products.default_fare(), t.with.prices, fare->to_pay);
+  return adult_price({t.with.rules, {sales_channel::agency, t.now}},
+                     published_leg(*t.with.schedule.find(way.departure.service), way,
+                                   t.with.sales.seats().find(way.departure), *left.seats));
 }
 
 boost::json::array classes_json(turn const& t,

@@ -11,13 +11,8 @@ std::vector<class_left> seats_left(turn const& t, direct_journey const& way) {
   auto const& schedule = t.with.schedule;
   auto const& run = *schedule.find(way.departure.service);
   auto const* const counts = t.with.sales.seats().find(way.departure);
-  auto places =
-      live_places{
-          .schedule = schedule, .limits = t.with.limits, .quotas = t.with.quotas, .now = t.now}
-          .of(run, way.departure, counts);
-  if (places.policy != nullptr) {
-    places.sale.channel = t.with.quotas->channel(sales_channel::agency);
-  }
+  auto const places =
+      live_places{t.with.rules, {sales_channel::agency, t.now}}.of(run, way.departure, counts);
   auto const is_sold = status_of(counts, run, way.from, way.to).is_sold();
   auto out = std::vector<class_left>{};
   for (auto const& seats : coaches_run(schedule, run, counts).classes) {

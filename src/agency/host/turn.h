@@ -27,6 +27,7 @@
 #include "sales/command/reply.h"
 #include "sales/live_catalog/live_catalog.h"
 #include "sales/live_catalog/ride.h"
+#include "sales/offer/rules.h"
 
 // What commands work on: a session's areas, and one turn of it.
 
@@ -141,7 +142,7 @@ struct turn_parts : parts {
   timetable const& schedule = version->schedule();
   tariff const& prices = version->prices();
   sale_limits const& limits = version->limits;
-  quota_policies const* const quotas = version->quotas.get();  // null: first come, first served
+  selling_rules const rules = rules_of(*version);
 };
 
 // One command of somebody.

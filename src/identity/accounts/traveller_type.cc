@@ -7,6 +7,7 @@
 #include "identity/accounts/document.h"
 #include "sales/command/refusals.h"
 #include "sales/live_catalog/live_catalog.h"
+#include "sales/offer/party.h"
 
 namespace chepiao {
 
@@ -25,18 +26,7 @@ result<void> check_traveller_age(catalog_snapshot const& catalog,
   auto const born = birth_date_in(who.document, who.document_number);
   if (!born) return {};
   auto const age = age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}});
-  // An infant may be younger than the child fare begins.
-  if (is_child && on_lap && age < catalog.limits.lap_age_limit) return {};
-  auto const usual_max = type == "child" ? catalog.limits.child_age_limit - 1 : age;
-  auto const age_min = own != nullptr ? own->age_min.value_or(age) : age;
-  auto const age_max = own != nullptr ? own->age_max.value_or(usual_max) : usual_max;
-  if (age < age_min || age > age_max) {
-    return refuse(refusal_code::age_does_not_fit, "type");
-  }
-  if (is_child && on_lap) {
-    return refuse(refusal_code::age_does_not_fit, "on_lap");
-  }
-  return {};
+  return check_age(catalog.prices(), catalog.limits, type, on_lap, age);
 }
 
 }  // namespace chepiao

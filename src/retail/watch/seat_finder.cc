@@ -5,12 +5,14 @@
 #include <utility>
 
 #include "catalog/timetable/boarding_day.h"
-#include "retail/watch/watch_products.h"
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/live_fare.h"
 #include "sales/availability/live_status.h"
+#include "sales/availability/published_leg.h"
 #include "sales/inventory/relay.h"
 #include "sales/live_catalog/ride.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/price_party.h"
 
 namespace chepiao {
 namespace {
@@ -28,10 +30,10 @@ class leg_room {
       : by_{by},
         wish_{wish},
         way_{leg.way},
-        run_{*by.places.schedule.find(way_.departure.service)},
+        run_{*by.places.rules.schedule.find(way_.departure.service)},
         counts_{by.seats.find(way_.departure)},
         of_{status_of(counts_, run_, way_.from, way_.to).is_sold()
-                ? coaches_run(by.places.schedule, run_, counts_).find(leg.place_class)
+                ? coaches_run(by.places.rules.schedule, run_, counts_).find(leg.place_class)
                 : nullptr},
         left_{by.places.of(run_, way_.departure, counts_)},
         may_relay_{wish.relay && counts_ != nullptr && counts_->segments() == run_.segments()} {
@@ -43,17 +45,35 @@ class leg_room {
 
   bool has_quota() const { return left_.policy != nullptr; }
 
-  // The most that could find room, at a first look.
-  std::size_t most(std::size_t people) const {
-    auto const placed =
-        of_ == nullptr ? 0 : may_relay_ ? people : std::min(people, seated_ + standing_);
-    return placed == 0 ? 0 : std::min(placed, with_products());
+  // Whether the train sells these passengers the fare and their extras. Passes and promo codes are
+  // left to the engine.
+  bool sells(std::span<passenger_ref const> people) const {
+    auto const has_extras = [](passenger_ref const& who) { return !who.extras.empty(); };
+    if (wish_.product.empty() && std::ranges::none_of(people, has_extras)) return true;
+    auto members = std::vector<passenger_ref>{people.begin(), people.end()};
+    for (auto& who : members) {
+      who.pass.reset();
+      resolve_type(by_.places.rules.prices, who);
+    }
+    auto const leg = published_leg(run_, way_, counts_, *of_);
+    auto const tickets = standard_tickets(by_.places, {&leg, 1}, members);
+    return fare_ != nullptr && tickets && party_total(by_.places, {members}, {&fare_, 1}, *tickets);
   }
 
-  // None left for all, and it is sold.
-  bool may_be_waited_for(std::size_t people, minor_units price_max) const {
-    if (of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people ||
-        with_products() < people) {
+  // At a first look.
+  bool may_have_room(std::size_t seats) const {
+    return of_ != nullptr && (may_relay_ || seated_ + standing_ >= seats);
+  }
+
+  // No room is left for all, and it is sold.
+  bool may_be_waited_for(minor_units price_max) const {
+    auto const seats = seats_needed(wish_.passengers);
+    if (of_ == nullptr || of_->seats.size() < seats) return false;
+    // The same leg with nothing sold tells what is sold out from what is not offered.
+    auto unsold = *this;
+    unsold.counts_ = nullptr;
+    if ((seated_ + standing_ >= seats && sells(wish_.passengers)) ||
+        !unsold.sells(wish_.passengers)) {
       return false;
     }
     auto const price = price_of({way_.from, way_.to});
@@ -75,29 +95,12 @@ class leg_room {
   }
 
  private:
-  std::size_t with_products() const {
-    auto const& schedule = by_.places.schedule;
-    return passengers_with_products(wish_, by_.products,
-                                    {schedule, run_, way_.from, way_.to, of_->place_class},
-                                    {.sold_on = schedule.today(by_.places.now),
-                                     .travel_day = boarding_day(run_, way_.departure, way_.from),
-                                     .channel = "web"},
-                                    counts_);
-  }
-
-  // A fare's fixed amount is charged once for a leg, on its first part.
+  // Of an adult.
   std::optional<minor_units> price_of(stretch part) const {
-    auto way = way_;
-    way.from = part.from;
-    way.to = part.to;
-    auto const price =
-        live_fare(by_.prices, by_.places.schedule, run_, way, *of_, counts_, by_.places.now);
-    auto const* const fare = fare_of_job(by_.products, wish_);
-    if (!price || fare == nullptr) {
-      return std::nullopt;
-    }
-    return product_price(*fare, by_.prices, price->to_pay) -
-           (part.from == way_.from ? minor_units{} : fare->amount);
+    auto const standard =
+        standard_fare(by_.places, published_leg(run_, way_, counts_, *of_), part, {});
+    if (!standard || fare_ == nullptr) return std::nullopt;
+    return fare_price(by_.places.rules.prices, *fare_, standard->to_pay, part.from == way_.from);
   }
 
   // Nothing where it takes too many parts, or a quota keeps one of them for others. Seats that are
@@ -128,6 +131,7 @@ class leg_room {
   class_seats const* of_;  // null: it is not sold, or runs without the class
   place_counts left_;
   bool may_relay_;
+  product const* fare_ = find_fare(*by_.places.rules.products, wish_.product);  // may be null
   std::size_t seated_ = 0;
   std::size_t standing_ = 0;
 };
@@ -178,22 +182,22 @@ std::optional<watch_chance> chance_of(seat_finder const& by,
                                       watch_option const& option,
                                       std::size_t enough) {
   auto rooms = boost::container::static_vector<leg_room, kWatchLegsMax>{};
-  auto people = wish.passengers.size();
+  auto const first = [&](std::size_t people) { return std::span{wish.passengers}.first(people); };
   for (auto const& leg : option.legs) {
     auto const& room = rooms.emplace_back(by, wish, leg);
     // More of a way never has more seats; a quota may keep them for those who go far.
-    people = option.is_longer && !room.has_quota() ? 0 : room.most(people);
-    if (people < enough) {
+    if ((option.is_longer && !room.has_quota()) ||
+        !room.may_have_room(seats_needed(first(enough)))) {
       return std::nullopt;
     }
   }
-  for (; people >= enough; --people) {
+  for (auto people = wish.passengers.size(); people >= enough; --people) {
     auto out = watch_chance{.people = people};
     auto price = minor_units{};
     auto fits = true;
     for (auto i = std::size_t{0}; fits && i < rooms.size(); ++i) {
-      auto const found = rooms[i].fit(people, wish.price_max);
-      fits = found.has_value();
+      auto const found = rooms[i].fit(seats_needed(first(people)), wish.price_max);
+      fits = found && rooms[i].sells(first(people));
       price += found ? found->price : minor_units{};
       out.relay[i] = found && found->relay;
     }
@@ -211,11 +215,12 @@ std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
   auto const all = wish.passengers.size();
   auto const enough =
       std::max<std::size_t>(wish.fewest == 0 ? all : std::min<std::size_t>(wish.fewest, all), 1);
-  auto const live = live_timetable{places.schedule, places.limits, seats};
+  auto const live = live_timetable{places.rules.schedule, places.rules.limits, seats};
   for (auto i = std::size_t{0}; i < options.size(); ++i) {
     auto const& option = options[i];
     auto const version = version_of(seats, option);
-    auto const is_sold = option.not_before <= places.now && places.now < option.departs();
+    auto const is_sold = option.not_before <= places.now &&
+                         !option.has_left(places.rules.schedule, seats, places.now);
     if (!is_sold || option.refused_at == version + 1 || option.is_broken(live)) {
       continue;
     }
@@ -230,7 +235,7 @@ std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
 
 std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
                                                    std::span<watch_option const> options) const {
-  auto const& limits = places.limits.waitlist;
+  auto const& limits = places.rules.limits.waitlist;
   auto out = waiting_choice{limits};
   for (auto const& option : options) {
     auto const& [way, place_class] = option.legs.front();
@@ -242,10 +247,9 @@ std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
                                     .to = way.to,
                                     .place_class = place_class,
                                     .standing = wish.standing,
-                                    .stations = stations_of(places.schedule, way)};
+                                    .stations = stations_of(places.rules.schedule, way)};
     if (is_exact && is_open && out.has_room_for(asked) &&
-        leg_room{*this, wish, option.legs.front()}.may_be_waited_for(wish.passengers.size(),
-                                                                     wish.price_max)) {
+        leg_room{*this, wish, option.legs.front()}.may_be_waited_for(wish.price_max)) {
       out.add(asked);
     }
   }

@@ -27,8 +27,6 @@ struct watch_chance {
 // Looks at the live counts as a search does; for any thread, and one moment.
 struct seat_finder {
   live_places places;
-  tariff const& prices;
-  product_book const& products;
   availability const& seats;
 
   // The best liked option with room, at no more than the wish's price, that is on sale and was not

@@ -1,4 +1,5 @@
 #include "retail/watch/train_wish.h"
+#include "sales/availability/published_leg.h"
 
 #include <algorithm>
 #include <chrono>
@@ -6,9 +7,11 @@
 
 namespace chepiao {
 
-watch_criterion train_wish::first_failed(direct_journey const& way, instant now) const {
+watch_criterion train_wish::first_failed(direct_journey const& way,
+                                         availability const& seats,
+                                         instant now) const {
   auto const& run = *schedule.find(way.departure.service);
-  if (way.departs <= now) {
+  if (published_leg(schedule, seats, way).has_left(now)) {
     return watch_criterion::date;
   }
   if (!wanted.empty() && !wanted.contains(run.numbers)) {

@@ -9,6 +9,7 @@
 #include "retail/watch/watch_job.h"
 #include "retail/watch_rules/match_tally.h"
 #include "retail/watch_rules/train_numbers.h"
+#include "sales/inventory/availability.h"
 
 namespace chepiao {
 
@@ -25,7 +26,7 @@ struct train_wish {
   };
 
   // The first criterion that a direct journey fails. Prices change, so they are not tested here.
-  watch_criterion first_failed(direct_journey const&, instant now) const;
+  watch_criterion first_failed(direct_journey const&, availability const&, instant now) const;
   // By its numbers.
   bool may_be(service const&) const;
   // By the clock where one gets on.

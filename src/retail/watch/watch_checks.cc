@@ -68,7 +68,8 @@ result<void> check_watch_party(watch_wish const& wish, catalog_snapshot const& c
       return refuse(refusal_code::duplicate_passenger,
                     fmt::format("passengers[{}].document_number", each - party.begin()));
     }
-    if (!is_type_offered(catalog.prices(), type_code(each->type, each->category))) {
+    if (!each->on_lap &&
+        !is_type_offered(catalog.prices(), type_code(each->type, each->category))) {
       return refuse(refusal_code::product_not_offered,
                     fmt::format("passengers[{}].type", each - party.begin()));
     }
@@ -82,7 +83,10 @@ result<void> check_watch_party(watch_wish const& wish, catalog_snapshot const& c
   return {};
 }
 
-match_tally tally_trains(timetable const& schedule, watch_wish const& wish, instant now) {
+match_tally tally_trains(timetable const& schedule,
+                         availability const& seats,
+                         watch_wish const& wish,
+                         instant now) {
   auto tally = match_tally{wish.services, wish.not_services};
   auto const trains = train_wish{schedule, wish};
   auto const days = wish.boarding_days();
@@ -91,7 +95,7 @@ match_tally tally_trains(timetable const& schedule, watch_wish const& wish, inst
     auto const to = resolve_place(schedule, route.to);
     for (auto const day : days) {
       for (auto const& journey : direct_journeys(schedule, from, to, day)) {
-        tally.add_result(trains.first_failed(journey, now));
+        tally.add_result(trains.first_failed(journey, seats, now));
         tally.add_numbers(schedule.find(journey.departure.service)->numbers);
       }
     }
@@ -111,6 +115,7 @@ refusal no_train_refusal(watch_criterion obstacle) {
 }
 
 std::optional<refusal_id> timetable_failure(timetable const& schedule,
+                                            availability const& seats,
                                             watch_job const& job,
                                             instant now) {
   auto const& wish = job.wish;
@@ -128,7 +133,7 @@ std::optional<refusal_id> timetable_failure(timetable const& schedule,
   };
   auto const has_trains =
       std::ranges::any_of(wish.trips, still_runs) ||
-      tally_trains(schedule, wish, job.created_at).obstacle() == watch_criterion::none;
+      tally_trains(schedule, seats, wish, job.created_at).obstacle() == watch_criterion::none;
   return has_trains ? std::nullopt : std::optional{refusal_code::watched_trains_removed};
 }
 

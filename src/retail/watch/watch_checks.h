@@ -6,6 +6,7 @@
 #include "platform/base/result.h"
 #include "retail/watch/watch_job.h"
 #include "retail/watch_rules/match_tally.h"
+#include "sales/inventory/availability.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 
 // Checks that find the watch jobs that cannot succeed, without waiting for a free seat.
@@ -18,13 +19,16 @@ namespace chepiao {
 result<void> check_watch_party(watch_wish const&, catalog_snapshot const&);
 
 // Tests every train on the job's routes and days against its criteria.
-match_tally tally_trains(timetable const&, watch_wish const&, instant now);
+match_tally tally_trains(timetable const&, availability const&, watch_wish const&, instant now);
 
 // not_served, with the request field of the criterion that keeps a new job from matching a train.
 refusal no_train_refusal(watch_criterion obstacle);
 
 // Why a stored job has no options under the current timetable. Nothing when its trains have simply
 // left.
-std::optional<refusal_id> timetable_failure(timetable const&, watch_job const&, instant now);
+std::optional<refusal_id> timetable_failure(timetable const&,
+                                            availability const&,
+                                            watch_job const&,
+                                            instant now);
 
 }  // namespace chepiao

@@ -46,10 +46,12 @@ direct_journey way_on(timetable const& schedule,
 class option_search {
  public:
   option_search(timetable const& schedule,
+                availability const& seats,
                 sale_limits const& limits,
                 watch_wish const& wish,
                 instant now)
       : schedule_{schedule},
+        seats_{seats},
         limits_{limits},
         wish_{wish},
         trains_{schedule, wish},
@@ -73,6 +75,10 @@ class option_search {
   }
 
  private:
+  bool has_left(direct_journey const& way) const {
+    return published_leg(schedule_, seats_, way).has_left(now_);
+  }
+
   instant opening_of(direct_journey const& way) const {
     auto const& run = *schedule_.find(way.departure.service);
     auto const first_day = boarding_day(run, way.departure, way.from) + (1 - limits_.presale_days);
@@ -88,7 +94,7 @@ class option_search {
       auto const to = resolve_place(schedule_, between.to);
       for (auto const day : days) {
         for (auto const& way : direct_journeys(schedule_, from, to, day)) {
-          if (trains_.first_failed(way, now_) == watch_criterion::none) {
+          if (trains_.first_failed(way, seats_, now_) == watch_criterion::none) {
             add_direct(all, way);
           }
         }
@@ -137,7 +143,7 @@ class option_search {
         auto const longer =
             way_on(schedule_, run, way.departure, stop_index{static_cast<std::uint16_t>(first)},
                    stop_index{static_cast<std::uint16_t>(last)});
-        if (longer.departs > now_) {
+        if (!has_left(longer)) {
           out.push_back(longer);
         }
       }
@@ -154,7 +160,7 @@ class option_search {
     for (auto const& trip : wish_.trips) {
       auto const first = way_of(schedule_, trip.first);
       auto const then = way_of(schedule_, trip.then);
-      if (first && then && first->departs > now_ && first->arrives <= then->departs) {
+      if (first && then && !has_left(*first) && first->arrives <= then->departs) {
         add_trip(all, *first, *then);
       }
     }
@@ -182,6 +188,7 @@ class option_search {
   }
 
   timetable const& schedule_;
+  availability const& seats_;
   sale_limits const& limits_;
   watch_wish const& wish_;
   train_wish trains_;
@@ -204,10 +211,11 @@ std::optional<direct_journey> way_of(timetable const& schedule, watched_leg cons
 }
 
 std::vector<watch_option> options_of(timetable const& schedule,
+                                     availability const& seats,
                                      sale_limits const& limits,
                                      watch_wish const& wish,
                                      instant now) {
-  return option_search{schedule, limits, wish, now}.run();
+  return option_search{schedule, seats, limits, wish, now}.run();
 }
 
 }  // namespace chepiao

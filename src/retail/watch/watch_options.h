@@ -13,6 +13,7 @@
 #include "platform/base/refusal.h"
 #include "retail/watch/watch_job.h"
 #include "sales/availability/live_timetable.h"
+#include "sales/availability/published_leg.h"
 #include "sales/command/sale_limits.h"
 
 namespace chepiao {
@@ -33,7 +34,10 @@ struct watch_option {
   std::optional<refusal_id> refused{};  // what was told of it last
   std::uint64_t refused_at = 0;  // one more than the counts' version when it was not to be had
 
-  instant departs() const { return legs.front().way.departs; }
+  instant departs() const { return legs.front().way.departs; }  // by the timetable
+  bool has_left(timetable const& schedule, availability const& seats, instant now) const {
+    return departs() <= now && published_leg(schedule, seats, legs.front().way).has_left(now);
+  }
   bool is_broken(live_timetable const& live) const {
     return legs.size() > 1 && !live.connects(legs.front().way, legs.back().way);
   }
@@ -45,10 +49,8 @@ std::optional<direct_journey> way_of(timetable const&, watched_leg const&);
 // All of them, best liked first: trains that go just as wished, then tickets for a longer way on
 // these, then trips with a change. At most kWatchOptionsMax. None where no train runs so, or it has
 // left.
-std::vector<watch_option> options_of(timetable const&,
-                                     sale_limits const&,
-                                     watch_wish const&,
-                                     instant now);
+std::vector<watch_option> options_of(
+    timetable const&, availability const&, sale_limits const&, watch_wish const&, instant now);
 inline constexpr auto kWatchOptionsMax = std::size_t{500};
 // Of those, where they are wished.
 inline constexpr auto kLongerOptionsMax = std::size_t{150};

@@ -151,6 +151,7 @@ void watchman::follow_catalog() {
     return;
   }
   catalog_ = std::move(current);
+  rules_.emplace(rules_of(*catalog_));
   for (auto& [place, job] : jobs_) {
     job.is_outdated = true;
     to_look_after_.insert(place);
@@ -178,13 +179,13 @@ void watchman::find_options(place_in_line place, live_job& job) {
   departures_.erase(place, job.options);
   auto wish = job.what.wish;
   wish.trips.insert(wish.trips.end(), job.replacements.begin(), job.replacements.end());
-  job.options = options_of(schedule, catalog_->limits, wish, now);
+  job.options = options_of(schedule, with_.sales.seats(), catalog_->limits, wish, now);
   job.is_outdated = false;
   departures_.insert(place, job.options);
   if (auto const party = check_watch_party(job.what.wish, *catalog_); !party) {
     job.failure = party.error().code;
   } else if (job.options.empty()) {
-    job.failure = timetable_failure(schedule, job.what, now);
+    job.failure = timetable_failure(schedule, with_.sales.seats(), job.what, now);
   }
 }
 
@@ -258,10 +259,10 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
                        .created_at = now,
                        .news = {{.at = now, .what = watch_news::step::begun}}};
   auto const version = with_.catalog.current();
-  auto options =
-      options_of(version->schedule(), version->limits, job.wish, now);  // may take a while
+  auto options = options_of(version->schedule(), with_.sales.seats(), version->limits, job.wish,
+                            now);  // may take a while
   auto const tally = options.empty() || !job.wish.services.empty() || !job.wish.not_services.empty()
-                         ? tally_trains(version->schedule(), job.wish, now)
+                         ? tally_trains(version->schedule(), with_.sales.seats(), job.wish, now)
                          : match_tally{};
   job.wish.unmatched_services = tally.unmatched_trains();
   std::ranges::copy(tally.unmatched_exclusions(), std::back_inserter(job.wish.unmatched_services));
@@ -398,16 +399,14 @@ void watchman::look_after(place_in_line place, live_job& job) {
   if (job.failure) {
     return stop_failed(place, job);
   }
-  auto const leaves = [now](watch_option const& each) { return each.departs() > now; };
+  auto const leaves = [&](watch_option const& each) {
+    return !each.has_left(catalog_->schedule(), with_.sales.seats(), now);
+  };
   if (std::ranges::none_of(job.options, leaves)) {
     return end(place, {.at = now, .what = watch_news::step::over});
   }
   if (job.rests_until <= now && !(with_.is_paused && with_.is_paused(job.what.account))) {
-    auto const find =
-        seat_finder{{catalog_->schedule(), catalog_->limits, catalog_->quotas.get(), now},
-                    catalog_->prices(),
-                    catalog_->products,
-                    with_.sales.seats()};
+    auto const find = seat_finder{{rules_.value(), {orders_.channel(), now}}, with_.sales.seats()};
     if (auto const chance = find(job.what.wish, job.options)) {
       if (job.what.wish.only_tell) {
         if (with_.tell &&

@@ -23,6 +23,7 @@
 #include "retail/watch/watch_records.h"
 #include "retail/watch/watched_departures.h"
 #include "sales/live_catalog/live_catalog.h"
+#include "sales/offer/rules.h"
 #include "sales/orders/order_service.h"
 #include "sales/pipeline/pipeline.h"
 
@@ -172,6 +173,7 @@ class watchman final : public durable_listener {
   std::shared_future<void> const begun_ = beginning_.get_future();
   mutable std::mutex mutex_;
   shared_catalog catalog_;  // the version that work() saw last
+  std::optional<selling_rules> rules_;  // of that version
   std::map<place_in_line, live_job> jobs_;
   std::unordered_map<watch_id, place_in_line> places_;  // of all jobs_
   watch_groups groups_;                                 // likewise

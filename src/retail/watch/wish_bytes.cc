@@ -32,7 +32,9 @@ passenger_ref read(wire::Passenger const& in) {
   auto out = passenger_ref{.passenger = passenger_id{in.id()},
                            .document = document_hash{in.document()},
                            .type = static_cast<passenger_type>(in.type()),
-                           .category = in.category()};
+                           .on_lap = in.on_lap(),
+                           .category = in.category(),
+                           .pass = parse_order_id(in.pass())};
   for (auto const& each : in.extras()) {
     out.extras.push_back({each.code(), static_cast<std::uint8_t>(each.quantity())});
   }
@@ -66,6 +68,8 @@ std::vector<std::byte> bytes_of(watch_wish const& wish) {
     added.set_document(std::to_underlying(who.document));
     added.set_type(std::to_underlying(who.type));
     added.set_category(who.category);
+    added.set_on_lap(who.on_lap);
+    if (who.pass) added.set_pass(to_text(*who.pass));
     for (auto const& each : who.extras) {
       auto& extra = *added.add_extras();
       extra.set_code(each.code);

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sales/availability/free_seats.h"
 #include "sales/inventory/relay.h"
+#include "sales/offer/free_seats.h"
 
 namespace chepiao {
 namespace {

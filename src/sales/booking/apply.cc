@@ -241,6 +241,9 @@ void book::apply(order_reserved const& e, instant at) {
   if (e.replaces && e.replaces->reclaimed > minor_units{}) {
     supplements_[slot].reclaimed = e.replaces->reclaimed;
   }
+  if (e.replaces && e.replaces->uncollected != minor_units{}) {
+    supplements_[slot].uncollected = e.replaces->uncollected;
+  }
   add_tickets(slot, e.tickets, keeps_places);
 }
 
@@ -436,6 +439,9 @@ void book::apply(tickets_refunded const& e, instant at) {
   give_back(slot, ledger_account::revenue, e.amount, e.voucher, at);
   if (e.reclaimed > minor_units{}) {
     supplements_[slot].reclaimed += e.reclaimed;
+  }
+  if (e.uncollected != minor_units{}) {
+    supplements_[slot].uncollected += e.uncollected;
   }
   ledger_.transfer(money(o), ledger_account::revenue, ledger_account::fees, e.fee);
   note_gone(slot, {.tickets = mask, .amount = e.amount}, at);

@@ -13,13 +13,6 @@ order_supplement book::supplement(std::uint32_t slot) const {
   return found == supplements_.end() ? order_supplement{} : found->second;
 }
 
-bool book::has_empty_refund(std::uint32_t slot) const {
-  auto const found = refunds_.find(slot);
-  return found != refunds_.end() && std::ranges::any_of(found->second, [](refund_row const& row) {
-           return !row.changed && row.amount == minor_units{};
-         });
-}
-
 // Products without a capacity are counted too, because a later catalog may give them one.
 void book::count_products(ticket_row const& t, int step) {
   auto& stock = departures_[t.departure].stock;
@@ -32,6 +25,9 @@ void book::count_products(ticket_row const& t, int step) {
   }
   for (auto const& extra : sold.extras) {
     stock->count_use(extra.name.code, {t.from, t.to}, step);
+  }
+  if (step < 0 && !sold.extras.empty()) {
+    waiting_.extra_came_back(departures_[t.departure].id);
   }
 }
 

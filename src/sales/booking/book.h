@@ -150,8 +150,6 @@ class book {
   // What the order's change and the refunds of its tickets have kept and not given back. Reclaimed
   // discounts do not count: they are fares of other tickets.
   minor_units fees_kept(std::uint32_t slot) const;
-  // Whether fees took all of some refund of the order.
-  bool has_empty_refund(std::uint32_t slot) const;
   catalog_state const& catalog() const { return catalog_; }
   // What ticket `index` of the order was sold as, and what has become of that.
   ticket_route route_of(order_row const&, std::size_t index) const;
@@ -293,6 +291,10 @@ class book {
   bool has_product_state() const;
   void save_products(deferred_bytes&) const;
   void load_products(byte_reader&);
+  // Since snapshot version 14.
+  bool has_price_list_state() const;
+  void save_price_lists(byte_writer&) const;
+  void load_price_lists(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 

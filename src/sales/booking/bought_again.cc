@@ -6,8 +6,8 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/passenger_rules.h"
 #include "sales/live_catalog/itinerary_of.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {
@@ -36,7 +36,8 @@ void add_products(held_ticket const& t, hold_seats& wish) {
   }
   if (t.offer->pass) {
     who->pass = t.offer->pass->pass;
-  } else {
+  }
+  if (!t.offer->product.code.empty()) {
     wish.legs.back().product = t.offer->product.code;
   }
 }

@@ -4,76 +4,79 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/fare/type_code.h"
 #include "sales/booking/check_capacity.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/passes.h"
-#include "sales/booking/promo_discount.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao {
-namespace {
 
-std::size_t units_of(std::span<sold_extra const> units, std::string const& code) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(units, [&](sold_extra const& unit) { return unit.name.code == code; }));
-}
-
-}  // namespace
-
-changed_products::changed_products(pricing const& at,
+changed_products::changed_products(book const& b,
+                                   point_of_sale const& at,
                                    replaced_legs const& old,
                                    ticket_set const& given_back)
-    : at_{at}, old_{old}, given_back_{given_back}, tickets_{old.live} {
+    : book_{b}, at_{at}, old_{old}, given_back_{given_back}, tickets_{old.live} {
   add_to(tickets_, ticket_ids_in(old.lost));
+  for (auto leg = std::size_t{0}; !pass_ && leg < old.legs.size(); ++leg) {
+    if (auto const& use = old_offer(leg).pass) pass_ = usable_pass_of(b, use->pass);
+  }
 }
 
 ticket_row changed_products::old_ticket(std::size_t leg) const {
-  return at_.state.ticket(old_.legs[std::min(leg, old_.legs.size() - 1)].tickets.front());
+  return book_.ticket(old_.legs[std::min(leg, old_.legs.size() - 1)].tickets.front());
 }
 
 ticket_offer const& changed_products::old_offer(std::size_t leg) const {
-  return *at_.state.offer(old_ticket(leg));
+  return *book_.offer(old_ticket(leg));
 }
 
-minor_units changed_products::old_extras_price() const {
-  auto sum = minor_units{};
-  for (auto const id : ticket_ids_in(tickets_)) {
-    sum += at_.state.offer(at_.state.ticket(id))->extras_price();
-  }
-  return sum;
+minor_units changed_products::old_fares_paid() const {
+  return sum_of(ticket_ids_in(tickets_), [&](ticket_id id) {
+    return book_.ticket(id).price() - book_.offer(book_.ticket(id))->extras_price();
+  });
 }
 
-result<void> changed_products::set_fares(std::span<leg_request const> legs,
-                                         std::size_t party_size,
-                                         bool is_route_owed,
-                                         std::span<held_ticket> tickets) const {
+product const* changed_products::owed_fare(leg_request const& request, std::size_t leg) const {
+  auto const* const own = at_.rules.products->find(old_offer(leg).product.code, product_kind::fare);
+  auto const is_wanted =
+      own != nullptr && (request.product.empty() || request.product == own->name.code);
+  return is_owed() && is_wanted ? own : nullptr;
+}
+
+result<void> changed_products::charge(leg_request const& request,
+                                      std::size_t party_size,
+                                      bool is_route_owed,
+                                      ticket_price& ticket) const {
   auto const& products = *at_.rules.products;
-  for (auto& t : tickets) {
-    auto const& old = old_offer(t.leg);
-    auto const& place = at_.places[t.leg];
-    auto const* const pass = old.pass ? find_open_pass(at_.state, old.pass->pass) : nullptr;
-    if (pass != nullptr &&
-        (is_route_owed || is_pass_valid(pass->terms, at_.rules.schedule, place))) {
-      pay_with_pass(at_, old.pass->pass, t);
-      t.offer.edit().pass->takes_ride = !is_owed() || t.leg < old_.legs.size();
-      continue;
-    }
-    auto const field = leg_field{t.leg}("product");
-    auto const& named = legs[t.leg].product;
-    auto const* const own = products.find(old.product.code, product_kind::fare);
-    if (own != nullptr && is_owed() && (named.empty() || named == own->name.code)) {
-      set_fare(at_, *own, t);
-      t.offer.edit().is_outside_contingent = true;
-      continue;
-    }
-    auto const keeps_own =
-        named.empty() && own != nullptr && is_offered_for(at_, *own, t) &&
-        std::cmp_greater_equal(contingent_left(at_.state, *own, place.id, given_back_), party_size);
-    auto const* const fare = keeps_own ? own : TRY(find_fare(products, named, field));
-    if (t.place != ticket_place::lap && !is_offered_for(at_, *fare, t)) {
-      return refuse(refusal_code::product_not_offered, field);
-    }
-    set_fare(at_, *fare, t);
+  auto const& old = old_offer(ticket.leg_index);
+  auto const is_for_passenger = [&](product const& fare) {
+    return is_offered_on(at_, fare, *ticket.leg, type_code(ticket.who->type, ticket.who->category));
+  };
+  auto const* const owed = owed_fare(request, ticket.leg_index);
+  auto const* const own = products.find(old.product.code, product_kind::fare);
+  auto const keeps_own =
+      owed != nullptr ||
+      (request.product.empty() && own != nullptr && is_for_passenger(*own) &&
+       std::cmp_greater_equal(contingent_left(book_, *own, ticket.leg->id, given_back_),
+                              party_size));
+  auto const* const fare = keeps_own ? own : find_fare(products, request.product);
+  auto const field = leg_field{ticket.leg_index};
+  if (fare == nullptr) return refuse(refusal_code::unknown_product, field("product"));
+  charge_fare(at_, *fare, ticket);
+  if (old.pass && pass_) {
+    auto const paid_all = old_ticket(ticket.leg_index).price() == old.extras_price();
+    auto const covered = is_route_owed && paid_all
+                             ? ticket.leg->stops
+                             : part_covered(at_.rules.schedule, *pass_->terms, *ticket.leg);
+    if (covered) charge_pass(at_, *pass_, *covered, ticket);
+  }
+  if (ticket.fare_product != nullptr && !keeps_own && !ticket.who->on_lap &&
+      !is_for_passenger(*fare)) {
+    return refuse(refusal_code::product_not_offered, field("product"));
   }
   return {};
 }
@@ -81,61 +84,62 @@ result<void> changed_products::set_fares(std::span<leg_request const> legs,
 // A unit keeps what was paid for it on the old leg with the same number, if that had one.
 result<void> changed_products::add_extra(sold_extra const& old,
                                          std::size_t nth,
+                                         ticket_price const& ride,
                                          held_ticket& ticket) const {
   auto const* const extra = at_.rules.products->find(old.name.code, product_kind::extra);
   if (extra != nullptr &&
-      !is_in_scope(extra->conditions.rides, ride_of(at_.rules.schedule, at_.places[ticket.leg]))) {
+      !is_in_scope(extra->conditions.rides, ride_of(at_.rules.schedule, *ride.leg))) {
     return refuse(refusal_code::product_not_offered, "extras." + old.name.code);
   }
+  auto const today = extra != nullptr ? extra_price(at_.rules.prices, *extra, ride) : old.price;
   auto unit = old;
   if (ticket.leg >= old_.legs.size() ||
       units_of(old_offer(ticket.leg).extras, old.name.code) <= nth) {
-    unit.price = is_owed()          ? minor_units{}
-                 : extra != nullptr ? extra_at_current_price(at_, *extra, ticket).price
-                                    : old.price;
+    unit.price = is_owed() ? minor_units{} : today;
   } else if (extra != nullptr && extra->percent > 0 && !is_owed() &&
              ticket.public_price > old_ticket(ticket.leg).public_price()) {
     // Otherwise a share of the fare could be bought for a short ride, and taken on a long one.
-    unit.price = std::max(old.price, extra_at_current_price(at_, *extra, ticket).price);
+    unit.price = std::max(old.price, today);
   }
   chepiao::add_extra(ticket, std::move(unit));
   return {};
 }
 
-result<void> changed_products::add_extras(std::span<leg_request const> legs,
-                                          std::span<std::string const> without,
-                                          std::span<held_ticket> tickets) const {
-  for (auto& t : tickets) {
-    // Its own old leg comes first, so that the units keep their prices.
-    for (auto i = std::size_t{0}; i <= old_.legs.size(); ++i) {
-      auto const units = std::span{old_offer(i == 0 ? t.leg : i - 1).extras};
-      for (auto k = std::size_t{0}; k < units.size(); ++k) {
-        auto const nth = units_of(units.first(k), units[k].name.code);
-        auto const comes_along =
-            !units[k].is_seat_fee() && std::ranges::count(without, units[k].name.code) == 0;
-        if (comes_along && units_of(t.offer->extras, units[k].name.code) == nth) {
-          TRY(add_extra(units[k], nth, t));
-        }
+result<void> changed_products::complete(leg_request const& request,
+                                        std::span<std::string const> without,
+                                        ticket_price const& ride,
+                                        held_ticket& t) const {
+  if (t.offer->pass) t.offer.edit().pass->takes_ride = !is_owed() || t.leg < old_.legs.size();
+  if (!t.offer->product.code.empty() && owed_fare(request, t.leg) != nullptr) {
+    t.offer.edit().is_outside_contingent = true;
+  }
+  // Its own old leg comes first, so that the units keep their prices.
+  for (auto i = std::size_t{0}; i <= old_.legs.size(); ++i) {
+    auto const units = std::span{old_offer(i == 0 ? t.leg : i - 1).extras};
+    for (auto k = std::size_t{0}; k < units.size(); ++k) {
+      auto const nth = units_of(units.first(k), units[k].name.code);
+      auto const comes_along =
+          !units[k].is_seat_fee() && std::ranges::count(without, units[k].name.code) == 0;
+      if (comes_along && units_of(t.offer->extras, units[k].name.code) == nth) {
+        TRY(add_extra(units[k], nth, ride, t));
       }
     }
-    // A seat that is not chosen again is not charged for again.
-    if (legs[t.leg].seats.empty() || t.place != ticket_place::seat) {
-      continue;
-    }
-    auto const& had = old_offer(t.leg).extras;
-    auto const fee = std::ranges::find_if(had, &sold_extra::is_seat_fee);
-    if (fee != had.end() && t.leg < old_.legs.size()) {
-      chepiao::add_extra(t, *fee);
-    } else if (!is_owed()) {
-      add_seat_fee(at_, t);
-    }
+  }
+  // A seat that is not chosen again is not charged for again.
+  if (request.seats.empty() || t.place != ticket_place::seat) return {};
+  auto const& had = old_offer(t.leg).extras;
+  auto const paid = std::ranges::find_if(had, &sold_extra::is_seat_fee);
+  if (paid != had.end() && t.leg < old_.legs.size()) {
+    chepiao::add_extra(t, *paid);
+  } else if (auto const* const fee = is_owed() ? nullptr : find_seat_fee(at_, ride)) {
+    chepiao::add_extra(t, sold_extra_of(*fee, extra_price(at_.rules.prices, *fee, ride)));
   }
   return {};
 }
 
 minor_units changed_products::carry_forfeit(minor_units difference_fee,
                                             std::span<held_ticket> tickets) const {
-  auto const& b = at_.state;
+  auto const& b = book_;
   auto const is_same_fare = std::ranges::all_of(tickets, [&](held_ticket const& t) {
     return t.offer->product.code == old_offer(t.leg).product.code;
   });

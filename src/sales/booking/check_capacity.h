@@ -4,7 +4,7 @@
 
 #include "platform/base/result.h"
 #include "sales/booking/book.h"
-#include "sales/booking/rules.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 

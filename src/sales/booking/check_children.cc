@@ -9,8 +9,8 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
-#include "sales/booking/passenger_rules.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "platform/base/result.h"
 #include "sales/booking/book.h"
-#include "sales/booking/rules.h"
 #include "sales/event/event.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 

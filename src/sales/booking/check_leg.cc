@@ -51,40 +51,40 @@ bool is_as_opened(timetable const& schedule, service const& train, departure_row
   return coaches && schedule.layout_hash(train, *coaches) == row.layout;
 }
 
+departure_state state_of(departure_row const* row) {
+  if (row == nullptr) return {};
+  return {.runs = stretch{row->runs_from, row->runs_to}, .status = row->status.get()};
+}
+
+leg_place open_place(timetable const& schedule,
+                     service const& train,
+                     departure_row const& row,
+                     stretch stops,
+                     place_class_id place_class) {
+  auto const coaches = formation_run(schedule, train, &row).value();
+  return {in_class(live_leg_of(train, journey_on(schedule, train, row.id, stops), state_of(&row)),
+                   *schedule.formations[coaches].find(place_class), row.stock->counts().get()),
+          coaches, &row};
+}
+
 result<leg_place> check_leg(book const& b,
-                            sale const& s,
+                            point_of_sale const& at,
                             departure_id id,
                             stretch stops,
                             place_class_id wanted,
-                            instant now,
                             leg_field field,
                             seconds grace) {
-  auto const& schedule = s.rules.schedule;
+  auto const& schedule = at.rules.schedule;
+  auto const now = at.now;
   auto const* const train = schedule.find(id.service);
   if (train == nullptr || !schedule.runs(id)) {
     return refuse(refusal_code::unknown_departure, field("departure_id"));
   }
   if (!carries(*train, stops)) return refuse(refusal_code::not_served, field("from"));
-  auto const days_ahead = boarding_day(*train, id, stops.from) - schedule.today(now);
   auto const* opened = b.find(id);
-  auto const leaves =
-      schedule.departs_at(*train, id.day, stops.from) + announced_delay(opened, stops.from) + grace;
-  // A service timed in a zone west of the operator's may still be to come on an earlier date.
-  if (days_ahead < 0 && now >= leaves) {
-    return refuse(refusal_code::past_date, field("departure_id"));
-  }
-  if (days_ahead >= s.rules.limits.presale_days) {
-    return refuse(refusal_code::not_on_sale, field("departure_id"));
-  }
-  if (days_ahead + 1 == s.rules.limits.presale_days) {
-    auto const time = sale_time(s.rules.limits, train->calls[std::to_underlying(stops.from)].at);
-    if (now < schedule.day_start(schedule.today(now)) + time) {
-      return refuse(refusal_code::not_on_sale_yet, field("departure_id"));
-    }
-  }
-  if (leaves <= now) {
-    return refuse(refusal_code::departed, field("departure_id"));
-  }
+  auto const way = journey_on(schedule, *train, id, stops);
+  auto leg = live_leg_of(*train, way, state_of(opened));
+  TRY(check_sale_period(at, leg, field, grace));
   auto const is_stale =
       opened != nullptr && opened->stock && !is_as_opened(schedule, *train, *opened);
   auto const coaches = is_stale ? train->formation : *formation_run(schedule, *train, opened);
@@ -101,27 +101,18 @@ result<leg_place> check_leg(book const& b,
     return refuse(has_finished(*opened, now) ? refusal_code::departed : refusal_code::not_on_sale,
                   field("departure_id"));
   }
-  auto const* const status = opened != nullptr ? opened->status.get() : nullptr;
-  if (status != nullptr && (status->sales_closed || status->skips_all(opened->stops))) {
-    return refuse(refusal_code::sales_closed, field("departure_id"));
+  if (is_stale) {  // its stops are not those of the timetable
+    leg = live_leg_of(*train, way, {.status = opened->status.get()});
   }
-  if (status != nullptr && status->skips_either(stops.from, stops.to)) {
-    return refuse(refusal_code::not_served, field(status->skips(stops.from) ? "from" : "to"));
-  }
+  TRY(check_runs(leg, field));
   if (is_stale) {
     // A seat's number may mean another printed seat by now, even where the counts are the same.
     if (opened->live_tickets > 0) return refuse(refusal_code::not_on_sale, field("departure_id"));
     opened = nullptr;
   }
-  if (opened != nullptr && !opened->carries(stops.from, stops.to)) {
-    return refuse(refusal_code::not_served, field("from"));
-  }
-  return leg_place{.id = id,
-                   .stops = stops,
-                   .train = train,
-                   .coaches = coaches,
-                   .seats = seats,
-                   .opened = opened};
+  return leg_place{
+      in_class(leg, *seats, opened != nullptr ? opened->stock->counts().get() : nullptr), coaches,
+      opened};
 }
 
 }  // namespace chepiao

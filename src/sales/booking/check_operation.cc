@@ -40,10 +40,8 @@ result<operated_departure> check_operation(book const& b,
   if (schedule.arrives_at(*train, id.day, last) <= now) {
     return refuse(refusal_code::departed, "departure_id");
   }
-  auto out =
-      operated_departure{.events = {opening_of(s.rules, {.id = id, .stops = {}, .train = train})},
-                         .runs_from = {},
-                         .runs_to = last};
+  auto out = operated_departure{
+      .events = {opening_of(s.rules, *train, id)}, .runs_from = {}, .runs_to = last};
   if (row != nullptr && row->stops == train->calls.size()) {  // cut short before, it stays so
     out.runs_from = row->runs_from;
     out.runs_to = row->runs_to;

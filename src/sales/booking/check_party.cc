@@ -6,29 +6,19 @@
 #include <utility>
 
 #include "sales/booking/own_order.h"
-#include "sales/booking/passenger_rules.h"
 #include "sales/booking/passes.h"
 #include "sales/command/product_refusals.h"
 #include "sales/inventory/relay.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {
-
-constexpr auto kPartySizeMax = static_cast<int>(kPartyMax);
-
-std::string field(std::size_t passenger, char const* name) {
-  return "passengers[" + std::to_string(passenger) + "]." + name;
-}
-
-bool is_child(passenger_ref const& who) {
-  return who.type == passenger_type::child;
-}
 
 result<void> check_documents(std::span<passenger_ref const> all) {
   for (auto i = std::size_t{1}; i < all.size(); ++i) {
     for (auto j = std::size_t{0}; j < i; ++j) {
       if (all[i].document == all[j].document) {
-        return refuse(refusal_code::duplicate_passenger, field(i, "document_number"));
+        return refuse(refusal_code::duplicate_passenger, passenger_field(i, "document_number"));
       }
     }
   }
@@ -82,34 +72,28 @@ bool is_travelled(book const& b, std::uint32_t slot, leg_place const& leg) {
 
 }  // namespace
 
-result<travel_party> check_party(book const& b,
-                                 selling_rules const& rules,
-                                 hold_seats const& asked) {
-  auto const& limits = rules.limits;
-  auto const& all = asked.passengers;
-  auto const passengers_max = std::min(limits.passengers_per_order_max, kPartySizeMax);
-  if (all.empty()) return refuse(refusal_code::invalid_field, "passengers");
-  if (std::cmp_greater(all.size(), passengers_max)) {
-    return refuse(refusal_code::too_many_passengers, "passengers");
-  }
+result<travel_party> identify_party(book const& b,
+                                    selling_rules const& rules,
+                                    std::span<passenger_ref const> all,
+                                    sales_channel channel) {
   auto party = travel_party(all.begin(), all.end());
   TRY(resolve_types(rules.prices, party));
   for (auto i = std::size_t{0}; i < party.size(); ++i) {
-    if (party[i].pass && !identify_holder(b, party[i], asked.channel)) {
-      return refuse(refusal_code::unknown_pass, field(i, "pass_id"));
+    if (party[i].pass && !identify_holder(b, party[i], channel)) {
+      return refuse(refusal_code::unknown_pass, passenger_field(i, "pass_id"));
     }
   }
   TRY(check_documents(party));
-  TRY(check_legs_asked(asked, limits));
-  auto laps = static_cast<std::size_t>(std::ranges::count_if(party, std::not_fn(is_child)));
-  for (auto i = std::size_t{0}; i < party.size(); ++i) {
-    auto& who = party[i];
-    if (who.on_lap && type_code(who.type, who.category) != "child") {
-      return refuse(refusal_code::invalid_field, field(i, "on_lap"));
-    }
-    who.on_lap = who.on_lap && laps > 0;
-    laps -= who.on_lap ? 1 : 0;
-  }
+  TRY(assign_laps(party));
+  return party;
+}
+
+result<travel_party> check_party(book const& b,
+                                 selling_rules const& rules,
+                                 hold_seats const& asked) {
+  TRY(check_party_size(rules.limits, asked.passengers.size()));
+  auto party = identify_party(b, rules, asked.passengers, asked.channel);
+  if (party) TRY(check_legs_asked(asked, rules.limits));
   return party;
 }
 
@@ -119,14 +103,8 @@ result<void> check_company(book const& b,
                            std::span<passenger_ref const> party,
                            std::span<leg_place const> legs,
                            std::optional<order_id> accompanies) {
-  auto const is_dependent = [&](passenger_ref const& who) {
-    return needs_companion(s.rules, who.type, who.category);
-  };
-  if (std::ranges::any_of(party, std::not_fn(is_child)) ||
-      std::ranges::none_of(party, is_dependent)) {
-    return {};
-  }
-  if (!accompanies) return refuse(refusal_code::child_alone, field(0, "type"));
+  if (!lacks_companion(s.rules, party)) return {};
+  if (!accompanies) return refuse(refusal_code::child_alone, passenger_field(0, "type"));
   auto const slot = b.slot_of(*accompanies);
   if (slot == book::kNone || b.owner(b.order(slot)) != account) {
     return refuse(refusal_code::unknown_order, "accompanies");

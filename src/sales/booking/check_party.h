@@ -22,6 +22,11 @@ using travel_party = boost::container::static_vector<passenger_ref, kPartyMax>;
 // unknown_pass, duplicate_passenger. Their types are resolved, and the holder of a pass travels on
 // its document.
 result<travel_party> check_party(book const&, selling_rules const&, hold_seats const&);
+// The same for at most kPartyMax passengers, without the limits of an order.
+result<travel_party> identify_party(book const&,
+                                    selling_rules const&,
+                                    std::span<passenger_ref const>,
+                                    sales_channel);
 
 // Has each child an adult who travels in the same class of the same departures, and as far? Of the
 // party, or of an order of the account that they accompany. Refusals: child_alone, unknown_order.

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "sales/booking/passenger_rules.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/student_trips.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {

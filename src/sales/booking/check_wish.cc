@@ -9,13 +9,12 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/check_passengers.h"
-#include "sales/booking/leg_fares.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/promo_discount.h"
-#include "sales/booking/ticket_pricing.h"
-#include "sales/booking/ticket_terms.h"
 #include "sales/command/product_refusals.h"
 #include "sales/live_catalog/itinerary_of.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/price_party.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao {
 namespace {
@@ -34,24 +33,35 @@ result<instant> end_of(waiting_limit until, instant boards, waitlist_limits cons
 struct party_fare {
   minor_units public_price{};
   std::vector<minor_units> prices;
-  friend bool operator==(party_fare const&, party_fare const&) = default;
+  std::vector<waiting_ticket> tickets;
+  minor_units discount{};
 };
 
-// As they would pay now; without a berth, for the dearest.
-result<party_fare> fare_of_party(moment_of_sale const& at,
-                                 std::vector<passenger_ref> const& people,
-                                 product const& product,
-                                 std::optional<seat_position> berth) {
+// As an order would be priced now; without a berth, for the dearest.
+result<party_fare> fare_of_party(point_of_sale const& at,
+                                 leg_place const& place,
+                                 buying_party const& people,
+                                 product const* fare,
+                                 std::optional<seat_position> berth,
+                                 leg_field field) {
+  auto priced = ticket_prices{};
+  for (auto const& who : people.members) {
+    auto const standard = TRY(standard_fare(at, place, place.stops, who, berth, field));
+    priced.push_back({.who = &who, .leg = &place, .stops = place.stops, .standard = standard});
+  }
+  if (auto const done = price_party(at, people, {&fare, 1}, priced); !done) {
+    auto const& why = done.error();
+    return refuse(why.code, why.field == leg_field{0}("product") ? "product" : why.field);
+  }
   auto out = party_fare{};
-  out.prices.reserve(people.size());
-  auto const load = load_permille(at.place, at.place.stops);
-  for (auto const& who : people) {
-    auto const fare = TRY(leg_fare(at, at.place.stops, who, load, berth));
-    out.public_price = fare.public_price;
-    out.prices.push_back(product_price(product, at.rules.prices, fare.to_pay));
-    if (out.prices.back() > ticket_row::kPriceMax) {
-      return refuse(refusal_code::no_fare, at.field("class"));
-    }
+  for (auto const& each : priced) {
+    auto ticket = held_ticket{};
+    ticket.offer = offer_of_type(at.rules, *each.who);
+    record_price(at, each, ticket);
+    out.public_price = std::max(out.public_price, ticket.public_price);
+    out.prices.push_back(ticket.price);
+    out.tickets.push_back({ticket.rules, std::move(ticket.offer)});
+    out.discount += each.promo_amount;
   }
   return out;
 }
@@ -67,31 +77,32 @@ constexpr auto kBerths = std::to_array<berth_kind>({
 });
 
 // Nothing where all berths of the class cost the same, or it has none.
-result<std::vector<berth_fare>> fares_by_berth(moment_of_sale const& at,
-                                               std::vector<passenger_ref> const& people,
+result<std::vector<berth_fare>> fares_by_berth(point_of_sale const& at,
+                                               leg_place const& place,
+                                               buying_party people,
                                                product const& product,
                                                party_fare const& dearest) {
+  // The code must not depend on which berths are given.
+  auto promo = people.promo != nullptr ? *people.promo : promo_share{};
+  promo.minimum_total = {};
+  people.promo = people.promo != nullptr ? &promo : nullptr;
   auto out = std::vector<berth_fare>{};
   auto differ = false;
   for (auto const& kind : kBerths) {
-    if (std::ranges::find(at.place.seats->seats, kind.position, &seat::position) ==
-        at.place.seats->seats.end()) {
-      continue;
-    }
-    auto fare = TRY(fare_of_party(at, people, product, kind.position));
-    differ = differ || fare != dearest;
-    out.push_back(
-        {.level = kind.level, .public_price = fare.public_price, .prices = std::move(fare.prices)});
+    if (std::ranges::count(place.seats->seats, kind.position, &seat::position) == 0) continue;
+    auto fare = TRY(fare_of_party(at, place, people, &product, kind.position, {}));
+    differ = differ || fare.prices != dearest.prices || fare.public_price != dearest.public_price;
+    out.push_back({kind.level, fare.public_price, std::move(fare.prices), std::move(fare.tickets)});
   }
   return differ ? out : std::vector<berth_fare>{};
 }
 
 result<void> check_trips(book const& b,
-                         sale const& s,
-                         std::vector<passenger_ref> const& people,
+                         selling_rules const& rules,
+                         std::span<passenger_ref const> people,
                          leg_place const& leg) {
   for (auto i = std::size_t{0}; i < people.size(); ++i) {
-    if (are_trips_used_up(b, s.rules, people[i], std::span{&leg, 1}, {})) {
+    if (are_trips_used_up(b, rules, people[i], std::span{&leg, 1}, {})) {
       return refuse(refusal_code::student_trips_used_up,
                     "passengers[" + std::to_string(i) + "].type");
     }
@@ -102,83 +113,77 @@ result<void> check_trips(book const& b,
 }  // namespace
 
 result<checked_wish> check_wish(book const& b,
-                                sale const& s,
+                                point_of_sale const& at,
                                 wish_request const& wanted,
-                                std::vector<passenger_ref> const& people,
+                                buying_party people,
                                 product const& product,
                                 waiting_limit until,
-                                instant now,
                                 leg_field field) {
-  auto const& limits = s.rules.limits.waitlist;
-  auto const place = TRY(
-      check_leg(b, s, wanted.departure, {wanted.from, wanted.to}, wanted.place_class, now, field));
-  auto const boards = s.rules.schedule.departs_at(*place.train, wanted.departure.day, wanted.from);
-  auto const closes_at = TRY(end_of(until, boards, limits));
-  if (closes_at <= now) return refuse(refusal_code::waitlist_closed, field("departure_id"));
-  if (people.size() > place.seats->seats.size()) {
+  auto const place =
+      TRY(check_leg(b, at, wanted.departure, {wanted.from, wanted.to}, wanted.place_class, field));
+  // A late train may still make up its delay, and the passengers must be told in time for it.
+  auto const closes_at = TRY(end_of(until, place.scheduled.departs, at.rules.limits.waitlist));
+  if (closes_at <= at.now) return refuse(refusal_code::waitlist_closed, field("departure_id"));
+  if (seats_needed(people.members) > place.seats->seats.size()) {
     return refuse(refusal_code::too_many_passengers, field("class"));
   }
-  TRY(check_trips(b, s, people, place));
-  for (auto const& who : people) {
-    if (!is_offered(product, ride_of(s.rules.schedule, place),
-                    {s.rules.schedule.today(now),
-                     boarding_day(*place.train, place.id, place.stops.from),
-                     channel_name(sales_channel::web), type_code(who.type, who.category)})) {
-      return refuse(refusal_code::product_not_offered, "product");
-    }
+  TRY(check_trips(b, at.rules, people.members, place));
+  auto out = checked_wish{.place = place, .wish = {}};
+  auto priced = fare_of_party(at, place, people, &product, std::nullopt, field);
+  if (!priced && priced.error().field == "promo_code") {
+    out.promo_refusal = priced.error();
+    people.promo = nullptr;
+    priced = fare_of_party(at, place, people, &product, std::nullopt, field);
   }
-  // As in an order, rule sets know only the fares that the operator has defined.
-  auto const is_defined = product.name.code != kStandardFare || s.rules.products->has_own_default;
-  auto const terms = terms_of(s.rules, place, now, is_defined ? product.name.code : "");
-  auto const sale = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
-  auto fare = TRY(fare_of_party(sale, people, product, std::nullopt));
-  auto berths = TRY(fares_by_berth(sale, people, product, fare));
-  return checked_wish{.place = place,
-                      .wish = {.departure = wanted.departure,
-                               .place_class = wanted.place_class,
-                               .from = wanted.from,
-                               .to = wanted.to,
-                               .standing = wanted.standing,
-                               .closes_at = closes_at,
-                               .prices = std::move(fare.prices),
-                               .boards_after = terms.boards_after,
-                               .rules = terms.rules,
-                               .public_price = fare.public_price,
-                               .berths = std::move(berths),
-                               .leg = leg_of(s.rules.schedule, *place.train, wanted.departure.day,
-                                             wanted.from, wanted.to)}};
+  auto fare = TRY(std::move(priced));
+  auto berths = TRY(fares_by_berth(at, place, people, product, fare));
+  out.wish = {.departure = wanted.departure,
+              .place_class = wanted.place_class,
+              .from = wanted.from,
+              .to = wanted.to,
+              .standing = wanted.standing,
+              .closes_at = closes_at,
+              .prices = std::move(fare.prices),
+              .boards_after = static_cast<std::uint8_t>(place.travel_day - place.id.day),
+              .rules = fare.tickets.front().rules,
+              .public_price = fare.public_price,
+              .berths = std::move(berths),
+              .leg = leg_of(at.rules.schedule, *place.train, place.id.day, wanted.from, wanted.to),
+              .discount = fare.discount,
+              .tickets = std::move(fare.tickets)};
+  return out;
 }
 
-// Every berth gets the same amounts off, so that the discount does not depend on which is given.
-result<void> apply_promo(promo_terms const& terms, currency money, waiting_wish& wish) {
-  auto cheapest = std::vector<held_ticket>(wish.prices.size());
-  for (auto i = std::size_t{0}; i < cheapest.size(); ++i) {
-    cheapest[i].departure = wish.departure;
-    cheapest[i].boards_after = wish.boards_after;
-    cheapest[i].price = wish.prices[i];
-    for (auto const& berth : wish.berths) {
-      cheapest[i].price = std::min(cheapest[i].price, berth.prices[i]);
-    }
+waiting_passenger waiting_passenger_of(selling_rules const& rules,
+                                       passenger_ref const& who,
+                                       product const& fare) {
+  auto offer = offer_of_type(rules, who);
+  if (!code_in_rules(*rules.products, fare).empty()) {
+    offer.edit().product = fare.name;
+    offer.edit().is_outside_contingent = true;
   }
-  wish.discount = TRY(discount_on(terms, cheapest, money));
-  auto reduced = cheapest;
-  spread_discount(wish.discount, reduced);
-  for (auto i = std::size_t{0}; i < cheapest.size(); ++i) {
-    auto const off = cheapest[i].price - reduced[i].price;
-    wish.prices[i] = wish.prices[i] - off;
-    for (auto& berth : wish.berths) {
-      berth.prices[i] = berth.prices[i] - off;
-    }
+  for (auto const& each : who.extras) {
+    auto const& extra = *rules.products->find(each.code, product_kind::extra);
+    if (extra.category == extra_category::seat_choice) continue;
+    auto& units = offer.edit().extras;
+    units.insert(units.end(), each.quantity, sold_extra_of(extra, {}));
   }
-  return {};
+  if (who.pass) offer.edit().pass = pass_use{.pass = *who.pass, .name = {}};
+  return {who.passenger, who.document, who.type, std::move(offer), who.on_lap};
+}
+
+passenger_ref waiting_member(waiting_passenger const& waiting) {
+  auto who = passenger_of(waiting);
+  who.on_lap = waiting.on_lap;
+  for (auto const& unit : waiting.offer->extras) {
+    who.extras.push_back({.code = unit.name.code});
+  }
+  if (waiting.offer->pass) who.pass = waiting.offer->pass->pass;
+  return who;
 }
 
 minor_units price_of_party(waiting_wish const& wish) {
-  auto sum = minor_units{};
-  for (auto const price : wish.prices) {
-    sum += price;
-  }
-  return sum;
+  return sum_of(wish.prices, std::identity{});
 }
 
 }  // namespace chepiao

@@ -3,9 +3,9 @@
 
 #include "sales/booking/check_account.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/ticket_pricing.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/point_of_sale.h"
 
 // Buying a pass or a gift card.
 

@@ -32,13 +32,16 @@ result<outcome> decide(book const& b, sale const& s, change_tickets const& asked
                                          .admitted = asked.admitted,
                                          .promo = planned.cost.promo});
   if (paid) {
-    out.events.emplace_back(tickets_changed{.order = asked.new_order,
-                                            .credit = planned.credit,
-                                            .returned = planned.cost.to_return,
-                                            .old_order = planned.replaces.order,
-                                            .others = planned.replaces.others});
+    out.events.emplace_back(
+        tickets_changed{.order = asked.new_order,
+                        .credit = planned.credit,
+                        .returned = planned.cost.to_return - planned.cost.restored,
+                        .old_order = planned.replaces.order,
+                        .others = planned.replaces.others});
     out.events.emplace_back(order_ticketed{asked.new_order});
+    out.events.insert(out.events.end(), planned.restored.begin(), planned.restored.end());
   }
+  keep_fee_free(asked.new_order, planned.fee_free, out.events);
   return out;
 }
 

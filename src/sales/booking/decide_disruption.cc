@@ -8,6 +8,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/booking_prices.h"
 #include "sales/booking/check_capacity.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
@@ -15,15 +16,14 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/find_seats.h"
 #include "sales/booking/find_stops.h"
-#include "sales/booking/kept_promo.h"
-#include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/opening.h"
-#include "sales/booking/promo_discount.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/protect_journeys.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/waitlist_change.h"
 #include "sales/live_catalog/itinerary_of.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao {
 namespace {
@@ -192,7 +192,7 @@ std::optional<moved> move_to(
   if (!way) {
     return std::nullopt;
   }
-  auto const place = check_leg(b, s, other, *way, old[first].place_class, now, {});
+  auto const place = check_leg(b, operator_sale(s, now), other, *way, old[first].place_class, {});
   if (!place) {
     return std::nullopt;
   }
@@ -204,6 +204,7 @@ std::optional<moved> move_to(
     auto const order = view_of(id);
     auto t = order.tickets[index];
     t.leg = old[first].leg;
+    t.offer = sold_offer(b, {id, index});
     // Who changed seats on the way, or went another one, is not moved as a party.
     auto const own = stations_of(s.rules.schedule, order, index);
     auto const together = own && own->from == stations->from && own->to == stations->to &&
@@ -225,7 +226,7 @@ std::optional<moved> move_to(
   auto const& seats = found->front().seats;
   auto out = moved{};
   if (place->opened == nullptr) {
-    out.openings.emplace_back(opening_of(s.rules, *place));
+    out.openings.emplace_back(opening_of(s.rules, *place->train, place->id));
   }
   auto const& made_up = s.rules.schedule.formations[place->coaches];
   auto next = seats.begin();
@@ -277,6 +278,7 @@ void add_move(book const& b,
   std::iota(granted.tickets.begin(), granted.tickets.end(), std::uint8_t{0});
   granted.fee_free = granted.tickets;
   auto const seat_fees = b.worth(party) - total_price(to.tickets);
+  auto promo = promo_use_of(to.tickets);
   std::ranges::move(to.openings, std::back_inserter(events));
   events.emplace_back(order_reserved{.order = id,
                                      .account = b.owner(o),
@@ -284,7 +286,7 @@ void add_move(book const& b,
                                      .expires_at = now + s.rules.limits.hold_time,
                                      .tickets = std::move(to.tickets),
                                      .replaces = std::move(change),
-                                     .promo = promo_share(b, party)});
+                                     .promo = std::move(promo)});
   events.emplace_back(tickets_changed{.order = id,
                                       .credit = b.worth(party),
                                       .returned = seat_fees,
@@ -344,11 +346,16 @@ class settlement {
     for (auto const& part : party) {
       add_refund(book_, book_.slot_of(part.order), part.tickets, events_);
     }
-    std::ranges::move(discounts_to_return(book_, slot, {party, party}, refund_cause::disruption),
+    auto prices = booking_prices{book_, sale_, slot, operator_sale(sale_, now_)};
+    auto step = prices.step(party, party);
+    step.is_excused = true;
+    auto const settled = settle(step);
+    std::get<tickets_refunded>(events_.back()).uncollected = settled.uncollected;
+    std::ranges::move(prices.return_reclaimed(settled.restored, refund_cause::disruption),
                       std::back_inserter(events_));
     protect_rest(slot, party);
     // The booking's other orders are still in the caller's list.
-    return party.size() == 1 && reclaimed_discounts(book_, slot) == minor_units{};
+    return party.size() == 1 && step.reclaimed + step.uncollected == minor_units{};
   }
   bool full(std::size_t orders) const { return moved_ || orders >= kRefundedPerRecordMax; }
   std::vector<event> take() { return std::move(events_); }

@@ -5,16 +5,19 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/booking_prices.h"
+#include "sales/booking/change_plan.h"
 #include "sales/booking/check_capacity.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/kept_promo.h"
 #include "sales/booking/lost_tickets.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/own_order.h"
-#include "sales/booking/promo_discount.h"
-#include "sales/booking/ticket_pricing.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/sale_terms.h"
 
 // Changing the extras of tickets. The tickets are reissued in a new order, so payments, documents
 // and reports treat it as any other change.
@@ -51,6 +54,7 @@ class extras_planner {
         sale_{s},
         request_{request},
         now_{now},
+        at_{s.rules, {request.channel, now}},
         slot_{b.slot_of(request.order)},
         old_{b.view(slot_, order_status::ticketed, b.refunded(slot_))} {}
 
@@ -62,7 +66,6 @@ class extras_planner {
     cost.order = old_.order;
     cost.money = old_.money;
     cost.asked_at = now_;
-    cost.promo = promo_share(book_, plan_.replaces.parts());
     auto is_unchanged = true;
     for (auto const index : plan_.replaces.tickets) {
       TRY(reissue(index));
@@ -70,6 +73,8 @@ class extras_planner {
                                                                  old_.tickets[index].offer->extras);
     }
     if (is_unchanged) return refuse(refusal_code::extras_unchanged, "tickets");
+    if (!request_.part_of_journey) TRY(check_whole_journeys());
+    cost.promo = promo_use_of(cost.tickets);
     TRY(check_capacity(book_, sale_.rules, cost.tickets, plan_.replaces.parts()));
     cost.fee = plan_.replaces.difference_fee;
     auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = cost.fee};
@@ -96,16 +101,86 @@ class extras_planner {
       }
     }
     auto const& row = book_.departure(book_.ticket({old_.order, index}));
-    return check_leg(book_, sale_, row.id, stops, t.place_class, now_, {});
+    return check_leg(book_, at_, row.id, stops, t.place_class, {});
+  }
+
+  // A unit that the ticket has keeps its price, and needs no check.
+  result<void> add_extras(leg_place const& place,
+                          std::span<extra_request const> requests,
+                          std::vector<sold_extra> owned,
+                          held_ticket& ticket) const {
+    auto const who = passenger_of(ticket);
+    auto const ride = ticket_price{.who = &who,
+                                   .leg = &place,
+                                   .stops = {ticket.from, ticket.to},
+                                   .standard = {.public_price = ticket.public_price}};
+    for (auto const& request : requests) {
+      auto const is_it = [&](sold_extra const& unit) { return unit.name.code == request.code; };
+      for (auto i = 0; i < request.quantity; ++i) {
+        auto const& has = ticket.offer->extras;
+        if (auto const unit = std::ranges::find_if(owned, is_it); unit != owned.end()) {
+          if (unit->is_seat_fee()) continue;
+          add_extra(ticket, *unit);
+          owned.erase(unit);
+        } else if (auto const* const extra = TRY(find_extra(
+                       at_, ride, request.code, {units_of(has, request.code), has.size()}))) {
+          add_extra(ticket, sold_extra_of(*extra, extra_price(at_.rules.prices, *extra, ride)));
+        }
+      }
+    }
+    return {};
+  }
+
+  // Of the ticket as the change leaves it.
+  std::size_t units_after(ticket_id id, std::string const& code) const {
+    auto const& reissued = plan_.replaces.tickets;
+    auto const found = std::ranges::find(reissued, id.index);
+    auto const& offer =
+        id.order == old_.order && found != reissued.end()
+            ? plan_.cost.tickets[static_cast<std::size_t>(found - reissued.begin())].offer
+            : book_.offer(book_.ticket(id));
+    return units_of(offer->extras, code);
+  }
+
+  // What travels with a passenger is of no use on some legs of the journey only.
+  result<void> check_whole_journey(party_journey const& journey) const {
+    for (auto i = std::size_t{0}; i < plan_.cost.tickets.size(); ++i) {
+      auto const id = ticket_id{old_.order, plan_.replaces.tickets[i]};
+      auto const has_it = [&](journey_leg const& leg) { return leg.tickets.front() == id; };
+      if (std::ranges::none_of(journey.legs, has_it)) continue;
+      for (auto const& unit : plan_.cost.tickets[i].offer->extras) {
+        auto const& code = unit.name.code;
+        auto const lacks_it = [&](journey_leg const& leg) {
+          return leg.runs() && now_ < expected_departure(leg.route) &&
+                 units_after(leg.tickets.front(), code) == 0;
+        };
+        if (unit.category != extra_category::other && !unit.is_seat_fee() &&
+            units_of(old_.tickets[id.index].offer->extras, code) == 0 &&
+            std::ranges::any_of(journey.legs, lacks_it)) {
+          return refuse(refusal_code::extra_for_part_of_journey, "extras." + code);
+        }
+      }
+    }
+    return {};
+  }
+
+  result<void> check_whole_journeys() const {
+    for (auto const& plan : booking_plans(book_, sale_, slot_)) {
+      for (auto const& journey : plan) {
+        TRY(check_whole_journey(journey));
+      }
+    }
+    return {};
   }
 
   result<void> reissue(std::uint8_t index) {
     auto const& old = old_.tickets[index];
     auto const request = std::ranges::find_if(
         request_.tickets, [&](auto const& each) { return is_same_leg(each.ticket, index); });
-    auto const places = std::vector<leg_place>(old.leg + 1U, TRY(place_of(index)));
+    auto const place = TRY(place_of(index));
     auto fresh = old;
-    fresh.departure = places.front().id;
+    fresh.offer = sold_offer(book_, {old_.order, index});
+    fresh.departure = place.id;
     fresh.price = old.price - old.offer->extras_price();
     fresh.offer.edit().extras.clear();
     for (auto const& unit : old.offer->extras) {
@@ -113,9 +188,10 @@ class extras_planner {
         add_extra(fresh, unit);
       }
     }
-    auto const field = "tickets[" + std::to_string(request - request_.tickets.begin()) + "].extras";
-    TRY(add_extras({book_, sale_.rules, places, request_.channel, now_}, request->extras,
-                   old.offer->extras, field, fresh));
+    if (auto const added = add_extras(place, request->extras, old.offer->extras, fresh); !added) {
+      auto const position = static_cast<std::size_t>(request - request_.tickets.begin());
+      return refuse(added.error().code, leg_field{position, "tickets"}("extras"));
+    }
     auto const fee = fee_on_removed(index, fresh);
     fresh.offer.edit().forfeit = std::clamp(old.offer->forfeit - fee, minor_units{}, fresh.price);
     if (book_.is_fee_free(book_.order(slot_), index)) {
@@ -149,6 +225,7 @@ class extras_planner {
   sale const& sale_;
   change_extras const& request_;
   instant now_;
+  point_of_sale at_;
   std::uint32_t slot_;
   order_view old_;
   extras_plan plan_{};
@@ -163,11 +240,7 @@ result<std::uint64_t> tickets_to_reissue(book const& b, change_extras const& req
     indices.push_back(each.ticket);
   }
   auto const mask = TRY(wanted_tickets(b, slot, indices, request.quoted, now));
-  if (b.changes().is_changing(request.order)) return refuse(refusal_code::change_pending);
-  if ((mask & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
-  if (booking_slots(b, slot).size() >= kOrdersPerBookingMax) {
-    return refuse(refusal_code::too_many_changes);
-  }
+  TRY(check_reissue(b, slot, mask));
   if (b.slot_of(request.new_order) != book::kNone) {
     return refuse(refusal_code::invalid_field, "order");
   }
@@ -191,6 +264,15 @@ result<extras_plan> plan_extras(book const& b,
 }
 
 }  // namespace
+
+result<void> check_reissue(book const& b, std::uint32_t slot, std::uint64_t tickets) {
+  if (b.changes().is_changing(b.order(slot).id)) return refuse(refusal_code::change_pending);
+  if ((tickets & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
+  if (booking_slots(b, slot).size() >= kOrdersPerBookingMax) {
+    return refuse(refusal_code::too_many_changes);
+  }
+  return {};
+}
 
 result<quote_view> quote(book const& b, sale const& s, change_extras const& request, instant now) {
   return TRY(plan_extras(b, s, request, now)).cost;
@@ -218,13 +300,7 @@ result<outcome> decide(book const& b, sale const& s, change_extras const& reques
                                             .old_order = request.order});
     out.events.emplace_back(order_ticketed{id});
   }
-  if (!plan.fee_free.empty()) {  // the right belongs to the journey, which is the same
-    out.events.emplace_back(order_affected{.order = id,
-                                           .change = order_change::schedule_changed,
-                                           .tickets = plan.fee_free,
-                                           .fee_free = plan.fee_free,
-                                           .notifies = false});
-  }
+  keep_fee_free(id, plan.fee_free, out.events);
   return out;
 }
 

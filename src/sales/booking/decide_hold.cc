@@ -5,9 +5,7 @@
 
 #include <boost/container/small_vector.hpp>
 
-#include "sales/booking/bundle_discounts.h"
 #include "sales/booking/check_account.h"
-#include "sales/booking/check_capacity.h"
 #include "sales/booking/check_connections.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_party.h"
@@ -15,10 +13,13 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/leg_tickets.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/own_order.h"
-#include "sales/booking/promo_discount.h"
-#include "sales/booking/ticket_pricing.h"
 #include "sales/booking/wanted_tickets.h"
+#include "sales/event/discounts_by_kind.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/price_party.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao {
 namespace {
@@ -30,29 +31,27 @@ constexpr auto kOnBoardGrace = seconds{3600};
 using leg_places = boost::container::small_vector<leg_place, 4>;
 
 // Nobody sits in two places at once.
-bool overlap(timetable const& schedule, leg_place const& a, leg_place const& b) {
+bool overlap(leg_place const& a, leg_place const& b) {
   if (a.id == b.id) {
     return a.stops.from < b.stops.to && b.stops.from < a.stops.to;
   }
-  return schedule.departs_at(*a.train, a.id.day, a.stops.from) <
-             schedule.arrives_at(*b.train, b.id.day, b.stops.to) &&
-         schedule.departs_at(*b.train, b.id.day, b.stops.from) <
-             schedule.arrives_at(*a.train, a.id.day, a.stops.to);
+  return a.scheduled.departs < b.scheduled.arrives && b.scheduled.departs < a.scheduled.arrives;
 }
 
-result<leg_places> check_legs(book const& b, sale const& s, hold_seats const& asked, instant now) {
+result<leg_places> check_legs(book const& b, point_of_sale const& at, hold_seats const& asked) {
   auto places = leg_places{};
   places.reserve(asked.legs.size());
   // Never beyond the departure's closing, after which its sold seats are forgotten.
-  auto const grace = asked.on_board ? std::min(kOnBoardGrace, s.rules.limits.close_after) : seconds{};
+  auto const grace =
+      asked.on_board ? std::min(kOnBoardGrace, at.rules.limits.close_after) : seconds{};
   for (auto i = std::size_t{0}; i < asked.legs.size(); ++i) {
     auto const& leg = asked.legs[i];
     places.push_back(TRY(
-        check_leg(b, s, leg.departure, {leg.from, leg.to}, leg.place_class, now, leg_field{i}, grace)));
+        check_leg(b, at, leg.departure, {leg.from, leg.to}, leg.place_class, leg_field{i}, grace)));
   }
   for (auto i = std::size_t{1}; i < places.size(); ++i) {
     for (auto j = std::size_t{0}; j < i; ++j) {
-      if (overlap(s.rules.schedule, places[j], places[i])) {
+      if (overlap(places[j], places[i])) {
         return refuse(refusal_code::overlapping_legs, "legs[" + std::to_string(i) + "]");
       }
     }
@@ -116,36 +115,43 @@ bool has_chosen_seat(product_book const& products,
   });
 }
 
-result<void> price_order(pricing const& at,
+result<void> price_order(book const& b,
+                         point_of_sale const& at,
                          hold_seats const& asked,
-                         std::span<passenger_ref const> party,
+                         std::span<leg_place const> places,
+                         std::span<passenger_ref const> members,
                          purpose what_for,
                          order_reserved& order) {
-  TRY(set_fares(at, asked.legs, party, order.tickets));
-  add_bundle_discounts(at, party, order.tickets);
-  if (asked.promo) {
-    TRY(apply_promo_code(at.state.promos(), *asked.promo, at.now, order));
-  }
-  auto has_offers = false;
-  for (auto& ticket : order.tickets) {
-    auto const* const who = &*std::ranges::find(party, ticket.document, &passenger_ref::document);
-    if (!who->extras.empty()) {
-      auto const field = "passengers[" + std::to_string(who - party.data()) + "].extras";
-      TRY(add_extras(at, who->extras, {}, field, ticket));
+  auto fares = boost::container::small_vector<product const*, 4>{};
+  for (auto const& leg : asked.legs) {
+    fares.push_back(find_fare(*at.rules.products, leg.product));
+    if (fares.back() == nullptr) {
+      return refuse(refusal_code::unknown_product, leg_field{fares.size() - 1}("product"));
     }
-    if (has_chosen_seat(*at.rules.products, asked.legs[ticket.leg], *who, ticket, what_for)) {
-      add_seat_fee(at, ticket);
-    }
-    has_offers = has_offers || !ticket.offer.empty();
   }
-  return has_offers ? check_capacity(at.state, at.rules, order.tickets) : result<void>{};
+  auto const promo =
+      asked.promo ? TRY(claim_promo(b, at, *asked.promo, order.account)) : promo_share{};
+  auto const passes = passes_of(b, members);
+  auto prices = prices_of(order.tickets, places, members);
+  for (auto i = std::size_t{0}; i < prices.size(); ++i) {
+    auto const& ticket = order.tickets[i];
+    prices[i].has_chosen_seat = ticket.place == ticket_place::seat &&
+                                has_chosen_seat(*at.rules.products, asked.legs[ticket.leg],
+                                                *prices[i].who, ticket, what_for);
+  }
+  TRY(price_party(at, {members, passes, asked.promo ? &promo : nullptr}, fares, prices));
+  TRY(check_room(prices));
+  record_prices(at, prices, order.tickets);
+  order.promo = promo_use_of(order.tickets);
+  return {};
 }
 
 result<outcome> hold(
     book const& b, sale const& s, hold_seats const& asked, instant now, purpose what_for) {
   if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
   auto const party = TRY(check_party(b, s.rules, asked));
-  auto const places = TRY(check_legs(b, s, asked, now));
+  auto const at = point_of_sale{s.rules, {asked.channel, now}};
+  auto const places = TRY(check_legs(b, at, asked));
   TRY(check_order_connects(s.rules, places, asked.channel));
   if (what_for == purpose::order) {
     TRY(check_admission(b, s, asked, now));
@@ -167,10 +173,10 @@ result<outcome> hold(
                                  .admitted = asked.admitted};
   reserved.tickets.reserve(asked.legs.size() * asked.passengers.size());
   for (auto i = std::size_t{0}; i < places.size(); ++i) {
-    TRY(add_tickets(s, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i), leg_field{i},
-                    now, reserved.tickets, asked.channel));
+    TRY(add_tickets(s, at, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i),
+                    leg_field{i}, reserved.tickets));
   }
-  TRY(price_order({b, s.rules, places, asked.channel, now}, asked, party, what_for, reserved));
+  TRY(price_order(b, at, asked, places, party, what_for, reserved));
   if (asked.quoted) {
     TRY(check_quoted(asked.quoted, cost_of(reserved, now)));
   }
@@ -191,7 +197,9 @@ result<outcome> hold(
 result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, instant now) {
   auto const slot = TRY(own_order(b, asked.instead_of.value(), asked.account));
   auto const old = b.view(slot, order_status{b.order(slot).status}, 0);
-  auto const has_discount = [](held_ticket const& t) { return !t.offer->discounts.empty(); };
+  auto const has_discount = [](held_ticket const& t) {
+    return !discounts_by_kind(*t.offer).empty();
+  };
   if (old.status != order_status::reserved || old.replaces || old.promo ||
       std::ranges::any_of(old.tickets, has_discount)) {
     return refuse(refusal_code::not_cancellable, "instead_of");
@@ -223,7 +231,7 @@ result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, inst
     return refuse(refusal_code::invalid_field, "passengers");
   }
   auto const party = TRY(check_party(b, s.rules, asked));
-  auto const places = TRY(check_legs(b, s, asked, now));
+  auto const places = TRY(check_legs(b, {s.rules, {asked.channel, now}}, asked));
   TRY(check_company(b, s, asked.account, party, places, std::nullopt));
   return outcome{
       .events = {order_cancelled{.order = old.order}, order_reserved{.order = asked.order,

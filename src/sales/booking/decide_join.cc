@@ -9,14 +9,13 @@
 #include "sales/booking/check_party.h"
 #include "sales/booking/check_wish.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/leg_fares.h"
 #include "sales/booking/opening.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/promo_discount.h"
-#include "sales/booking/quota_question.h"
-#include "sales/booking/ticket_pricing.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/waiting_seats.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/quota_question.h"
 
 namespace chepiao {
 namespace {
@@ -30,14 +29,6 @@ result<void> check_travellers(join_waitlist const& asked, waitlist_limits const&
   if (people == 0) return refuse(refusal_code::invalid_field, "passengers");
   if (std::cmp_greater(people, std::min(limits.passengers_max, static_cast<int>(kTogetherMax)))) {
     return refuse(refusal_code::too_many_passengers, "passengers");
-  }
-  for (auto i = std::size_t{1}; i < people; ++i) {
-    for (auto j = std::size_t{0}; j < i; ++j) {
-      if (asked.passengers[i].document == asked.passengers[j].document) {
-        return refuse(refusal_code::duplicate_passenger,
-                      "passengers[" + std::to_string(i) + "].document_number");
-      }
-    }
   }
   return {};
 }
@@ -70,8 +61,11 @@ result<void> check_wishes(std::vector<wish_request> const& wishes, waitlist_limi
   return {};
 }
 
-result<void> check_waiting_account(book const& b, sale const& s, account_id account, instant now) {
-  TRY(check_account(b, s, account, sales_channel::web, now));
+result<void> check_waiting_account(book const& b,
+                                   sale const& s,
+                                   account_id account,
+                                   sale_context at) {
+  TRY(check_account(b, s, account, at.channel, at.now));
   if (std::cmp_greater_equal(b.account(account).waiting,
                              s.rules.limits.waitlist.requests_per_account_max)) {
     return refuse(refusal_code::too_many_waiting);
@@ -79,41 +73,19 @@ result<void> check_waiting_account(book const& b, sale const& s, account_id acco
   return {};
 }
 
-// Extras are added once there are tickets, and a pass reserves only seats that are free.
-result<std::vector<passenger_ref>> waiting_party(sale const& s, join_waitlist const& asked) {
-  auto party = asked.passengers;
-  TRY(resolve_types(s.rules.prices, party));
-  for (auto i = std::size_t{0}; i < party.size(); ++i) {
-    if (party[i].pass || !party[i].extras.empty()) {
-      return refuse(refusal_code::invalid_field, "passengers[" + std::to_string(i) +
-                                                     (party[i].pass ? "].pass_id" : "].extras"));
-    }
-  }
-  return party;
-}
-
 // The code must apply to one wish at least. Gives the highest discount.
-result<promo_use> discount_wishes(book const& b,
-                                  sale const& s,
-                                  join_waitlist const& asked,
-                                  instant now,
-                                  std::vector<checked_wish>& wishes) {
-  auto const& claim = asked.promo.value();
-  auto const terms = TRY(claim_promo_code(b.promos(), claim, asked.account, now));
-  auto use = promo_use{.code = claim.code};
-  auto last = result<void>{};
-  for (auto& each : wishes) {
-    last = apply_promo(terms, s.rules.schedule.money, each.wish);
+result<promo_use> best_discount(std::string const& code, std::vector<checked_wish> const& wishes) {
+  auto use = promo_use{.code = code};
+  for (auto const& each : wishes) {
     use.discount = std::max(use.discount, each.wish.discount);
   }
-  if (use.discount == minor_units{}) return std::unexpected{last.error()};
+  if (use.discount == minor_units{}) return std::unexpected{wishes.back().promo_refusal.value()};
   return use;
 }
 
 // Nobody ever held there: only a quota can be in the way.
-bool is_untouched_to_be_had(moment_of_sale const& at, std::size_t people) {
-  auto const& place = at.place;
-  auto quota = quota_for(at.rules, *place.train, place.id, sales_channel::web, at.now);
+bool is_untouched_to_be_had(point_of_sale const& at, leg_place const& place, std::size_t people) {
+  auto quota = quota_for(at.rules, *place.train, place.id, at.channel, at.now);
   if (quota.policy == nullptr) {
     return true;
   }
@@ -124,13 +96,13 @@ bool is_untouched_to_be_had(moment_of_sale const& at, std::size_t people) {
 }
 
 // Whoever can buy need not wait.
-bool is_to_be_had(moment_of_sale const& at, waiting_wish const& wish, std::size_t people) {
-  auto const& place = at.place;
+bool is_to_be_had(point_of_sale const& at, checked_wish const& checked, std::size_t people) {
+  auto const& place = checked.place;
   if (place.opened == nullptr) {
-    return is_untouched_to_be_had(at, people);
+    return is_untouched_to_be_had(at, place, people);
   }
   return place_for({.rules = at.rules, .train = *place.train, .at = *place.opened, .now = at.now},
-                   wish, people)
+                   checked.wish, people)
       .has_value();
 }
 
@@ -140,18 +112,28 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
   auto const& limits = s.rules.limits.waitlist;
   TRY(check_travellers(asked, limits));
   TRY(check_wishes(asked.wishes, limits));
-  auto const party = TRY(waiting_party(s, asked));
-  auto const& fare = *TRY(find_fare(*s.rules.products, asked.product, "product"));
+  auto const at = point_of_sale{s.rules, {kWaitlistChannel, now}};
+  auto const members = TRY(identify_party(b, s.rules, asked.passengers, at.channel));
+  auto const* const fare = find_fare(*s.rules.products, asked.product);
+  if (fare == nullptr) return refuse(refusal_code::unknown_product, "product");
   // Nobody knows whether a contingent will have room when seats come back.
-  if (fare.capacity) return refuse(refusal_code::product_not_offered, "product");
-  TRY(check_company(b, s, asked.account, party, {}, std::nullopt));
+  if (fare->capacity) return refuse(refusal_code::product_not_offered, "product");
+  TRY(check_party_extras(*s.rules.products, at.channel, members));
+  TRY(check_company(b, s, asked.account, members, {}, std::nullopt));
+  auto const promo =
+      asked.promo ? TRY(claim_promo(b, at, *asked.promo, asked.account)) : promo_share{};
+  auto const passes = passes_of(b, members);
+  for (auto const& each : passes) {
+    if (each.rides_left.value_or(1) <= 0) return refuse(refusal_code::pass_used_up, "pass_id");
+  }
   auto wishes = std::vector<checked_wish>{};
   wishes.reserve(asked.wishes.size());
   for (auto i = std::size_t{0}; i < asked.wishes.size(); ++i) {
     wishes.push_back(
-        TRY(check_wish(b, s, asked.wishes[i], party, fare, asked.until, now, field_of(i))));
+        TRY(check_wish(b, at, asked.wishes[i], {members, passes, asked.promo ? &promo : nullptr},
+                       *fare, asked.until, field_of(i))));
   }
-  TRY(check_waiting_account(b, s, asked.account, now));
+  TRY(check_waiting_account(b, s, asked.account, at));
   if (b.slot_of(asked.order) != book::kNone) return refuse(refusal_code::invalid_field, "order");
 
   for (auto const& wish : asked.wishes) {
@@ -165,7 +147,10 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
                                  .wishes = {},
                                  .admitted = asked.admitted};
   if (asked.promo) {
-    joined.promo = TRY(discount_wishes(b, s, asked, now, wishes));
+    joined.promo = TRY(best_discount(promo.code, wishes));
+  }
+  for (auto const& who : members) {
+    joined.passengers.push_back(waiting_passenger_of(s.rules, who, *fare));
   }
   if (asked.added_trains) {
     joined.added =
@@ -177,28 +162,19 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
                      .answer = recorded_result{.order = asked.order, .status = order_status::init}};
   auto opened = std::set<departure_id>{};
   for (auto i = std::size_t{0}; i < wishes.size(); ++i) {
-    auto& [place, wish] = wishes[i];
-    auto const sale =
-        moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field_of(i)};
-    if (is_to_be_had(sale, wish, asked.passengers.size())) {
+    auto& [place, wish, promo_refusal] = wishes[i];
+    if (is_to_be_had(at, wishes[i], seats_needed(members)) &&
+        has_room_for_products(b, s.rules, joined.passengers, wish)) {
       return refuse(refusal_code::seats_available, field_of(i)("class"));
     }
     if (place.opened == nullptr && opened.insert(place.id).second) {
-      out.events.emplace_back(opening_of(s.rules, place));
+      out.events.emplace_back(opening_of(s.rules, *place.train, place.id));
     }
     joined.deposit = std::max(joined.deposit, price_of_party(wish));
     joined.ends_at = std::max(joined.ends_at, wish.closes_at);
     joined.wishes.push_back(std::move(wish));
   }
   joined.pay_by = std::min(now + limits.pay_within, joined.ends_at);
-  for (auto const& who : party) {
-    auto offer = offer_of_type(s.rules, who);
-    if (fare.name.code != kStandardFare || s.rules.products->has_own_default) {
-      offer.edit().product = fare.name;
-      offer.edit().is_outside_contingent = true;
-    }
-    joined.passengers.push_back({who.passenger, who.document, who.type, std::move(offer)});
-  }
   out.events.emplace_back(std::move(joined));
   return out;
 }

@@ -3,12 +3,12 @@
 
 #include "catalog/fare/refusals.h"
 #include "sales/booking/booking_orders.h"
+#include "sales/booking/booking_prices.h"
 #include "sales/booking/card_refund.h"
 #include "sales/booking/check_children.h"
 #include "sales/booking/credit_rule.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/journey_rights.h"
-#include "sales/booking/lost_discounts.h"
 #include "sales/booking/lost_tickets.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/sandbox_orders.h"
@@ -95,8 +95,12 @@ bool is_card_refund(book const& b, std::uint32_t slot, refund_tickets const& ask
   return b.cards().find(slot) != nullptr && asked.tickets.empty() && asked.booking_tickets.empty();
 }
 
-result<refund_plan> plan(
-    book const& b, sale const& s, std::uint32_t slot, refund_tickets const& asked, instant now) {
+result<refund_plan> plan(book const& b,
+                         sale const& s,
+                         std::uint32_t slot,
+                         refund_tickets const& asked,
+                         booking_prices& prices) {
+  auto const now = prices.at().now;
   auto const tickets = TRY(tickets_to_refund(b, slot, asked, now));
   auto const ids = ticket_ids_in(tickets);
   auto const may_share_a_right = std::ranges::any_of(ids, [&](ticket_id id) {
@@ -104,36 +108,43 @@ result<refund_plan> plan(
            now < fee_free_until(b, b.order(id.order), id.index);
   });
   auto const without_fee =
-      may_share_a_right ? free_together(b, booking_plans(b, s, slot), tickets, now) : ticket_set{};
+      may_share_a_right ? free_together(b, prices.plans(), tickets, now) : ticket_set{};
   auto out = refund_plan{};
   out.cost.order = tickets.front().order;
   out.cost.money = b.money(b.order(slot));
   out.cost.asked_at = now;
-  auto excused = asked.waived ? tickets : without_fee;
+  auto excused = ticket_set{};
+  auto chosen = ticket_set{};
+  auto fees = std::vector<minor_units>{};
+  auto chosen_refund = minor_units{};
   for (auto const id : ids) {
-    if (b.has_offers() && now < fee_free_until(b, b.order(id.order), id.index)) {
-      add_to(excused, order_tickets{id.order, ticket_bit(id.index)});
-    }
+    auto const is_waived = asked.waived || has_ticket(without_fee, id);
+    auto const is_excused = is_waived || now < fee_free_until(b, b.order(id.order), id.index);
+    fees.push_back(TRY(is_waived ? fee_if_waived(b, b.ticket(id))
+                                 : fee_of(b, s, b.order(id.order), id.index, now)));
+    add_to(is_excused ? excused : chosen, order_tickets{id.order, ticket_bit(id.index)});
+    chosen_refund += is_excused ? minor_units{} : b.ticket(id).price() - fees.back();
   }
-  auto to_reclaim = TRY(discounts_to_reclaim(b, slot, {.removed = tickets, .excused = excused}));
-  for (auto const id : ids) {
-    auto const fee = TRY(asked.waived || has_ticket(without_fee, id)
-                             ? fee_if_waived(b, b.ticket(id))
-                             : fee_of(b, s, b.order(id.order), id.index, now));
-    auto const price = b.ticket(id).price();
+  TRY(prices.check_no_change_depends_on(chosen));
+  auto step = prices.step(tickets, excused);
+  step.balance = minor_units{} - chosen_refund;
+  step.is_excused = chosen.empty();
+  auto const settled = settle(step);
+  auto to_reclaim = settled.reclaimed;
+  for (auto i = std::size_t{0}; i < ids.size(); ++i) {
+    auto const price = b.ticket(ids[i]).price();
     auto const reclaimed =
-        has_ticket(excused, id) ? minor_units{} : std::min(to_reclaim, price - fee);
+        has_ticket(excused, ids[i]) ? minor_units{} : std::min(to_reclaim, price - fees[i]);
     to_reclaim = to_reclaim - reclaimed;
-    add_refunded_ticket(out, id, price, fee + reclaimed);
+    add_refunded_ticket(out, ids[i], price, fees[i] + reclaimed);
     out.refunds.back().reclaimed += reclaimed;
-    out.cost.reclaimed += reclaimed;
   }
-  out.discounts = discounts_to_return(b, slot, {.removed = tickets, .excused = excused},
-                                      asked.waived ? refund_cause::waived : refund_cause::asked);
-  for (auto const& each : out.discounts) {
-    out.cost.restored += each.amount;
-    out.cost.to_return += each.amount;
-  }
+  out.refunds.front().uncollected = settled.uncollected;
+  out.discounts = prices.return_reclaimed(
+      settled.restored, asked.waived ? refund_cause::waived : refund_cause::asked);
+  out.cost.reclaimed = settled.reclaimed;
+  out.cost.restored = settled.restored;
+  out.cost.to_return += settled.restored;
   // Staff decide for themselves: a waiver may be compensation for a journey that was made.
   if (!asked.waived) {
     TRY(check_children_left(b, s.rules, {tickets}));
@@ -149,7 +160,15 @@ result<quote_view> quote(book const& b, sale const& s, refund_tickets const& ask
   if (is_card_refund(b, slot, asked)) {
     return TRY(plan_card_refund(b, s, slot, asked, now)).cost;
   }
-  return TRY(plan(b, s, slot, asked, now)).cost;
+  auto prices = booking_prices{b, s, slot, operator_sale(s, now)};
+  return quote(b, s, asked, prices);
+}
+
+result<quote_view> quote(book const& b,
+                         sale const& s,
+                         refund_tickets const& asked,
+                         booking_prices& prices) {
+  return TRY(plan(b, s, b.slot_of(asked.order), asked, prices)).cost;
 }
 
 result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked, instant now) {
@@ -160,7 +179,8 @@ result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked
         .events = {card.refund},
         .answer = recorded_result{.order = asked.order, .status = order_status::refunded}};
   }
-  auto planned = TRY(plan(b, s, slot, asked, now));
+  auto prices = booking_prices{b, s, slot, operator_sale(s, now)};
+  auto planned = TRY(plan(b, s, slot, asked, prices));
   auto const first = b.slot_of(planned.cost.order);
   auto const after = b.refunded(first) | ticket_mask(planned.refunds.front().tickets);
   auto out = outcome{.events = {},

@@ -1,12 +1,17 @@
 #include <utility>
 
 #include "platform/base/check.h"
-#include "sales/booking/bundle_discounts.h"
 #include "sales/booking/check_leg.h"
+#include "sales/booking/check_wish.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/opening.h"
-#include "sales/booking/passenger_rules.h"
+#include "sales/booking/order_pricing.h"
 #include "sales/booking/waiting_seats.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/price_party.h"
+#include "sales/offer/promo.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao {
 namespace {
@@ -20,7 +25,7 @@ std::optional<departure_opened> opening_for_who_waits(sale const& s,
   if (train == nullptr || !s.rules.schedule.runs(id)) {
     return std::nullopt;
   }
-  auto opened = opening_of(s.rules, {.id = id, .stops = {}, .train = train});
+  auto opened = opening_of(s.rules, *train, id);
   // What is over does not open once more.
   return now < opened.closes_at ? std::optional{std::move(opened)} : std::nullopt;
 }
@@ -50,6 +55,8 @@ std::optional<berth_level> level_of(seat_position position) {
 
 held_ticket ticket_for(waiting_row const& row, waiting_wish const& wish, std::size_t passenger) {
   auto const& who = row.passengers[passenger];
+  auto const sold_as =
+      wish.tickets.empty() ? waiting_ticket{wish.rules, who.offer} : wish.tickets[passenger];
   return {.passenger = who.passenger,
           .document = who.document,
           .type = who.type,
@@ -61,9 +68,9 @@ held_ticket ticket_for(waiting_row const& row, waiting_wish const& wish, std::si
           .coach = {},
           .label = {},
           .boards_after = wish.boards_after,
-          .public_price = wish.public_price,
-          .rules = wish.rules,
-          .offer = who.offer};
+          .public_price = who.on_lap ? minor_units{} : wish.public_price,
+          .rules = sold_as.rules,
+          .offer = sold_as.offer};
 }
 
 // The deposit was for the dearest berth.
@@ -76,30 +83,67 @@ void pay_for_berth(held_ticket& ticket,
     if (berth.level == level) {
       ticket.price = berth.prices[passenger];
       ticket.public_price = berth.public_price;
+      if (!berth.tickets.empty()) ticket.offer = berth.tickets[passenger].offer;
     }
   }
 }
 
-// The n-th seat for the n-th of the party.
+// The n-th seat for the n-th of the party who needs one.
 void sit_down(sale const& s,
-              std::uint32_t coaches,
-              departure_stock const& stock,
+              leg_place const& place,
+              waiting_row const& row,
               waiting_wish const& wish,
               std::vector<held_ticket>& party) {
-  auto const position = stock.class_position(wish.place_class);
-  CHECK(position.has_value());
-  auto const seats = stock.choose(*position, {wish.from, wish.to}, party.size(),
-                                  s.plans.places(coaches, wish.place_class), s.rules.policy);
+  auto const& stock = *place.opened->stock;
+  auto const seats =
+      stock.choose(stock.class_position(wish.place_class).value(), place.stops, row.seats(),
+                   s.plans.places(place.coaches, wish.place_class), s.rules.policy);
   CHECK(seats.has_value());
-  auto const& made_up = s.rules.schedule.formations[coaches];
-  auto const* const of_class = made_up.find(wish.place_class);
-  CHECK(of_class != nullptr);
+  auto next = seats->begin();
   for (auto i = std::size_t{0}; i < party.size(); ++i) {
-    auto const& seat = of_class->seats[std::to_underlying((*seats)[i])];
-    party[i].seat = (*seats)[i];
-    party[i].coach = made_up.coaches[seat.coach].number;
+    if (party[i].place == ticket_place::lap) continue;
+    party[i].seat = *next++;
+    auto const& seat = place.seats->seats[std::to_underlying(party[i].seat)];
+    party[i].coach = s.rules.schedule.formations[place.coaches].coaches[seat.coach].number;
     party[i].label = seat.label;
     pay_for_berth(party[i], wish, i, seat.position);
+  }
+}
+
+// A request of format 3 has its group discount still to get.
+void add_group_discount(point_of_sale const& at,
+                        std::span<ticket_price> prices,
+                        std::span<held_ticket> tickets) {
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    auto const* const fare = find_fare(*at.rules.products, tickets[i].offer->product.code);
+    prices[i].fare = tickets[i].price;
+    prices[i].takes_discounts = fare == nullptr || fare->takes_discounts;
+  }
+  price_booking(at, prices);
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    tickets[i].price = prices[i].price();
+    for (auto const& each : prices[i].discounts) {
+      tickets[i].offer.edit().discounts.push_back(each);
+    }
+  }
+}
+
+// Each level of berths was priced for the whole party, and the party may have got several.
+void share_promo_again(waiting_wish const& wish,
+                       std::span<ticket_price> prices,
+                       std::span<held_ticket> tickets) {
+  auto whole = wish.tickets.front().offer->promo.value();
+  whole.unused = whole.percent_off > 0 ? minor_units{} : wish.discount;
+  whole.minimum_total = {};
+  whole.first_travel_day = whole.last_travel_day = std::nullopt;
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    tickets[i].price += std::exchange(tickets[i].offer.edit().promo.value().amount, {});
+    prices[i].fare = total_fares(tickets.subspan(i, 1));
+  }
+  if (!apply_promo(whole, prices)) return;
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    tickets[i].price = tickets[i].price - prices[i].promo_amount;
+    tickets[i].offer.edit().promo.value().amount = prices[i].promo_amount;
   }
 }
 
@@ -110,25 +154,26 @@ order_granted grant(book const& b,
                     next_in_line const& next,
                     instant now) {
   auto const& row = *b.waitlist().find(next.order);
-  auto out = order_granted{.order = b.order(next.order).id,
-                           .tickets = {},
-                           .returned = row.deposit,
-                           .discount = next.wish->discount};
+  auto const& wish = *next.wish;
+  auto const place =
+      open_place(s.rules.schedule, train, at, {wish.from, wish.to}, wish.place_class);
+  auto out =
+      order_granted{.order = b.order(next.order).id, .tickets = {}, .discount = wish.discount};
   auto people = std::vector<passenger_ref>{};
   for (auto i = std::size_t{0}; i < row.passengers.size(); ++i) {
-    people.push_back(passenger_of(row.passengers[i]));
-    out.tickets.push_back(ticket_for(row, *next.wish, i));
-    out.tickets.back().place = next.place;
+    people.push_back(waiting_member(row.passengers[i]));
+    out.tickets.push_back(ticket_for(row, wish, i));
+    out.tickets.back().place = people.back().on_lap ? ticket_place::lap : next.place;
   }
-  if (next.place == ticket_place::seat) {
-    sit_down(s, *formation_run(s.rules.schedule, train, &at), *at.stock, *next.wish, out.tickets);
+  if (next.place == ticket_place::seat) sit_down(s, place, row, wish, out.tickets);
+  auto prices = prices_of(out.tickets, {&place, 1}, people);
+  if (wish.tickets.empty()) {
+    add_group_discount({s.rules, {kWaitlistChannel, now}}, prices, out.tickets);
+  } else if (!wish.berths.empty() && wish.discount > minor_units{}) {
+    share_promo_again(wish, prices, out.tickets);
+    out.discount = promo_use_of(out.tickets).value_or(promo_use{}).discount;
   }
-  auto const place =
-      leg_place{.id = at.id, .stops = {next.wish->from, next.wish->to}, .train = &train};
-  add_bundle_discounts({b, s.rules, {&place, 1}, sales_channel::web, now}, people, out.tickets);
-  for (auto const& ticket : out.tickets) {
-    out.returned = out.returned - ticket.price;
-  }
+  out.returned = row.deposit - total_price(out.tickets);
   return out;
 }
 

@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <set>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -9,9 +8,11 @@
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_wish.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/ticket_pricing.h"
+#include "sales/booking/order_pricing.h"
+#include "sales/booking/waiting_seats.h"
 #include "sales/live_catalog/itinerary_of.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {
@@ -19,7 +20,7 @@ namespace {
 std::vector<passenger_ref> people_of(waiting_row const& row) {
   auto out = std::vector<passenger_ref>{};
   for (auto const& who : row.passengers) {
-    out.push_back(passenger_of(who));
+    out.push_back(waiting_member(who));
   }
   return out;
 }
@@ -86,28 +87,27 @@ result<outcome> decide(book const& b, sale const& s, widen_waitlist const&, inst
                            .known = static_cast<std::uint32_t>(schedule.services.size()),
                            .wishes = {}};
   auto const people = people_of(row);
-  auto const fare = find_fare(*s.rules.products, row.passengers.front().offer->product.code, {});
-  auto const promo = b.promos().use_of(*slot);
+  auto const at = point_of_sale{s.rules, {kWaitlistChannel, now}};
+  auto const passes = passes_of(b, people);
+  auto const* const fare = find_fare(*s.rules.products, row.passengers.front().offer->product.code);
+  auto const promo = b.promos().use_of(*slot).transform(
+      [&](promo_use const& use) { return whole_promo(b.promos().find(use.code)->definition); });
   auto const until = waiting_limit{.before = row.added->before, .moment = row.added->moment};
   auto const wishes_max = static_cast<std::size_t>(s.rules.limits.waitlist.wishes_per_request_max);
   for (auto const& wanted : journeys_of(schedule, row)) {
     for (auto const& way :
          direct_journeys(schedule, {wanted.from}, {wanted.to}, wanted.boards_on)) {
-      if (!fare || (*fare)->capacity || !is_added_for(schedule, row, way.departure) ||
+      if (fare == nullptr || fare->capacity || !is_added_for(schedule, row, way.departure) ||
           row.wishes.size() + out.wishes.size() >= wishes_max) {
         continue;
       }
-      auto checked = check_wish(b, s,
+      auto checked = check_wish(b, at,
                                 {.departure = way.departure,
                                  .from = way.from,
                                  .to = way.to,
                                  .place_class = wanted.place_class,
                                  .standing = wanted.standing},
-                                people, **fare, until, now, {});
-      if (checked && promo) {  // where the code does not apply, the full price may still do
-        std::ignore = apply_promo(b.promos().find(promo->code)->definition.terms,
-                                  b.money(b.order(*slot)), checked->wish);
-      }
+                                {people, passes, promo ? &*promo : nullptr}, *fare, until, {});
       if (checked && price_of_party(checked->wish) <= row.deposit) {
         out.wishes.push_back(std::move(checked->wish));
       }

@@ -8,10 +8,10 @@
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
 #include "sales/booking/check_leg.h"
-#include "sales/booking/quota_question.h"
 #include "sales/booking/sale.h"
 #include "sales/command/command.h"
 #include "sales/inventory/relay.h"
+#include "sales/offer/quota_question.h"
 
 namespace chepiao {
 

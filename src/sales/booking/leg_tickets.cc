@@ -7,33 +7,31 @@
 #include <boost/container/static_vector.hpp>
 
 #include "sales/booking/find_seats.h"
-#include "sales/booking/leg_fares.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/ticket_terms.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
 namespace {
 
 using party_fares = boost::container::static_vector<fare_answer, kPartyMax>;
 
-// Who sits on a lap pays nothing.
-result<party_fares> fares_of(moment_of_sale const& at,
+result<party_fares> fares_of(point_of_sale const& at,
+                             leg_place const& place,
                              stretch stops,
-                             std::span<passenger_ref const> party) {
+                             std::span<passenger_ref const> party,
+                             leg_field field) {
   auto fares = party_fares{};
-  auto const load = load_permille(at.place, stops);
   for (auto const& who : party) {
-    fares.push_back(who.on_lap ? fare_answer{}
-                               : TRY(leg_fare(at, stops, who, load, std::nullopt)));
+    fares.push_back(TRY(standard_fare(at, place, stops, who, std::nullopt, field)));
   }
   return fares;
 }
 
-place_seekers seekers_of(moment_of_sale const& at,
-                         std::span<passenger_ref const> party,
-                         sales_channel channel) {
+place_seekers seekers_of(point_of_sale const& at,
+                         leg_place const& place,
+                         std::span<passenger_ref const> party) {
   auto out = place_seekers{.people = 0};
-  out.quota = quota_for(at.rules, *at.place.train, at.place.id, channel, at.now);
+  out.quota = quota_for(at.rules, *place.train, place.id, at.channel, at.now);
   for (auto const& who : party) {
     if (!who.on_lap) {
       out.children[out.people++] = who.type == passenger_type::child;
@@ -45,11 +43,10 @@ place_seekers seekers_of(moment_of_sale const& at,
 // Makes the tickets of one leg.
 class ticket_maker {
  public:
-  ticket_maker(sale const& s, leg_place const& place, std::uint8_t leg, instant now)
+  ticket_maker(sale const& s, leg_place const& place, std::uint8_t leg)
       : rules_{s.rules},
         place_{place},
         leg_{leg},
-        terms_{terms_of(s.rules, place, now)},
         made_up_{s.rules.schedule.formations[place.coaches]} {}
 
   held_ticket seated(passenger_ref const& who,
@@ -81,46 +78,35 @@ class ticket_maker {
             .coach = {},
             .label = {},
             .place = place,
-            .boards_after = boards_after(stops.from),
+            .boards_after = static_cast<std::uint8_t>(boarding_days(*place_.train, stops.from)),
             .public_price = fare.public_price,
-            .rules = terms_.rules,
             .offer = offer_of_type(rules_, who)};
   }
 
  private:
-  std::uint8_t boards_after(stop_index from) const {
-    return from == place_.stops.from
-               ? terms_.boards_after
-               : static_cast<std::uint8_t>(boarding_day(*place_.train, place_.id, from) -
-                                           place_.id.day);
-  }
-
   selling_rules const& rules_;
   leg_place const& place_;
   std::uint8_t leg_;
-  sale_terms terms_;
   formation const& made_up_;
 };
 
 }  // namespace
 
 result<void> add_tickets(sale const& s,
+                         point_of_sale const& at,
                          leg_place const& place,
                          std::span<passenger_ref const> party,
                          leg_request const& asked,
                          std::uint8_t leg,
                          leg_field field,
-                         instant now,
-                         std::vector<held_ticket>& tickets,
-                         sales_channel channel) {
-  auto const at = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
-  auto fares = TRY(fares_of(at, place.stops, party));
-  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, party, channel), field));
-  auto const make = ticket_maker{s, place, leg, now};
+                         std::vector<held_ticket>& tickets) {
+  auto fares = TRY(fares_of(at, place, place.stops, party, field));
+  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, place, party), field));
+  auto const make = ticket_maker{s, place, leg};
   for (auto const& part : parts) {
     auto const first = part.stops.from == place.stops.from;
     if (parts.size() > 1) {
-      fares = TRY(fares_of(at, part.stops, party));
+      fares = TRY(fares_of(at, place, part.stops, party, field));
     }
     auto seated = std::size_t{0};
     for (auto i = std::size_t{0}; i < party.size(); ++i) {
@@ -130,8 +116,7 @@ result<void> add_tickets(sale const& s,
         auto const seat = part.seats[seated++];
         auto const position = place.seats->seats[std::to_underlying(seat)].position;
         if (is_berth(position)) {
-          fares[i] = TRY(
-              leg_fare(at, part.stops, party[i], load_permille(place, part.stops), position));
+          fares[i] = TRY(standard_fare(at, place, part.stops, party[i], position, field));
         }
         tickets.push_back(make.seated(party[i], part.stops, seat, fares[i]));
       } else if (!party[i].on_lap) {

@@ -13,17 +13,16 @@
 
 namespace chepiao {
 
-// Adds a ticket for each passenger on the leg, with its price and the terms it is sold under; of a
-// leg on which seats are changed one for each part, under the same number of the leg. Refusals:
-// no_fare, and those of find_seats.
+// Adds a ticket for each passenger on the leg, at the standard fare; of a leg on which seats are
+// changed one for each part, under the same number of the leg. Refusals: no_fare, and those of
+// find_seats.
 result<void> add_tickets(sale const&,
+                         point_of_sale const&,
                          leg_place const&,
                          std::span<passenger_ref const>,
                          leg_request const&,
                          std::uint8_t leg,
                          leg_field,
-                         instant now,
-                         std::vector<held_ticket>&,
-                         sales_channel = {});
+                         std::vector<held_ticket>&);
 
 }  // namespace chepiao

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "sales/booking/book.h"
-#include "sales/booking/rules.h"
 #include "sales/booking/stop_map.h"
 #include "sales/event/event.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 

@@ -2,6 +2,7 @@
 
 #include "catalog/timetable/search.h"
 #include "sales/booking/check_leg.h"
+#include "sales/booking/recorded_route.h"
 
 namespace chepiao {
 namespace {
@@ -12,8 +13,9 @@ std::optional<leg_place> place_with_seats(
   auto const coaches =
       formation_run(schedule, *schedule.find(way.departure.service), b.find(way.departure));
   if (!coaches) return std::nullopt;
+  auto const at = operator_sale(s, now);
   for (auto const& of : schedule.formations[*coaches].classes) {
-    auto const place = check_leg(b, s, way.departure, {way.from, way.to}, of.place_class, now, {});
+    auto const place = check_leg(b, at, way.departure, {way.from, way.to}, of.place_class, {});
     if (!place) continue;
     auto vacant = of.seats.size();
     if (place->opened != nullptr) {
@@ -35,7 +37,8 @@ std::optional<leg_place> next_train(book const& b,
   auto const first_day = schedule.local_date(trip.from, trip.not_before);
   for (auto const day : {first_day, first_day + 1}) {
     for (auto const& way : direct_journeys(schedule, {trip.from}, {trip.to}, day)) {
-      if (way.departs < trip.not_before) continue;
+      if (way.departs + announced_delay(b.find(way.departure), way.from) < trip.not_before)
+        continue;
       if (auto const place = place_with_seats(b, s, way, trip.seats, now)) return place;
     }
   }

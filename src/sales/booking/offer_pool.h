@@ -26,6 +26,7 @@ class offer_pool {
         add(static_cast<std::uint64_t>(count(each.amount)) << 24U |
             std::uint64_t{each.bundle} << 8U | each.part);
       }
+      add(offer->promo ? static_cast<std::uint64_t>(count(offer->promo->amount)) : 0);
       add(offer->pass ? hash_of(offer->pass->pass) : 0);
       return sum;
     }

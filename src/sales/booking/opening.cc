@@ -25,16 +25,15 @@ std::vector<departure_opened::class_stock> stock_of(selling_rules const& rules,
   return out;
 }
 
-departure_opened opening_of(selling_rules const& rules, leg_place const& place) {
+departure_opened opening_of(selling_rules const& rules, service const& train, departure_id id) {
   auto const& schedule = rules.schedule;
-  auto const last_stop = stop_index{place.train->segments()};
-  return {.departure = place.id,
-          .stops = static_cast<std::uint16_t>(place.train->calls.size()),
-          .layout = schedule.layout_hash(*place.train),
-          .classes = stock_of(rules, schedule.formation_of(*place.train)),
-          .closes_at =
-              schedule.arrives_at(*place.train, place.id.day, last_stop) + rules.limits.close_after,
-          .route = itinerary_of(schedule, *place.train, place.id.day)};
+  auto const last_stop = stop_index{train.segments()};
+  return {.departure = id,
+          .stops = static_cast<std::uint16_t>(train.calls.size()),
+          .layout = schedule.layout_hash(train),
+          .classes = stock_of(rules, schedule.formation_of(train)),
+          .closes_at = schedule.arrives_at(train, id.day, last_stop) + rules.limits.close_after,
+          .route = itinerary_of(schedule, train, id.day)};
 }
 
 void add_openings(selling_rules const& rules,
@@ -44,7 +43,7 @@ void add_openings(selling_rules const& rules,
     auto const before = places.first(i);
     if (places[i].opened == nullptr &&
         std::ranges::find(before, places[i].id, &leg_place::id) == before.end()) {
-      events.emplace_back(opening_of(rules, places[i]));
+      events.emplace_back(opening_of(rules, *places[i].train, places[i].id));
     }
   }
 }

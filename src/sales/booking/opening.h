@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "sales/booking/check_leg.h"
-#include "sales/booking/rules.h"
 #include "sales/event/event.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 
@@ -17,7 +17,7 @@ std::uint16_t standing_places(selling_rules const&, class_seats const&);
 std::vector<departure_opened::class_stock> stock_of(selling_rules const&, formation const&);
 
 // How the departure gets its stock, by the timetable of this moment.
-departure_opened opening_of(selling_rules const&, leg_place const&);
+departure_opened opening_of(selling_rules const&, service const&, departure_id);
 
 // Departures without stock, or with empty stock of another layout, get theirs first.
 void add_openings(selling_rules const&, std::span<leg_place const>, std::vector<event>&);

@@ -13,6 +13,7 @@ struct order_supplement {
   std::uint8_t redemptions = 0;
   bool has_test_voucher = false;  // among those that paid for it
   minor_units reclaimed{};        // by the change that it is and by its refunds, and not returned
+  minor_units uncollected{};      // the sum of theirs, as in tickets_refunded
   minor_units returned{};         // given back for its card, or of its fees
   bool keeps_places = false;      // as in exchange
 };

@@ -43,7 +43,7 @@ std::vector<wish_outlook> outlook_of(book const& b, std::uint32_t slot) {
     auto one = wish_outlook{.ahead = static_cast<std::uint32_t>(ahead)};
     auto const* const at = b.find(wish.departure);
     auto const open = at != nullptr && at->stock && at->carries(wish.from, wish.to);
-    one.permille = open ? permille(*at, wish, ahead, row->passengers.size()) : std::uint16_t{0};
+    one.permille = open ? permille(*at, wish, ahead, row->seats()) : std::uint16_t{0};
     out.push_back(one);
   }
   return out;

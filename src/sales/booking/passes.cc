@@ -34,25 +34,13 @@ bool identify_holder(book const& b, passenger_ref& who, sales_channel channel) {
   return is_holder;
 }
 
-bool is_pass_valid(card_terms const& terms, timetable const& schedule, leg_place const& place) {
-  auto const day = boarding_day(*place.train, place.id, place.stops.from);
-  return terms.first_day <= day && day <= terms.last_day &&
-         is_in_scope(terms.scope, ride_of(schedule, place));
-}
-
-void pay_with_pass(pricing const& at, order_id pass, held_ticket& ticket) {
-  auto const slot = at.state.slot_of(pass);
-  auto const& terms = at.state.cards().find(slot)->terms;
-  set_fare(at, at.rules.products->default_fare(), ticket);
-  auto& offer = ticket.offer.edit();
-  offer.product = {};
-  offer.is_outside_contingent = false;
-  offer.pass = pass_use{.pass = pass,
-                        .name = terms.name,
-                        .fare = std::exchange(ticket.price, minor_units{}),
-                        .takes_ride = at.begins_leg(ticket),
-                        .is_test = is_test_order(at.state, slot, order_status::ticketed)};
-  ticket.rules = rules_for(at, ticket, terms.name.code);
+std::optional<usable_pass> usable_pass_of(book const& b, order_id id) {
+  auto const* const card = find_open_pass(b, id);
+  if (card == nullptr) return std::nullopt;
+  return usable_pass{.id = id,
+                     .terms = &card->terms,
+                     .rides_left = rides_left(card->terms, card->rides_used),
+                     .is_test = is_test_order(b, b.slot_of(id), order_status::ticketed)};
 }
 
 }  // namespace chepiao

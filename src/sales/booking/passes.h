@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "sales/booking/book.h"
-#include "sales/booking/ticket_pricing.h"
+#include "sales/offer/party.h"
 
 // Reserving seats with a pass.
 
@@ -19,9 +19,7 @@ document_hash document_of_pass(order_id, card_terms const&);
 // holder without a document.
 bool identify_holder(book const&, passenger_ref& who, sales_channel);
 
-bool is_pass_valid(card_terms const&, timetable const&, leg_place const&);
-
-// The pass pays the ticket's fare. Requires an open pass.
-void pay_with_pass(pricing const&, order_id pass, held_ticket&);
+// Nothing unless find_open_pass finds it.
+std::optional<usable_pass> usable_pass_of(book const&, order_id);
 
 }  // namespace chepiao

@@ -82,9 +82,6 @@ result<void> add_old_terms(book const& b, sale const& s, replaced_legs& old) {
       if (!b.departure(b.ticket(id)).stock) return refuse(refusal_code::change_too_late);
       auto const part = terms_of(s.rules.schedule, b, b.order(id.order), id.index);
       old.terms.to = part.to;
-      old.terms.marks.changed |= part.marks.changed;
-      old.terms.marks.eight_day_stain |= part.marks.eight_day_stain;
-      old.terms.marks.festival_stain |= part.marks.festival_stain;
     }
   }
   old.terms.price = b.worth(old.live);
@@ -153,9 +150,9 @@ result<std::vector<replaced_legs>> legs_to_replace(book const& b,
   for (auto& old : out) {
     TRY(add_old_terms(b, s, old));
     old.free_until = replaced_free_until(b, old, now);
-    if (now >= old.free_until && std::ranges::count(old.rules, nullptr) > 0) {
-      return refuse(refusal_code::not_changeable);
-    }
+  }
+  if (booking_slots(b, b.slot_of(request.order)).size() >= kOrdersPerBookingMax) {
+    return refuse(refusal_code::too_many_changes);
   }
   return out;
 }

@@ -23,7 +23,8 @@ struct replaced_legs {
 
 // In the order of the passengers' first tickets in the command; they point into the plans.
 // Refusals: not_changeable, already_refunded, quote_expired, unknown_ticket, change_pending,
-// already_checked_in, invalid_field (tickets that do not belong together), change_too_late.
+// already_checked_in, invalid_field (tickets that do not belong together), change_too_late,
+// too_many_changes.
 result<std::vector<replaced_legs>> legs_to_replace(
     book const&, sale const&, std::span<travel_plan const>, change_tickets const&, instant now);
 

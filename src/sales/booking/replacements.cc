@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "catalog/timetable/search.h"
+#include "sales/booking/check_leg.h"
 #include "sales/command/command.h"
 
 namespace chepiao {
@@ -58,7 +59,8 @@ std::vector<std::pair<milliseconds, departure_id>> trains_for(book const& b,
       auto const distance = std::chrono::abs(way.departs - wanted.departs);
       auto const* const row = b.find(way.departure);
       auto const is_off = row != nullptr && row->is_cancelled() && !row->withdrawn;
-      if (way.departure != except && way.departs > now && distance <= kReplacementWithin &&
+      auto const leg = live_leg_of(*schedule.find(way.departure.service), way, state_of(row));
+      if (way.departure != except && !leg.has_left(now) && distance <= kReplacementWithin &&
           !is_off) {
         out.emplace_back(distance, way.departure);
       }

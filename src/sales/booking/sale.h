@@ -3,10 +3,11 @@
 #include <optional>
 #include <vector>
 
-#include "sales/booking/rules.h"
 #include "sales/booking/seat_plans.h"
 #include "sales/event/event.h"
 #include "sales/event/record.h"
+#include "sales/offer/point_of_sale.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 
@@ -19,6 +20,12 @@ struct sale {
 // The snapshot must outlive it.
 inline sale sale_of(catalog_snapshot const& catalog) {
   return {.rules = rules_of(catalog), .plans = seat_plans{catalog.schedule()}};
+}
+
+// For what the operator does on its own, such as a move to another train. No channel's products or
+// quotas apply to that, so the shop stands for all.
+inline point_of_sale operator_sale(sale const& s, instant now) {
+  return {s.rules, {sales_channel::web, now}};
 }
 
 // What a command leads to.

@@ -18,23 +18,6 @@ constexpr auto kEarlyTrainGrace = std::chrono::hours{1};
 
 }  // namespace
 
-sale_terms terms_of(selling_rules const& rules,
-                    leg_place const& place,
-                    instant sold_at,
-                    std::string_view product) {
-  auto const& train = *place.train;
-  auto out =
-      sale_terms{.boards_after = static_cast<std::uint8_t>(boarding_days(train, place.stops.from))};
-  if (rules.after_sale != nullptr) {
-    auto const station = [&](stop_index at) { return train.calls[std::to_underlying(at)].at; };
-    out.rules = rules.after_sale
-                    ->choose(train, station(place.stops.from), station(place.stops.to),
-                             rules.schedule.today(sold_at), rules.schedule, {}, product)
-                    .id;
-  }
-  return out;
-}
-
 ticket_terms terms_of(timetable const& schedule,
                       departure_id id,
                       stretch stops,

@@ -14,16 +14,6 @@
 
 namespace chepiao {
 
-// What a ticket keeps of the moment it is sold.
-struct sale_terms {
-  rule_set_id rules{};            // the set that is for this sale; 0: there are none
-  std::uint8_t boards_after = 0;  // days from the departure's day to that of getting on
-};
-sale_terms terms_of(selling_rules const&,
-                    leg_place const&,
-                    instant sold_at,
-                    std::string_view product = {});
-
 // A journey as after-sale rules look at it. Where the timetable does not know it any more it
 // departs when every run of its day has ended.
 ticket_terms terms_of(timetable const&,

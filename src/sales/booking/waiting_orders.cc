@@ -13,6 +13,7 @@ namespace {
 // Damage should not cost gigabytes.
 constexpr auto kPassengersMax = std::uint32_t{64};
 constexpr auto kWishesMax = std::uint32_t{1'024};
+constexpr auto kOnLapBit = 0x80;  // in the snapshot's byte of a passenger's type
 
 void put(byte_writer& out, waiting_wish const& w) {
   put(out, w.departure);
@@ -84,7 +85,7 @@ void put(byte_writer& out, waiting_row const& row) {
   for (auto const& who : row.passengers) {
     out.put(who.passenger);
     out.put(who.document);
-    out.put(who.type);
+    out.put(static_cast<std::uint8_t>(std::to_underlying(who.type) | (who.on_lap ? kOnLapBit : 0)));
   }
   out.put(static_cast<std::uint32_t>(row.wishes.size()));
   for (auto const& wish : row.wishes) {
@@ -113,7 +114,9 @@ waiting_row get_row(byte_reader& in) {
     auto who = waiting_passenger{};
     who.passenger = passenger_id{in.get<std::uint64_t>()};
     who.document = document_hash{in.get<std::uint64_t>()};
-    auto const type = in.get<std::uint8_t>();
+    auto const saved_type = in.get<std::uint8_t>();
+    auto const type = static_cast<std::uint8_t>(saved_type & ~kOnLapBit);
+    who.on_lap = saved_type != type;
     require_intact(type <= std::to_underlying(passenger_type::disabled),
                    "waitlist: unknown enumerator");
     who.type = passenger_type{type};
@@ -200,7 +203,7 @@ void waiting_orders::list(place_in_line place, waiting_row const& row, waiting_w
   auto& queue = queues_[wish.departure];
   join(queue.all, place);
   join(queue.classes[wish.place_class], place);
-  join(queue.stretches[stretch_of(wish)][kind_of(wish, row.passengers.size())], place);
+  join(queue.stretches[stretch_of(wish)][kind_of(wish, row.seats())], place);
 }
 
 void waiting_orders::widen(std::uint32_t order,
@@ -295,7 +298,7 @@ void waiting_orders::dequeue(std::uint32_t order) {
     leave(queue.classes, wish.place_class, place);
     if (auto const at_stretch = queue.stretches.find(stretch_of(wish));
         at_stretch != queue.stretches.end()) {
-      leave(at_stretch->second, kind_of(wish, row.passengers.size()), place);
+      leave(at_stretch->second, kind_of(wish, row.seats()), place);
       if (at_stretch->second.empty()) {
         queue.stretches.erase(at_stretch);
       }
@@ -320,6 +323,22 @@ void waiting_orders::forget(std::uint32_t order) {
 waiting_row const* waiting_orders::find(std::uint32_t order) const {
   auto const at = rows_.find(order);
   return at == rows_.end() ? nullptr : &at->second;
+}
+
+std::size_t waiting_row::seats() const {
+  return static_cast<std::size_t>(
+      std::ranges::count(passengers, false, &waiting_passenger::on_lap));
+}
+
+void waiting_orders::extra_came_back(departure_id id) {
+  auto const has_extras = [this](place_in_line const& each) {
+    return std::ranges::any_of(rows_.at(each.order).passengers,
+                               [](auto const& who) { return !who.offer->extras.empty(); });
+  };
+  auto const queue = queues_.find(id);
+  if (queue != queues_.end() && std::ranges::any_of(queue->second.all, has_extras)) {
+    seat_came_back(id);
+  }
 }
 
 void waiting_orders::seat_came_back(departure_id departure) {

@@ -29,6 +29,7 @@ struct waiting_row {
   std::optional<added_trains> added{};
 
   bool has_offers() const;  // or discounts
+  std::size_t seats() const;  // for those who are not on a lap
 };
 
 // Where requests want to travel.
@@ -80,6 +81,8 @@ class waiting_orders {
 
   // A seat of the departure is free again.
   void seat_came_back(departure_id);
+  // The place of an extra is, which matters only if somebody waits there with one.
+  void extra_came_back(departure_id);
   // Whoever has this document travels less: where they wait is to be looked at.
   void traveller_freed(document_hash);
   // Nobody waits there who would fit.
@@ -128,6 +131,7 @@ class waiting_orders {
   bool has_offers() const;
   void save_offers(byte_writer&) const;
   void load_offers(byte_reader&);
+  void load_tickets(byte_reader&);  // from version 14 on
   // Requests for the departure, and how many of those for seats of the class have a lower rank.
   std::size_t waiting_for(departure_id) const;
   std::size_t waiting_for(departure_id, place_class_id) const;

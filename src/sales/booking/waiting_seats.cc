@@ -5,11 +5,12 @@
 #include <utility>
 
 #include "platform/base/check.h"
+#include "sales/booking/check_capacity.h"
 #include "sales/booking/check_passengers.h"
-#include "sales/booking/leg_fares.h"
-#include "sales/booking/passenger_rules.h"
-#include "sales/booking/quota_question.h"
+#include "sales/booking/passes.h"
 #include "sales/booking/recorded_route.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/quota_question.h"
 
 namespace chepiao {
 namespace {
@@ -28,22 +29,12 @@ struct room {
   }
 };
 
-leg_place leg_on(awaited_departure const& d, place_class_id place_class, stretch on) {
-  auto const coaches = *formation_run(d.rules.schedule, d.train, &d.at);
-  return {.id = d.at.id,
-          .stops = on,
-          .train = &d.train,
-          .coaches = coaches,
-          .seats = d.rules.schedule.formations[coaches].find(place_class),
-          .opened = &d.at};
-}
-
 std::uint16_t admitted_to(awaited_departure const& d,
                           free_counts const& counts,
                           place_class_id place_class,
                           stretch on) {
   auto const free = counts.free(place_class, on.from, on.to).value_or(0);
-  auto quota = quota_for(d.rules, d.train, d.at.id, sales_channel::web, d.now);
+  auto quota = quota_for(d.rules, d.train, d.at.id, kWaitlistChannel, d.now);
   if (quota.policy == nullptr || free == 0) {
     return free;
   }
@@ -80,7 +71,8 @@ bool has_trips_left(book const& b,
   if (who.type != passenger_type::student && !who.offer->counts_trips) {
     return true;
   }
-  auto const leg = leg_on(d, wish.place_class, {wish.from, wish.to});
+  auto const leg =
+      open_place(d.rules.schedule, d.train, d.at, {wish.from, wish.to}, wish.place_class);
   return !are_trips_used_up(b, d.rules, passenger_of(who), std::span{&leg, 1}, {});
 }
 
@@ -88,14 +80,17 @@ bool may_travel(book const& b,
                 awaited_departure const& d,
                 waiting_row const& row,
                 waiting_wish const& wish) {
-  return std::ranges::all_of(row.passengers, [&](waiting_passenger const& who) {
-    auto free = has_trips_left(b, d, who, wish);
-    b.visit_tickets_of(who.document, [&](std::uint32_t, ticket_row const& t) {
-      free = free && !conflicts(b, d, {wish.from, wish.to}, t);
-      return free;
-    });
-    return free;
-  });
+  return std::ranges::all_of(row.passengers,
+                             [&](waiting_passenger const& who) {
+                               auto free = has_trips_left(b, d, who, wish);
+                               b.visit_tickets_of(
+                                   who.document, [&](std::uint32_t, ticket_row const& t) {
+                                     free = free && !conflicts(b, d, {wish.from, wish.to}, t);
+                                     return free;
+                                   });
+                               return free;
+                             }) &&
+         has_room_for_products(b, d.rules, row.passengers, wish);
 }
 
 waiting_wish on_stretch(departure_id id, wished_stretch const& where) {
@@ -114,6 +109,23 @@ std::optional<ticket_place> place_for(awaited_departure const& d,
                                       std::size_t people) {
   return room_on(d, *d.at.stock->counts(), wish.place_class, {wish.from, wish.to})
       .place_for(people, wish.standing);
+}
+
+bool has_room_for_products(book const& b,
+                           selling_rules const& rules,
+                           std::span<waiting_passenger const> passengers,
+                           waiting_wish const& wish) {
+  auto tickets = std::vector<held_ticket>{};
+  for (auto const& who : passengers) {
+    if (who.offer->pass && find_open_pass(b, who.offer->pass->pass) == nullptr) return false;
+    if (!who.offer->pass && who.offer->extras.empty()) continue;
+    auto& ticket = tickets.emplace_back();
+    ticket.departure = wish.departure;
+    ticket.from = wish.from;
+    ticket.to = wish.to;
+    ticket.offer = who.offer;
+  }
+  return check_capacity(b, rules, tickets).has_value();
 }
 
 std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure const& d) {
@@ -157,7 +169,7 @@ std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure c
     if (wish.departure != at.id || d.now >= wish.closes_at || !at.serves(wish.from, wish.to)) {
       return false;
     }
-    auto const place = place_for(d, wish, row.passengers.size());
+    auto const place = place_for(d, wish, row.seats());
     next.place = place.value_or(ticket_place{});
     return place && may_travel(b, d, row, wish);
   });

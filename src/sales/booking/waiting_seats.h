@@ -5,11 +5,14 @@
 #include <optional>
 
 #include "sales/booking/book.h"
-#include "sales/booking/rules.h"
 #include "sales/event/event.h"
 #include "sales/inventory/departure_stock.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
+
+// A waitlist sells as the shop does.
+constexpr auto kWaitlistChannel = sales_channel::web;
 
 // A departure that somebody waits for, as the timetable has it.
 struct awaited_departure {
@@ -25,6 +28,12 @@ struct awaited_departure {
 std::optional<ticket_place> place_for(awaited_departure const&,
                                       waiting_wish const&,
                                       std::size_t people);
+
+// Whether the passengers' extras have room on that stretch, and their passes a ride.
+bool has_room_for_products(book const&,
+                           selling_rules const&,
+                           std::span<waiting_passenger const>,
+                           waiting_wish const&);
 
 // Who waits and may be given a place now, by the rule of docs/guide/waitlist.md: of all requests
 // for the departure that fit, the one with the lowest rank; of its wishes for the departure that

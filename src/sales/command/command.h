@@ -312,6 +312,7 @@ struct change_tickets {
   std::vector<ticket_id> booking_tickets{};
   std::vector<leg_request> onward{};  // the new legs after `leg`
   std::vector<std::string> without_extras{};  // codes of extras that do not come along
+  sales_channel channel{};
 };
 
 // Give tickets other extras. It is a change that keeps the seats, the fares and their terms, and
@@ -328,6 +329,7 @@ struct change_extras {
   std::vector<of_ticket> tickets;
   sales_channel channel{};
   std::optional<quoted_cost> quoted{};
+  bool part_of_journey = false;  // what travels along may be added to some legs of a journey only
 };
 
 // Somebody stands at a gate with a ticket.

@@ -17,6 +17,10 @@ inline constexpr auto kProducts = std::to_array<refusal_row>({
     {"too_many_extras", 409, "此附加服务的数量超过了每张车票的上限",
      "That is more of this extra than one ticket can have"},
     {"extras_unchanged", 409, "附加服务没有变化", "The tickets already have exactly these extras"},
+    {"extra_for_part_of_journey", 409,
+     "此附加服务只覆盖行程的一部分，请为每一程都添加，或确认只需其中几程",
+     "This extra would cover only a part of the journey. Add it to every leg, or confirm that a "
+     "part will do"},
     {"unknown_pass", 404, "未找到此乘客的通票", "This passenger has no such pass"},
     {"pass_not_valid", 409, "通票不适用于此行程或日期",
      "The pass is not valid for this journey or day"},
@@ -40,6 +44,8 @@ inline constexpr auto product_sold_out = refusal_id{kProducts, "product_sold_out
 inline constexpr auto extra_sold_out = refusal_id{kProducts, "extra_sold_out"};
 inline constexpr auto too_many_extras = refusal_id{kProducts, "too_many_extras"};
 inline constexpr auto extras_unchanged = refusal_id{kProducts, "extras_unchanged"};
+inline constexpr auto extra_for_part_of_journey =
+    refusal_id{kProducts, "extra_for_part_of_journey"};
 inline constexpr auto unknown_pass = refusal_id{kProducts, "unknown_pass"};
 inline constexpr auto pass_not_valid = refusal_id{kProducts, "pass_not_valid"};
 inline constexpr auto pass_used_up = refusal_id{kProducts, "pass_used_up"};

@@ -14,12 +14,13 @@
 #include "sales/booking/money_views.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/pass_ticket.h"
+#include "sales/booking/ticket_actions.h"
 #include "sales/engine/state.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{13};
+constexpr auto kSnapshotVersion = std::uint32_t{14};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
@@ -28,6 +29,7 @@ constexpr auto kFirstWithPromoCodes = std::uint32_t{10};
 constexpr auto kFirstWithJourneyChanges = std::uint32_t{11};
 constexpr auto kFirstWithArchivedPayments = std::uint32_t{12};
 constexpr auto kFirstWithProducts = std::uint32_t{13};
+constexpr auto kFirstWithPriceLists = std::uint32_t{14};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -106,9 +108,15 @@ result<order_view> engine::find_order(order_id order) const {
   return state_->view(TRY(any_order(state_->book, order)));
 }
 
-result<booking_view> engine::find_booking(order_id order, instant now) const {
+result<booking_view> engine::find_booking(order_id order,
+                                          instant now,
+                                          std::optional<sales_channel> channel) const {
   auto const slot = TRY(any_order(state_->book, order));
-  return view_booking(state_->book, state_->sale(), slot, now);
+  auto booking = TRY(view_booking(state_->book, state_->sale(), slot, now));
+  if (channel) {
+    booking.actions = actions_of_tickets(state_->book, state_->sale(), slot, {*channel, now});
+  }
+  return booking;
 }
 
 result<departure_view> engine::find_departure(departure_id id, detail how) const {
@@ -190,8 +198,8 @@ result<seat_map_view> engine::seat_map(departure_id departure,
                                        instant now,
                                        std::optional<station_pair> stations) const {
   auto const stops = current_stretch(state_->rules().schedule, departure, {from, to}, stations);
-  auto const place =
-      TRY(check_leg(state_->book, state_->sale(), departure, stops, place_class, now, {}));
+  auto const place = TRY(check_leg(state_->book, operator_sale(state_->sale(), now), departure,
+                                   stops, place_class, {}));
   auto const seats = static_cast<std::uint16_t>(place.seats->seats.size());
   if (place.opened == nullptr) {
     return seat_map_view{.seats = seats,
@@ -264,13 +272,14 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = state_->book.has_product_state() ? kFirstWithProducts
-                       : payments.archive_number() > 0    ? kFirstWithArchivedPayments
-                       : changes.has_journey_changes()  ? kFirstWithJourneyChanges
-                       : promos.size() > 0              ? kFirstWithPromoCodes
-                       : state_->book.has_route_state() ? kFirstWithRoutes
-                       : payments.has_reversal_state()  ? kFirstWithReversals
-                                                        : kFirstWithPayments;
+  auto const version = state_->book.has_price_list_state() ? kFirstWithPriceLists
+                       : state_->book.has_product_state()  ? kFirstWithProducts
+                       : payments.archive_number() > 0     ? kFirstWithArchivedPayments
+                       : changes.has_journey_changes()     ? kFirstWithJourneyChanges
+                       : promos.size() > 0                 ? kFirstWithPromoCodes
+                       : state_->book.has_route_state()    ? kFirstWithRoutes
+                       : payments.has_reversal_state()     ? kFirstWithReversals
+                                                           : kFirstWithPayments;
   out.put(version);
   state_->book.save(saved);
   state_->keys.save(saved);
@@ -292,6 +301,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithProducts) {
     state_->book.save_products(saved);
+  }
+  if (version >= kFirstWithPriceLists) {
+    state_->book.save_price_lists(out);
   }
   return saved;
 }
@@ -337,6 +349,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithProducts) {
     fresh.load_products(in);
+  }
+  if (version >= kFirstWithPriceLists) {
+    fresh.load_price_lists(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

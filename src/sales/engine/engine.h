@@ -13,7 +13,6 @@
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 #include "sales/booking/changed_departures.h"
-#include "sales/booking/rules.h"
 #include "sales/command/catalog_impact.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
@@ -21,6 +20,7 @@
 #include "sales/inventory/availability.h"
 #include "sales/journeys/booking_view.h"
 #include "sales/live_catalog/catalog_snapshot.h"
+#include "sales/offer/rules.h"
 
 namespace chepiao {
 
@@ -82,7 +82,10 @@ class engine {
   order_view view(recorded_result const&) const;
   result<order_view> find_order(order_id, account_id) const;
   result<order_view> find_order(order_id) const;                   // whosever it is
-  result<booking_view> find_booking(order_id, instant now) const;  // by any of its orders
+  // By any of its orders. With a channel, it has the actions that its tickets allow there.
+  result<booking_view> find_booking(order_id,
+                                    instant now,
+                                    std::optional<sales_channel> = std::nullopt) const;
   // Refusal: unknown_departure.
   enum class detail : std::uint8_t { plain, with_boarding };
   result<departure_view> find_departure(departure_id, detail = detail::plain) const;

@@ -127,6 +127,7 @@ struct exchange {
   // none of its own until the change is complete.
   bool keeps_places = false;
   minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets lose
+  minor_units uncollected{};  // as in tickets_refunded
 
   // All that is given back.
   ticket_set parts() const { return ticket_set_of({order, ticket_mask(tickets)}, others); }
@@ -193,6 +194,9 @@ struct tickets_refunded {
   waiver_reason reason{};  // why
   voucher_id voucher{};    // gets `amount` in place of the buyer's payments; 0: none
   minor_units reclaimed{};  // the part of `fee` for discounts that the other tickets have lost
+  // By how much the booking's lost discounts that no step could cover rise, or fall. They are never
+  // charged, but are kept from money that would go back.
+  minor_units uncollected{};
   friend bool operator==(tickets_refunded const&, tickets_refunded const&) = default;
 };
 
@@ -213,8 +217,17 @@ struct waiting_passenger {
   passenger_id passenger{};
   document_hash document{};
   passenger_type type{};
-  shared_offer offer{};  // of the ticket to come
+  shared_offer offer{};  // the type, fare and extras of the ticket to come
+  bool on_lap = false;
   friend bool operator==(waiting_passenger const&, waiting_passenger const&) = default;
+};
+
+// What a waiting passenger's ticket will be sold as.
+struct waiting_ticket {
+  rule_set_id rules{};
+  shared_offer offer{};
+
+  friend bool operator==(waiting_ticket const&, waiting_ticket const&) = default;
 };
 
 enum class berth_level : std::uint8_t { lower, middle, upper };
@@ -224,6 +237,7 @@ struct berth_fare {
   berth_level level{};
   minor_units public_price{};
   std::vector<minor_units> prices;  // one for each passenger
+  std::vector<waiting_ticket> tickets{};  // as in waiting_wish
   friend bool operator==(berth_fare const&, berth_fare const&) = default;
 };
 
@@ -242,6 +256,8 @@ struct waiting_wish {
   std::vector<berth_fare> berths{};  // where they differ
   std::optional<leg_facts> leg{};    // none in release 0.1.0
   minor_units discount{};            // of the order's promo code; the prices are net of it
+  // One for each price. None in format 3, whose prices are before a group discount.
+  std::vector<waiting_ticket> tickets{};
   friend bool operator==(waiting_wish const&, waiting_wish const&) = default;
 };
 

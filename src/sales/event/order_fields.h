@@ -32,7 +32,8 @@ void list_fields(auto const& codec, is<exchange> auto& v) {
         varint<w::kFeeFieldNumber>(v.fee), varint<w::kDifferenceFeeFieldNumber>(v.difference_fee),
         repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks),
         varint<w::kKeepsPlacesFieldNumber>(v.keeps_places),
-        varint<w::kReclaimedFieldNumber>(v.reclaimed));
+        varint<w::kReclaimedFieldNumber>(v.reclaimed),
+        varint<w::kUncollectedFieldNumber>(v.uncollected));
 }
 
 void list_fields(auto const& codec, is<held_ticket> auto& v) {
@@ -90,7 +91,8 @@ void list_fields(auto const& codec, is<tickets_refunded> auto& v) {
         enum_or_first<w::kCauseFieldNumber, refund_cause::disruption>(v.cause),
         fixed64<w::kStaffFieldNumber>(v.staff),
         enum_or_first<w::kReasonFieldNumber, waiver_reason::other>(v.reason),
-        fixed64<w::kVoucherFieldNumber>(v.voucher), varint<w::kReclaimedFieldNumber>(v.reclaimed));
+        fixed64<w::kVoucherFieldNumber>(v.voucher), varint<w::kReclaimedFieldNumber>(v.reclaimed),
+        varint<w::kUncollectedFieldNumber>(v.uncollected));
 }
 
 void list_fields(auto const& codec, is<tickets_changed> auto& v) {

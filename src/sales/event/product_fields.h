@@ -1,6 +1,8 @@
 #pragma once
 
+#include "platform/base/enum_table.h"
 #include "sales/event/common_fields.h"
+#include "sales/event/promo_fields.h"
 
 // Fields of tickets' offers, cards and vouchers.
 
@@ -27,10 +29,19 @@ void list_fields(auto const& codec, is<sold_extra> auto& v) {
 
 void list_fields(auto const& codec, is<bundle_discount> auto& v) {
   using w = wire::BundleDiscount;
-  codec(enum_or_first<w::kKindFieldNumber, discount_kind::group>(v.kind),
+  codec(enum_or_first<w::kKindFieldNumber, kEnumValues<discount_kind>.back()>(v.kind),
         varint<w::kAmountFieldNumber>(v.amount), varint<w::kBundleFieldNumber>(v.bundle),
         varint<w::kPartFieldNumber>(v.part), varint<w::kPartsMinFieldNumber>(v.parts_min),
         varint<w::kUnusedFieldNumber>(v.unused));
+}
+
+void list_fields(auto const& codec, is<promo_share> auto& v) {
+  using w = wire::PromoShare;
+  codec(text<w::kCodeFieldNumber>(v.code), varint<w::kPercentOffFieldNumber>(v.percent_off),
+        varint<w::kMinimumTotalFieldNumber>(v.minimum_total),
+        if_present<w::kFirstTravelDayFieldNumber>(v.first_travel_day),
+        if_present<w::kLastTravelDayFieldNumber>(v.last_travel_day),
+        varint<w::kAmountFieldNumber>(v.amount), varint<w::kUnusedFieldNumber>(v.unused));
 }
 
 void list_fields(auto const& codec, is<pass_use> auto& v) {
@@ -46,7 +57,8 @@ void list_fields(auto const& codec, is<ticket_offer> auto& v) {
         varint<w::kCountsTripsFieldNumber>(v.counts_trips), name<w::kProductFieldNumber>(v.product),
         varint<w::kOutsideContingentFieldNumber>(v.is_outside_contingent),
         repeated<w::kExtrasFieldNumber>(v.extras), repeated<w::kDiscountsFieldNumber>(v.discounts),
-        if_present<w::kPassFieldNumber>(v.pass), varint<w::kForfeitFieldNumber>(v.forfeit));
+        if_present<w::kPassFieldNumber>(v.pass), varint<w::kForfeitFieldNumber>(v.forfeit),
+        if_present<w::kPromoFieldNumber>(v.promo));
 }
 
 void list_fields(auto const& codec, is<shared_offer> auto& v) {

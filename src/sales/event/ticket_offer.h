@@ -1,10 +1,13 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -27,26 +30,43 @@ struct sold_extra {
   friend bool operator==(sold_extra const&, sold_extra const&) = default;
 };
 
-enum class discount_kind : std::uint8_t { transfer, return_trip, group };
+// `kept` is what a change has not taken back of a discount that is no longer earned.
+enum class discount_kind : std::uint8_t { transfer, return_trip, group, kept };
+// As the API, events and message catalogs name them.
+inline constexpr auto kDiscountCodes =
+    std::to_array<std::string_view>({"transfer", "return", "group", "kept"});
 
-// A discount for buying tickets together. It is owed as long as the booking's tickets of the same
-// kind and bundle make up `parts_min` different parts.
+// One step of a discount in the price list that a ticket was sold under. It is worth
+// `amount + unused` while the booking has `parts_min` parts for it: legs, directions or passengers.
 struct bundle_discount {
   discount_kind kind{};
-  minor_units amount{};  // already taken off the ticket's price
-  std::uint16_t bundle = 0;
-  std::uint8_t part = 0;  // the leg of a journey, the direction, or the member of a group
+  minor_units amount{};      // already taken off the ticket's price
+  std::uint16_t bundle = 0;  // these two are only in tickets of format 3, and have no effect
+  std::uint8_t part = 0;
   std::uint8_t parts_min = 0;
-  // What it would take off, too, if a higher discount had not been given instead.
-  minor_units unused{};
+  minor_units unused{};  // not earned at the sale, or a higher discount was given instead
+
   friend bool operator==(bundle_discount const&, bundle_discount const&) = default;
 };
 
-// The pass that pays a ticket's fare.
+// A promo code's terms at the sale, and the ticket's share of its discount.
+struct promo_share {
+  std::string code;
+  std::uint8_t percent_off = 0;  // 0: the code is worth `amount + unused`
+  minor_units minimum_total{};
+  std::optional<service_day> first_travel_day{};
+  std::optional<service_day> last_travel_day{};  // included
+  minor_units amount{};                          // already taken off the ticket's price
+  minor_units unused{};
+
+  friend bool operator==(promo_share const&, promo_share const&) = default;
+};
+
+// The pass that pays a ticket's fare, or a part of it.
 struct pass_use {
   order_id pass;  // the order that bought it
   coded_name name;
-  minor_units fare{};      // what the ride would have cost without it
+  minor_units fare{};      // what the ride would have cost more without it
   bool takes_ride = true;  // false for the later parts of a ride
   bool is_test = false;    // the pass was bought without real money
   friend bool operator==(pass_use const&, pass_use const&) = default;
@@ -62,6 +82,7 @@ struct ticket_offer {
   std::optional<pass_use> pass{};
   // The least that a refund keeps: what the ticket's earlier fare would not have given back.
   minor_units forfeit{};
+  std::optional<promo_share> promo{};  // absent in format 3, where only the order has its code
 
   minor_units extras_price() const {
     auto sum = minor_units{};

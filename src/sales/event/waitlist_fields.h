@@ -16,14 +16,19 @@ void list_fields(auto const& codec, is<waiting_passenger> auto& v) {
   codec(fixed64<w::kPassengerFieldNumber>(v.passenger),
         fixed64<w::kDocumentFieldNumber>(v.document),
         required_enum<w::kTypeFieldNumber, passenger_type::disabled>(v.type),
-        offer<w::kOfferFieldNumber>(v.offer));
+        offer<w::kOfferFieldNumber>(v.offer), varint<w::kOnLapFieldNumber>(v.on_lap));
+}
+
+void list_fields(auto const& codec, is<waiting_ticket> auto& v) {
+  using w = wire::WaitingTicket;
+  codec(varint<w::kRulesFieldNumber>(v.rules), offer<w::kOfferFieldNumber>(v.offer));
 }
 
 void list_fields(auto const& codec, is<berth_fare> auto& v) {
   using w = wire::BerthFare;
   codec(enum_or_first<w::kLevelFieldNumber, berth_level::upper>(v.level),
         varint<w::kPublicPriceFieldNumber>(v.public_price),
-        repeated<w::kPricesFieldNumber>(v.prices));
+        repeated<w::kPricesFieldNumber>(v.prices), repeated<w::kTicketsFieldNumber>(v.tickets));
 }
 
 void list_fields(auto const& codec, is<added_trains> auto& v) {
@@ -61,7 +66,7 @@ void list_fields(auto const& codec, is<waiting_wish> auto& v) {
         varint<w::kBoardsAfterFieldNumber>(v.boards_after), varint<w::kRulesFieldNumber>(v.rules),
         varint<w::kPublicPriceFieldNumber>(v.public_price),
         repeated<w::kBerthsFieldNumber>(v.berths), if_present<w::kLegFieldNumber>(v.leg),
-        varint<w::kDiscountFieldNumber>(v.discount));
+        varint<w::kDiscountFieldNumber>(v.discount), repeated<w::kTicketsFieldNumber>(v.tickets));
 }
 
 void list_fields(auto const& codec, is<order_waitlisted> auto& v) {

@@ -4,6 +4,8 @@
 #include <optional>
 #include <vector>
 
+#include "catalog/fare/after_sale.h"
+#include "platform/base/result.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 
@@ -19,6 +21,15 @@ enum class leg_state : std::uint8_t {
   unreachable,  // an earlier leg of its journey is in one of the three states above
 };
 
+// Where a leg begins and ends, and its scheduled times at the sale.
+struct leg_ends {
+  station_id from{};
+  station_id to{};
+  instant departs{};
+  instant arrives{};
+  bool is_known = true;  // not so for some tickets of release 0.1.0
+};
+
 // One train of a journey.
 struct journey_leg {
   std::vector<ticket_id> tickets;  // several for a passenger who changes seats on the way
@@ -32,6 +43,10 @@ struct journey_leg {
   station_id origin() const { return route.current().from.station.id; }
   station_id destination() const { return route.current().to.station.id; }
   bool runs() const { return state != leg_state::lost && !route.status.cancelled; }
+  operator leg_ends() const {
+    return {origin(), destination(), route.sold.from.at, route.sold.to.at,
+            !route.sold.numbers.empty()};
+  }
 };
 
 // A refund without a fee. The engine has quoted it: pass `tickets` as `booking_tickets`.
@@ -61,11 +76,29 @@ struct party_journey {
   bool is_lost() const;  // all its legs are
 };
 
+// What something costs if it is done now with one ticket alone.
+struct ticket_action {
+  minor_units fee{};
+  minor_units to_return{};
+  instant until{};  // the end of this fee, by the times expected now
+};
+
+struct ticket_actions {
+  ticket_id ticket;
+  result<ticket_action> refund;
+  result<ticket_action> change;  // for a ticket of the same price
+  result<ticket_action> seat;
+  result<ticket_action> extras;
+  // The ticket as its rules see it; none while a disruption makes it free.
+  std::optional<ticket_terms> terms{};
+};
+
 // An order with all its changes and moves.
 struct booking_view {
   std::vector<order_view> orders;       // the first order, then the others by time; never empty
   std::vector<party_journey> journeys;  // by departure
   bool no_credit = false;               // a refund as credit would be refused
+  std::optional<std::vector<ticket_actions>> actions{};  // of the live tickets; only on request
 };
 
 }  // namespace chepiao

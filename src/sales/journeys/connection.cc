@@ -11,9 +11,8 @@ namespace {
 constexpr auto kWaitAtPlaceMax = std::chrono::hours{12};
 constexpr auto kTransferBetweenPlacesMax = std::chrono::hours{3};
 
-// Not so for some tickets of release 0.1.0.
-bool have_routes(journey_leg const& a, journey_leg const& b) {
-  return !a.route.sold.numbers.empty() && !b.route.sold.numbers.empty();
+bool have_routes(leg_ends const& a, leg_ends const& b) {
+  return a.is_known && b.is_known;
 }
 
 }  // namespace
@@ -25,20 +24,15 @@ bool is_same_place(timetable const& schedule, station_id a, station_id b) {
          (one != nullptr && other != nullptr && !one->city.empty() && one->city == other->city);
 }
 
-milliseconds sold_gap(journey_leg const& feeder, journey_leg const& onward) {
-  return onward.route.sold.from.at - feeder.route.sold.to.at;
+milliseconds sold_gap(leg_ends const& feeder, leg_ends const& onward) {
+  return onward.departs - feeder.arrives;
 }
 
-bool starts_where_ends(timetable const& schedule,
-                       journey_leg const& feeder,
-                       journey_leg const& onward) {
-  return have_routes(feeder, onward) &&
-         is_same_place(schedule, feeder.destination(), onward.origin());
+bool starts_where_ends(timetable const& schedule, leg_ends const& feeder, leg_ends const& onward) {
+  return have_routes(feeder, onward) && is_same_place(schedule, feeder.to, onward.from);
 }
 
-bool continues_journey(timetable const& schedule,
-                       journey_leg const& feeder,
-                       journey_leg const& onward) {
+bool continues_journey(timetable const& schedule, leg_ends const& feeder, leg_ends const& onward) {
   auto const gap = sold_gap(feeder, onward);
   return have_routes(feeder, onward) && gap >= milliseconds{0} &&
          gap <= (starts_where_ends(schedule, feeder, onward) ? kWaitAtPlaceMax

@@ -11,10 +11,12 @@ namespace chepiao {
 // The same station, or two of one city.
 bool is_same_place(timetable const&, station_id, station_id);
 
-bool starts_where_ends(timetable const&, journey_leg const& feeder, journey_leg const& onward);
-milliseconds sold_gap(journey_leg const& feeder, journey_leg const& onward);
+bool starts_where_ends(timetable const&, leg_ends const& feeder, leg_ends const& onward);
+
+milliseconds sold_gap(leg_ends const& feeder, leg_ends const& onward);
+
 // Whether the two were sold close enough together to be one journey.
-bool continues_journey(timetable const&, journey_leg const& feeder, journey_leg const& onward);
+bool continues_journey(timetable const&, leg_ends const& feeder, leg_ends const& onward);
 
 // Whether the time that is expected between two trains is too short. A connection that was sold
 // with less than the usual time is kept with that much.

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/english_name.h"
+#include "platform/base/enum_table.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
 
@@ -68,15 +69,7 @@ std::string offer_text::extra(counted_extra const& of) const {
 }
 
 std::string offer_text::discount(discount_kind kind) const {
-  switch (kind) {
-    case discount_kind::transfer:
-      return translator{in}("ticket.discount.transfer");
-    case discount_kind::return_trip:
-      return translator{in}("ticket.discount.return");
-    case discount_kind::group:
-      return translator{in}("ticket.discount.group");
-  }
-  std::unreachable();
+  return translator{in}(fmt::format("ticket.discount.{}", enum_entry(kDiscountCodes, kind)));
 }
 
 std::vector<std::string> offer_text::products(ticket_offer const& offer) const {

@@ -8,20 +8,6 @@
 namespace chepiao::sales {
 namespace {
 
-// A watch job buys for a passenger, so the rules of the web shop apply to it.
-sales_channel channel_of(order_source source) {
-  switch (source) {
-    case order_source::api:
-    case order_source::watch:
-      return sales_channel::web;
-    case order_source::host:
-      return sales_channel::agency;
-    case order_source::counter:
-      return sales_channel::counter;
-  }
-  std::unreachable();
-}
-
 // The engine tells people apart by their document. A passenger without one gets a key that no other
 // order has, from the random bits of this order's id, so the real-name rules never match them.
 void add_stand_in_documents(order_id order, std::vector<passenger_ref>& passengers) {
@@ -63,6 +49,15 @@ void order_service::place(order_request request,
 
 void order_service::quote(order_request request, pipeline::on_quote done) const {
   engine_.quote(make_hold(source_, std::move(request)), std::move(done));
+}
+
+void order_service::quote(refund_tickets request, pipeline::on_quote done) const {
+  engine_.quote(std::move(request), std::move(done));
+}
+
+void order_service::quote(change_tickets request, pipeline::on_quote done) const {
+  request.channel = channel_of(source_);
+  engine_.quote(std::move(request), std::move(done));
 }
 
 void order_service::quote(change_extras request, pipeline::on_quote done) const {

@@ -37,6 +37,20 @@ using order_command = std::variant<join_waitlist,
                                    order_card,
                                    redeem_voucher>;
 
+// A watch job buys for a passenger, so the rules of the web shop apply to it.
+constexpr sales_channel channel_of(order_source source) {
+  switch (source) {
+    case order_source::api:
+    case order_source::watch:
+      return sales_channel::web;
+    case order_source::host:
+      return sales_channel::agency;
+    case order_source::counter:
+      return sales_channel::counter;
+  }
+  std::unreachable();
+}
+
 // The order service: the one path from an interface to a buyer's command. It sets the sales
 // channel, which selects the selling rules, and scopes each idempotency key to the source and to
 // the account that the command acts for, so that nobody can replay another's answer.
@@ -47,11 +61,15 @@ class order_service {
  public:
   order_service(pipeline& engine, order_source source) : engine_{engine}, source_{source} {}
 
+  sales_channel channel() const { return channel_of(source_); }
+
   // Holds the seats, once per key.
   void place(order_request, request_key const&, pipeline::on_reply) const;
   // What place() would cost now, or its refusal. Holds nothing.
   void quote(order_request, pipeline::on_quote) const;
+  void quote(change_tickets, pipeline::on_quote) const;
   void quote(change_extras, pipeline::on_quote) const;
+  void quote(refund_tickets, pipeline::on_quote) const;
 
   // Decides the command, once per key.
   void submit(order_command, request_key const&, pipeline::on_reply) const;

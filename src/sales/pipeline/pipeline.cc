@@ -261,9 +261,9 @@ void pipeline::find_order(order_id order, on_order done) {
   impl_->read(read_policy::of_order(order), std::move(done),
               [=](engine const& e, instant) { return e.find_order(order); });
 }
-void pipeline::find_booking(order_id order, on_booking done) {
+void pipeline::find_booking(order_id order, on_booking done, std::optional<sales_channel> channel) {
   impl_->read({urgency::order_read}, std::move(done),
-              [=](engine const& e, instant now) { return e.find_booking(order, now); });
+              [=](engine const& e, instant now) { return e.find_booking(order, now, channel); });
 }
 void pipeline::find_departure(departure_id departure, on_departure done) {
   impl_->read({urgency::order_read}, std::move(done),

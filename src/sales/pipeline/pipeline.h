@@ -170,9 +170,9 @@ class pipeline {
   // For staff: whosever it is.
   void find_order(order_id, on_order);
   // The booking that this order belongs to, whosever it is; `unknown_order` once it has left
-  // memory.
+  // memory. With a channel, it has the actions that its tickets allow there.
   using on_booking = std::move_only_function<void(result<booking_view>)>;
-  void find_booking(order_id, on_booking);
+  void find_booking(order_id, on_booking, std::optional<sales_channel> = std::nullopt);
   using on_departure = std::move_only_function<void(result<departure_view>)>;
   void find_departure(departure_id, on_departure);
   // The same, with everybody who may board.

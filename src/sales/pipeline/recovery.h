@@ -5,9 +5,9 @@
 
 #include "platform/journal/journal.h"
 #include "platform/journal/snapshot_folder.h"
-#include "sales/booking/rules.h"
 #include "sales/engine/engine.h"
 #include "sales/inventory/availability.h"
+#include "sales/offer/rules.h"
 #include "sales/pipeline/pipeline.h"
 
 namespace chepiao {

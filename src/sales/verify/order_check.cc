@@ -378,7 +378,6 @@ void order_check::granted(order_granted const& e, instant at, seat_check& seats,
   auto price = std::int64_t{0};
   for (auto const& t : e.tickets) {
     check_price(t, e.order, out);
-    out.demand(!t.offer->pass, "pass_not_valid", name);
     price += count(t.price);
   }
   auto const meets = [&](waiting_wish const& wish) {
@@ -394,7 +393,11 @@ void order_check::granted(order_granted const& e, instant at, seat_check& seats,
   out.demand(
       e.tickets.size() == asked.passengers.size() && std::ranges::any_of(asked.wishes, meets),
       "granted_what_nobody_asked_for", name);
-  auto const has_discount = [&](waiting_wish const& wish) { return wish.discount == e.discount; };
+  use_passes({.order = e.order, .money = {}, .tickets = e.tickets}, out);
+  // A wish's discount is that on its dearest berths.
+  auto const has_discount = [&](waiting_wish const& wish) {
+    return wish.discount == e.discount || (!wish.berths.empty() && e.discount < wish.discount);
+  };
   out.demand(std::ranges::any_of(asked.wishes, has_discount), "discount_of_another_amount", name);
   out.demand(count(e.returned) >= 0 && price + count(e.returned) == o->paid,
              "granted_for_another_amount", name);

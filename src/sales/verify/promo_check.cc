@@ -35,7 +35,7 @@ bool is_due_discount(promo_terms const& terms, order_reserved const& order, mino
   return count(discount) >= 0 && count(discount) == due_discount(terms, before);
 }
 
-// The discount is that on the cheapest berth, and the prices are those of the dearest.
+// In format 3 the discount is that on the cheapest berth, and the prices are those of the dearest.
 bool is_within_terms(promo_terms const& terms, waiting_wish const& wish) {
   auto before = count(wish.discount);
   for (auto const price : wish.prices) {

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/free_seats.h"
 #include "sales/availability/live_status.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/free_seats.h"
+#include "sales/offer/price_party.h"
 
 namespace chepiao::api {
 namespace {
@@ -42,20 +44,24 @@ bool bookable_legs::operator()(departure_id id, stop_index from, stop_index to) 
   }
   auto const& schedule = on_sale.schedule;
   auto const& run = schedule.services[std::to_underlying(id.service)];
-  if (start != nullptr && (*start)(run, id, from)) {
+  if (start(run, id, from)) {
     return false;
   }
   auto const* const counts = seats.find(id);
   if (!status_of(counts, run, from, to).is_sold()) {
     return false;
   }
+  auto const has_extras =
+      std::ranges::any_of(members, [](auto const& who) { return !who.extras.empty(); });
+  auto const left = places.of(run, id, counts);
   return std::ranges::any_of(
       coaches_run(schedule, run, counts).classes, [&](class_seats const& each) {
-        auto const left = places == nullptr
-                              ? free_seats(counts, each, from, to)
-                              : places->of(run, id, counts).available(run, each, from, to);
-        return left >= passengers &&
-               price_of(prices, schedule, run, from, to, each.place_class, passenger_type::adult);
+        return left.available(run, each, from, to) >= passengers &&
+               price_of(places.rules.prices, schedule, run, from, to, each.place_class,
+                        passenger_type::adult) &&
+               (!has_extras ||
+                has_room_for_extras(places.rules, published_leg(run, {id, from, to}, counts, each),
+                                    members));
       });
 }
 

@@ -1,14 +1,15 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/service_day.h"
 #include "sales/availability/live_places.h"
-#include "sales/availability/sale_start.h"
 #include "sales/inventory/availability.h"
+#include "sales/offer/sale_start.h"
 
 namespace chepiao::api {
 
@@ -22,15 +23,15 @@ struct legs_on_sale {
   bool operator()(departure_id, stop_index from, stop_index to) const;
 };
 
-// The same, and has some class a fare and seats for the party? Reads the live counts; any thread.
-// What the last two point to outlives it.
+// The same, and has some class a fare, and room for the party and its extras? Reads the live
+// counts; any thread. What it refers to outlives it.
 struct bookable_legs {
-  legs_on_sale on_sale;
-  tariff const& prices;
+  live_places const& places;
+  sale_start const& start;
   availability const& seats;
   std::uint16_t passengers = 1;
-  sale_start const* start = nullptr;    // null: all of the last day is on sale
-  live_places const* places = nullptr;  // null: whoever comes first has what is free
+  std::span<passenger_ref const> members{};  // only their extras count
+  legs_on_sale on_sale{places.rules.schedule, start.last_day()};
 
   bool operator()(departure_id, stop_index from, stop_index to) const;
 };

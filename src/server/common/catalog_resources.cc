@@ -28,6 +28,7 @@ catalog_resources::catalog_resources(shared_catalog version,
                                      live_feed& feed,
                                      rng& random)
     : catalog{std::move(version)},
+      rules{rules_of(*catalog)},
       facts{with_operator(std::move(server_facts), catalog->schedule())},
       invoicing{invoice_terms_of(catalog->content)},
       names{catalog->schedule()},

@@ -4,6 +4,7 @@
 #include "platform/base/rng.h"
 #include "retail/documents/invoice_terms.h"
 #include "sales/live_catalog/catalog_snapshot.h"
+#include "sales/offer/rules.h"
 #include "sales/read_model/live_feed.h"
 #include "server/common/live_counts.h"
 #include "server/common/public_facts.h"
@@ -23,6 +24,7 @@ struct catalog_resources {
   catalog_resources(shared_catalog, api::public_facts, live_feed&, rng&);
 
   shared_catalog const catalog;
+  selling_rules const rules;
   api::public_facts const facts;  // with this version's operator name
   invoice_terms const invoicing;
   api::wire_names const names;

@@ -5,9 +5,9 @@
 
 #include "catalog/timetable/search.h"
 #include "catalog/timetable/timetable.h"
-#include "sales/availability/sale_start.h"
 #include "sales/command/sale_limits.h"
 #include "sales/inventory/availability.h"
+#include "sales/offer/sale_start.h"
 #include "sales/quota/quota_policies.h"
 #include "server/common/search_answers.h"
 

@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "catalog/timetable/boarding_day.h"
-#include "catalog/timetable/end_of_day.h"
 #include "platform/base/enum_table.h"
 #include "platform/text/append_all.h"
 #include "platform/text/json_text.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/product_uses.h"
+#include "sales/offer/sale_terms.h"
 
 namespace chepiao::api {
 namespace {
@@ -18,17 +20,6 @@ constexpr auto kKnownRidesMax = std::size_t{32};
 bool is_for_type(product const& fare, std::string_view passenger_type) {
   auto const& types = fare.conditions.passenger_types;
   return types.empty() || std::ranges::find(types, passenger_type) != types.end();
-}
-
-// What the engine does with a ticket that has no rule set.
-after_sale_rules const& terms_without_rules() {
-  static auto const rules = [] {
-    auto out = after_sale_rules{};
-    out.refund.tiers.emplace_back();
-    out.change.times = ticket_change_rules::count::never;
-    return out;
-  }();
-  return rules;
 }
 
 // By the cost of a refund, and then of a change.
@@ -61,14 +52,13 @@ void fare_offer::add_leg(fare_offer const& other) {
                                                  : std::nullopt;
 }
 
-fare_lister::fare_lister(catalog_snapshot const& catalog, instant now, std::string_view channel)
-    : catalog_{catalog}, now_{now}, today_{catalog.schedule().today(now)}, channel_{channel} {
-  for (auto const& each : catalog.products.products) {
+fare_lister::fare_lister(point_of_sale const& at) : at_{at} {
+  for (auto const& each : at.rules.products->products) {
     if (each.kind == product_kind::fare && each.is_on_sale) {
       fares_.push_back(&each);
     }
   }
-  if (auto const& rules = catalog.content.rules) {
+  if (auto const* const rules = at.rules.after_sale) {
     for (auto const& set : rules->sets) {
       has_rules_by_kind_ |= !set.selector.kinds.empty();
       has_rules_by_number_ |= !set.selector.numbers.empty();
@@ -76,34 +66,29 @@ fare_lister::fare_lister(catalog_snapshot const& catalog, instant now, std::stri
   }
 }
 
-fare_lister::known_ride const& fare_lister::similar_ride(service const& run,
-                                                         direct_journey const& way) const {
-  auto const from = run.calls[std::to_underlying(way.from)].at;
-  auto const to = run.calls[std::to_underlying(way.to)].at;
-  auto const day = boarding_day(run, way.departure, way.from);
+fare_lister::known_ride const& fare_lister::similar_ride(live_leg const& leg) const {
   auto const found = std::ranges::find_if(known_rides_, [&](known_ride const& known) {
-    auto const later = way.departs - known.ticket.departs;
-    return known.ticket.travel_day == day && known.ticket.from == from && known.ticket.to == to &&
-           later >= milliseconds{0} && later <= known.later_max &&
-           (!has_rules_by_kind_ || known.run->kind == run.kind) &&
-           (!has_rules_by_number_ || known.run->numbers == run.numbers);
+    auto const later = leg.departs() - known.ticket.departs;
+    return known.ticket.travel_day == leg.travel_day && known.ticket.from == leg.scheduled.from &&
+           known.ticket.to == leg.scheduled.to && later >= milliseconds{0} &&
+           later <= known.later_max &&
+           (!has_rules_by_kind_ || known.run->kind == leg.train->kind) &&
+           (!has_rules_by_number_ || known.run->numbers == leg.train->numbers);
   });
-  return found != known_rides_.end() ? *found : add_ride(run, way);
+  return found != known_rides_.end() ? *found : add_ride(leg);
 }
 
-fare_lister::known_ride const& fare_lister::add_ride(service const& run,
-                                                     direct_journey const& way) const {
-  auto ride = known_ride{.run = &run, .ticket = new_ticket_terms(catalog_.schedule(), run, way)};
-  auto const sale =
-      product_sale{.sold_on = today_, .travel_day = ride.ticket.travel_day, .channel = channel_};
+fare_lister::known_ride const& fare_lister::add_ride(live_leg const& leg) const {
+  auto ride = known_ride{.run = leg.train, .ticket = new_ticket_terms(at_.rules.schedule, leg)};
+  auto const sale = product_sale{at_.today, leg.travel_day, channel_name(at_.channel)};
   ride.fares.reserve(fares_.size());
   for (auto const* const fare : fares_) {
     if (!is_on_sale(*fare, sale)) {
       continue;
     }
     auto const& rules =
-        rules_of_sale(catalog_, run, ride.ticket, today_, code_in_rules(catalog_.products, *fare));
-    auto const terms = summary_of(rules, ride.ticket, now_);
+        rules_of_sale(at_.rules, leg, at_.today, code_in_rules(*at_.rules.products, *fare));
+    auto const terms = summary_of(rules, ride.ticket, at_.now);
     ride.fares.push_back({.fare = fare, .refund = terms.refund, .change = terms.change});
     ride.later_max = std::min(ride.later_max, terms.later_max);
     terms_until_ = std::min(terms_until_, terms.until);
@@ -114,17 +99,12 @@ fare_lister::known_ride const& fare_lister::add_ride(service const& run,
   return known_rides_.emplace_back(std::move(ride));
 }
 
-void fare_lister::of_ride(service const& run,
-                          direct_journey const& way,
+void fare_lister::of_ride(live_leg const& leg,
                           free_counts const* counts,
                           std::vector<fare_offer>& out) const {
-  out = similar_ride(run, way).fares;
+  out = similar_ride(leg).fares;
   for (auto& each : out) {
-    if (auto const capacity = each.fare->capacity) {
-      auto const sold =
-          counts != nullptr ? counts->uses(each.fare->name.code, free_counts::kContingent) : 0;
-      each.left = std::max(*capacity - sold, 0);
-    }
+    if (each.fare->capacity) each.left = units_left(*each.fare, counts, leg.stops);
   }
 }
 
@@ -137,55 +117,34 @@ void fare_lister::of_class(std::span<fare_offer const> of_ride,
   out.reserve(of_ride.size());
   for (auto const& each : of_ride) {
     // The default fare has no conditions.
-    if (each.fare != &catalog_.products.default_fare() &&
+    if (each.fare != &at_.rules.products->default_fare() &&
         !is_in_scope(each.fare->conditions.rides, ride)) {
       continue;
     }
     auto& offer = out.emplace_back(each);
-    offer.price = product_price(*each.fare, catalog_.prices(), standard_fare);
+    offer.price = fare_price(at_.rules.prices, *each.fare, standard_fare);
     if (standard_child_fare && is_for_type(*each.fare, "child")) {
-      offer.child_price = product_price(*each.fare, catalog_.prices(), *standard_child_fare);
+      offer.child_price = fare_price(at_.rules.prices, *each.fare, *standard_child_fare);
     }
   }
 }
 
 minor_units fare_lister::default_price(minor_units standard_fare) const {
-  return product_price(catalog_.products.default_fare(), catalog_.prices(), standard_fare);
+  return fare_price(at_.rules.prices, at_.rules.products->default_fare(), standard_fare);
 }
 
-after_sale_rules const& rules_of_sale(catalog_snapshot const& catalog,
-                                      service const& run,
-                                      ticket_terms const& ticket,
-                                      service_day sold_on,
-                                      std::string_view product) {
-  auto const& rules = catalog.content.rules;
-  return rules
-             ? rules->choose(run, ticket.from, ticket.to, sold_on, catalog.schedule(), {}, product)
-             : terms_without_rules();
-}
-
-std::string_view code_in_rules(product_book const& products, product const& fare) {
-  auto const is_standard = &fare == &products.default_fare() && !products.has_own_default;
-  return is_standard ? std::string_view{} : std::string_view{fare.name.code};
-}
-
-ticket_terms new_ticket_terms(timetable const& schedule,
-                              service const& run,
-                              direct_journey const& way) {
-  auto const from = run.calls[std::to_underlying(way.from)].at;
-  auto const travel_day = boarding_day(run, way.departure, way.from);
-  return {.departs = way.departs,
-          .travel_day_ends = end_of_day(schedule, from, travel_day),
-          .travel_day = travel_day,
-          .from = from,
-          .to = run.calls[std::to_underlying(way.to)].at,
-          .marks = {}};
-}
-
-bool is_on_sale_today(product const& what, service_day today, std::string_view channel) {
+bool is_on_sale_today(product const& what, service_day today, sales_channel channel) {
   auto const first_day =
       std::max(today + what.conditions.days_ahead_min, what.conditions.travel.from);
-  return is_on_sale(what, {.sold_on = today, .travel_day = first_day, .channel = channel});
+  return is_on_sale(what,
+                    {.sold_on = today, .travel_day = first_day, .channel = channel_name(channel)});
+}
+
+void append_total(std::string& out, std::optional<minor_units> total, currency const& money) {
+  if (total) {
+    out += R"(,"total":)";
+    append_money(out, *total, money);
+  }
 }
 
 void append_fares(std::string& out, std::span<fare_offer const> fares, currency const& money) {
@@ -205,6 +164,7 @@ void append_fares(std::string& out, std::span<fare_offer const> fares, currency 
       out += R"(,"child_price":)";
       append_money(out, *each.child_price, money);
     }
+    append_total(out, each.total, money);
     append_all(out, "},");
   }
   out.back() = ']';

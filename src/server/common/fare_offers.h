@@ -12,6 +12,7 @@
 #include "catalog/timetable/search.h"
 #include "sales/inventory/availability.h"
 #include "sales/live_catalog/catalog_snapshot.h"
+#include "sales/offer/live_leg.h"
 
 // The fare products that a search lists for each class.
 
@@ -24,6 +25,7 @@ struct fare_offer {
   std::optional<int> left{};  // of its contingent
   minor_units price{};
   std::optional<minor_units> child_price{};  // only on request
+  std::optional<minor_units> total{};        // of a party
 
   // Whether so many adults can buy it, if the class has seats for them.
   bool is_left_for(int adults) const;
@@ -35,14 +37,11 @@ struct fare_offer {
 // arguments outlive it.
 class fare_lister {
  public:
-  fare_lister(catalog_snapshot const&, instant now, std::string_view channel = "web");
+  explicit fare_lister(point_of_sale const&);
 
   // Replaces `out` by the fares on sale for a ride, in any class and without prices. `counts` are
   // null where nobody ever held from the departure.
-  void of_ride(service const&,
-               direct_journey const&,
-               free_counts const* counts,
-               std::vector<fare_offer>& out) const;
+  void of_ride(live_leg const&, free_counts const* counts, std::vector<fare_offer>& out) const;
   // Replaces `out` by those of a ride's fares that a class has, at their prices.
   void of_class(std::span<fare_offer const> of_ride,
                 product_ride const&,
@@ -56,7 +55,6 @@ class fare_lister {
   minor_units default_price(minor_units standard_fare) const;
   std::size_t size() const { return fares_.size(); }
   bool has_choice() const { return size() > 1; }
-  catalog_snapshot const& catalog() const { return catalog_; }
 
  private:
   // The fares and terms of one ride, which most rides of a search share.
@@ -67,13 +65,10 @@ class fare_lister {
     std::vector<fare_offer> fares{};
   };
 
-  known_ride const& similar_ride(service const&, direct_journey const&) const;
-  known_ride const& add_ride(service const&, direct_journey const&) const;
+  known_ride const& similar_ride(live_leg const&) const;
+  known_ride const& add_ride(live_leg const&) const;
 
-  catalog_snapshot const& catalog_;
-  instant now_;
-  service_day today_;
-  std::string_view channel_;
+  point_of_sale at_;
   std::vector<product const*> fares_;
   bool has_rules_by_kind_ = false;
   bool has_rules_by_number_ = false;
@@ -81,19 +76,11 @@ class fare_lister {
   mutable instant terms_until_ = instant::max();
 };
 
-// A new ticket for the ride, as after-sale rules see it.
-ticket_terms new_ticket_terms(timetable const&, service const&, direct_journey const&);
-// The rules of a ticket that is sold on this day. `product` is a fare's or a pass's code.
-after_sale_rules const& rules_of_sale(catalog_snapshot const&,
-                                      service const&,
-                                      ticket_terms const&,
-                                      service_day sold_on,
-                                      std::string_view product);
-// The code by which rule sets know a fare: none for the standard fare.
-std::string_view code_in_rules(product_book const&, product const& fare);
-
 // Whether it can be bought today for some day of travel.
-bool is_on_sale_today(product const&, service_day today, std::string_view channel);
+bool is_on_sale_today(product const&, service_day today, sales_channel);
+
+// ,"total":{...} if there is one.
+void append_total(std::string&, std::optional<minor_units>, currency const&);
 
 // ,"products":[...] if there are any.
 void append_fares(std::string&, std::span<fare_offer const>, currency const&);

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/live_fare.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/fares.h"
+#include "server/common/party_totals.h"
 
 namespace chepiao::api {
 namespace {
@@ -39,52 +41,55 @@ struct journey_pricer {
   availability const& seats;
   std::uint16_t passengers = 1;
   bool with_child_prices = false;
+  buying_party const* people = nullptr;
   std::vector<fare_offer> on_sale{};  // kept only for its memory
 
   journey_offer operator()(planned_journey way) {
-    auto made = journey_offer{
-        .way = std::move(way), .legs = {}, .price = minor_units{0}, .child_price = minor_units{0}};
+    auto made = journey_offer{.way = std::move(way), .legs = {}, .price = {}};
     made.legs.reserve(made.way.legs.size());
     for (auto const& ride : made.way.legs) {
-      auto const* const fare = choose_cheapest(made.legs.emplace_back(priced_leg(ride)));
+      choose_cheapest(made.legs.emplace_back(priced_leg(ride)));
+    }
+    if (made.legs.size() > 1) {
+      made.through_classes = made.legs.front().classes;
+      for (auto const& leg : std::span{made.legs}.subspan(1)) {
+        keep_common(made.through_classes, leg.classes, &class_offer::place_class, add_leg_to_class);
+      }
+    }
+    if (people != nullptr) add_party_totals(places, seats, *people, made);
+    if (people == nullptr || made.total) made.price = made.child_price = minor_units{};
+    for (auto const& leg : made.legs) {
+      auto const* const fare = leg.cheapest ? &leg.cheapest_offer() : nullptr;
       made.price = fare != nullptr ? sum(made.price, fare->price) : std::nullopt;
       made.child_price = fare != nullptr ? sum(made.child_price, fare->child_price) : std::nullopt;
     }
-    if (made.legs.size() == 1) {
-      return made;
-    }
-    made.through_classes = made.legs.front().classes;
-    for (auto const& leg : std::span{made.legs}.subspan(1)) {
-      keep_common(made.through_classes, leg.classes, &class_offer::place_class, add_leg_to_class);
-    }
-    if (prices().areas.has_transfer_fares()) {
+    if (made.legs.size() > 1 && places.rules.prices.areas.has_transfer_fares()) {
       apply_transfer_fares(made);
     }
     return made;
   }
 
-  tariff const& prices() const { return fares.catalog().prices(); }
-
   leg_offer priced_leg(direct_journey const& ride) {
     auto out = leg_offer{};
-    out.run = places.schedule.find(ride.departure.service);
+    out.run = places.rules.schedule.find(ride.departure.service);
     auto const& run = *out.run;
     auto const* const counts = seats.find(ride.departure);
-    out.coaches = &coaches_run(places.schedule, run, counts);
+    out.coaches = &coaches_run(places.rules.schedule, run, counts);
     out.status = status_of(counts, run, ride.from, ride.to);
     auto const left = places.of(run, ride.departure, counts);
     out.classes.reserve(out.coaches->classes.size());
-    fares.of_ride(run, ride, counts, on_sale);
+    auto const live = published_leg(run, ride, counts);
+    fares.of_ride(live, counts, on_sale);
     auto const default_price = [this](minor_units fare) { return fares.default_price(fare); };
     for (auto const& each : out.coaches->classes) {
-      auto& offer = out.classes.emplace_back(offer_of(prices(), run, ride, left, each, places.now));
+      auto const leg = in_class(live, each, counts);
+      auto& offer = out.classes.emplace_back(offer_of(places, leg, left));
       if (with_child_prices) {
-        auto const fare = live_fare(prices(), places.schedule, run, ride, each, counts, places.now,
-                                    passenger_type::child);
+        auto const fare = standard_fare(places, leg, leg.stops, {.type = passenger_type::child});
         offer.child_price = fare ? std::optional{fare->to_pay} : std::nullopt;
       }
       if (offer.price) {
-        fares.of_class(on_sale, {places.schedule, run, ride.from, ride.to, each.place_class},
+        fares.of_class(on_sale, {places.rules.schedule, run, ride.from, ride.to, each.place_class},
                        *offer.price, offer.child_price, offer.fares);
       }
       offer.price = offer.price.transform(default_price);
@@ -93,8 +98,7 @@ struct journey_pricer {
     return out;
   }
 
-  // Null when no class is left.
-  fare_offer const* choose_cheapest(leg_offer& leg) const {
+  void choose_cheapest(leg_offer& leg) const {
     auto const* best = static_cast<fare_offer const*>(nullptr);
     for (auto i = std::size_t{0}; leg.status.is_sold() && i < leg.classes.size(); ++i) {
       auto const* const fare = leg.classes[i].cheapest_fare(passengers);
@@ -105,7 +109,6 @@ struct journey_pricer {
         leg.cheapest_fare = fare->fare;
       }
     }
-    return best;
   }
 
   // As an order does it, for one passenger whose tickets in these classes cost `total`.
@@ -116,12 +119,11 @@ struct journey_pricer {
     auto questions = std::vector<fare_question>{};
     for (auto i = std::size_t{0}; i < j.legs.size(); ++i) {
       auto const& ride = j.way.legs[i];
-      auto const of =
-          std::ranges::find(j.legs[i].coaches->classes, classes[i], &class_seats::place_class);
-      questions.push_back(live_fare_question(*j.legs[i].run, ride, *of, seats.find(ride.departure),
-                                             places.now, who));
+      auto const leg = published_leg(*j.legs[i].run, ride, seats.find(ride.departure),
+                                     *j.legs[i].coaches->find(classes[i]));
+      questions.push_back(fare_question_of(places, leg, leg.stops, {.type = who}));
     }
-    return total - transfer_discount(prices(), places.schedule, questions, total);
+    return total - transfer_discount(places.rules.prices, places.rules.schedule, questions, total);
   }
 
   void apply_transfer_fares(journey_offer& j) const {
@@ -156,8 +158,9 @@ std::vector<journey_offer> offers_of(live_places const& places,
                                      availability const& seats,
                                      std::vector<planned_journey> ways,
                                      std::uint16_t passengers,
-                                     bool with_child_prices) {
-  auto price = journey_pricer{places, fares, seats, passengers, with_child_prices};
+                                     bool with_child_prices,
+                                     buying_party const* people) {
+  auto price = journey_pricer{places, fares, seats, passengers, with_child_prices, people};
   auto out = std::vector<journey_offer>{};
   out.reserve(ways.size());
   for (auto& way : ways) {

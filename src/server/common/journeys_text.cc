@@ -6,8 +6,9 @@
 #include "catalog/timetable/local_offsets.h"
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/live_fare.h"
 #include "sales/availability/live_places.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/fares.h"
 #include "server/common/fare_offers.h"
 #include "server/common/leg_text.h"
 #include "server/common/place_counts_text.h"
@@ -31,6 +32,7 @@ struct repeated {
   local_offsets offsets;
   service_day day{};
   std::string day_text{};
+  passenger_ref const adult{};
   // Kept only for their memory.
   std::vector<fare_offer> fares_of_ride{};
   std::vector<fare_offer> fares_of_class{};
@@ -45,17 +47,18 @@ struct repeated {
 };
 
 void append_classes(std::string& out, journeys_text const& with, offer const& o, repeated& shared) {
-  auto const& schedule = with.places.schedule;
-  auto const& prices = with.fares.catalog().prices();
+  auto const& schedule = with.places.rules.schedule;
+  auto const leg = published_leg(o.run, o.way, o.counts);
   auto first = true;
   auto const places = with.places.of(o.run, o.way.departure, o.counts);
-  with.fares.of_ride(o.run, o.way, o.counts, shared.fares_of_ride);
+  with.fares.of_ride(leg, o.counts, shared.fares_of_ride);
   for (auto const& each : o.coaches.classes) {
     out += first ? "{" : ",{";
     first = false;
     out += with.names.place_class(each.place_class);
     out += ',';
-    auto const fare = live_fare(prices, schedule, o.run, o.way, each, o.counts, with.places.now);
+    auto const fare =
+        standard_fare(with.places, in_class(leg, each, o.counts), leg.stops, shared.adult);
     append_places(out, places, o.run, each, o.way.from, o.way.to);
     out += ",\"price\":";
     if (fare) {
@@ -80,7 +83,7 @@ void append_journey(std::string& out, journeys_text const& with, offer const& o,
   out += ",\"classes\":[";
   append_classes(out, with, o, shared);
   out += "],\"fares_assumed\":";
-  out += json_bool(with.fares.catalog().prices().assumed);
+  out += json_bool(with.places.rules.prices.assumed);
   out += ",\"formation_assumed\":";
   out += json_bool(o.coaches.assumed);
   out += '}';
@@ -89,7 +92,7 @@ void append_journey(std::string& out, journeys_text const& with, offer const& o,
 }  // namespace
 
 void journeys_text::append(http::text_items& out, std::span<planned_journey const> journeys) const {
-  auto const& schedule = places.schedule;
+  auto const& schedule = places.rules.schedule;
   auto shared = repeated{.offsets = local_offsets{schedule}};
   out.text.reserve(64 + (kBytesPerJourney + kBytesPerFare * fares.size()) * journeys.size());
   for (auto const& each : journeys) {

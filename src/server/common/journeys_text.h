@@ -5,7 +5,7 @@
 #include "catalog/routing/planner.h"
 #include "platform/http_server/patchable_body.h"
 #include "sales/availability/live_places.h"
-#include "sales/availability/sale_start.h"
+#include "sales/offer/sale_start.h"
 #include "server/common/fare_offers.h"
 #include "server/common/wire_names.h"
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "platform/text/json_text.h"
-#include "sales/availability/live_fare.h"
+#include "sales/offer/fares.h"
 #include "server/common/leg_status_text.h"
 
 namespace chepiao::api {
@@ -18,18 +18,14 @@ fare_offer const* class_offer::cheapest_fare(int adults) const {
   return best;
 }
 
-class_offer offer_of(tariff const& prices,
-                     service const& run,
-                     direct_journey const& way,
-                     place_counts const& places,
-                     class_seats const& seats,
-                     instant now) {
-  auto const fare = live_fare(prices, places.schedule, run, way, seats, places.counts, now);
-  return {.place_class = seats.place_class,
-          .available = places.available(run, seats, way.from, way.to),
+class_offer offer_of(point_of_sale const& at, offered_leg const& leg, place_counts const& places) {
+  auto const fare = standard_fare(at, leg, leg.stops, {});
+  auto const [from, to] = leg.stops;
+  return {.place_class = leg.place_class,
+          .available = places.available(*leg.train, *leg.seats, from, to),
           .price = fare ? std::optional{fare->to_pay} : std::nullopt,
-          .standing = places.lets_stand(seats)
-                          ? std::optional{places.standing(seats, way.from, way.to)}
+          .standing = places.lets_stand(*leg.seats)
+                          ? std::optional{places.standing(*leg.seats, from, to)}
                           : std::nullopt};
 }
 
@@ -52,6 +48,7 @@ void append_offer(std::string& out,
     out += "null";
   }
   append_child_price(out, offer.child_price, money);
+  append_total(out, offer.total, money);
   append_fares(out, offer.fares, money);
   out += '}';
 }

@@ -14,7 +14,7 @@
 #include "platform/base/money.h"
 #include "sales/availability/live_status.h"
 #include "sales/availability/place_counts.h"
-#include "sales/availability/sale_start.h"
+#include "sales/offer/sale_start.h"
 #include "server/common/fare_offers.h"
 #include "server/common/wire_names.h"
 
@@ -30,6 +30,7 @@ struct class_offer {
   std::optional<std::uint16_t> standing = std::nullopt;  // none: the class lets nobody stand
   std::optional<minor_units> child_price = std::nullopt;  // only on request
   std::vector<fare_offer> fares = {};
+  std::optional<minor_units> total = std::nullopt;  // of a party, at the default fare
 
   // The cheapest fare that is left for so many adults; null if there is none.
   fare_offer const* cheapest_fare(int adults) const;
@@ -40,12 +41,7 @@ inline std::int64_t minutes_between(instant from, instant to) {
 }
 
 // At the standard fare, and without `fares`.
-class_offer offer_of(tariff const&,
-                     service const&,
-                     direct_journey const&,
-                     place_counts const&,
-                     class_seats const&,
-                     instant now);
+class_offer offer_of(point_of_sale const&, offered_leg const&, place_counts const&);
 
 // {"class":"second",...,"available":4,"price":{...}}
 void append_offer(std::string&, wire_names const&, currency const&, class_offer const&);

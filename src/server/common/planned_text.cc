@@ -84,6 +84,7 @@ struct writer {
     out += "{\"price\":";
     append_money(out, *j.price, with.schedule.money);
     append_child_price(out, j.child_price, with.schedule.money);
+    append_total(out, j.total, with.schedule.money);
     out += ",\"classes\":[";
     for (auto const& leg : j.legs) {
       comma();

@@ -4,7 +4,7 @@
 
 #include "catalog/timetable/timetable.h"
 #include "platform/http_server/patchable_body.h"
-#include "sales/availability/sale_start.h"
+#include "sales/offer/sale_start.h"
 #include "server/common/journey_offers.h"
 #include "server/common/wire_names.h"
 

@@ -37,8 +37,7 @@ contract::TicketExtra extra_json(sold_extra const& unit, currency money) {
 }
 
 contract::TicketDiscount discount_json(bundle_discount const& discount, currency money) {
-  constexpr auto kKinds = std::to_array<std::string_view>({"transfer", "return", "group"});
-  return {.kind = enum_entry(kKinds, discount.kind),
+  return {.kind = enum_entry(kDiscountCodes, discount.kind),
           .amount = contract::money(discount.amount, money)};
 }
 

@@ -9,6 +9,7 @@
 #include "platform/base/rng.h"
 #include "platform/runtime/worker_pool.h"
 #include "sales/command/sale_limits.h"
+#include "sales/offer/rules.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/quota/quota_policies.h"
 #include "server/common/search_answers.h"
@@ -21,7 +22,7 @@ namespace chepiao::api::wire12306 {
 struct dependencies {
   timetable const& schedule;
   tariff const& prices;
-  product const& fare;  // the default one: this protocol cannot name another
+  selling_rules const& rules;
   sale_limits const& limits;
   quota_policies const* quotas;  // null: no quotas
   planner const& plan;

@@ -62,8 +62,7 @@ void append_names(std::string& out, timetable const& schedule, std::set<station_
 }
 
 search_answer left_tickets_of(dependencies const& c, ticket_question const& q, instant now) {
-  auto rows =
-      ticket_rows{{c.schedule, c.limits, c.quotas, now}, c.prices, c.fare, c.accounts.signature()};
+  auto rows = ticket_rows{c.rules, now, c.accounts.signature()};
   auto named = std::set<station_id>{};
   auto out = std::string{R"({"httpstatus":200,"status":true,"messages":"","data":{"result":[)"};
   auto ways = direct_journeys(c.schedule, q.from, q.to, q.day);

@@ -8,8 +8,9 @@
 #include <fmt/format.h>
 
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/live_fare.h"
 #include "sales/availability/live_status.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/fares.h"
 #include "server/common/leg_text.h"
 #include "server/compat12306/price_text.h"
 #include "server/compat12306/seat_codes.h"
@@ -95,7 +96,7 @@ std::string row_of(ticket_fields const& all) {
 }
 
 void ticket_rows::put_way(ticket_fields& out, direct_journey const& way, service const& run) {
-  auto const& schedule = places_.schedule;
+  auto const& schedule = places_.rules.schedule;
   auto const code_at = [&](std::size_t stop) { return schedule.find(run.calls[stop].at)->code; };
   auto const from = std::size_t{std::to_underlying(way.from)};
   auto const to = std::size_t{std::to_underlying(way.to)};
@@ -131,8 +132,9 @@ void ticket_rows::put_sale(ticket_fields& out,
                            std::optional<instant> opens,
                            bool has_places) {
   auto const at = run.calls[std::to_underlying(way.from)].at;
-  auto const since = places_.schedule.goes_on_sale(
-      run, way.departure.day, way.from, places_.limits.presale_days, sale_time(places_.limits, at));
+  auto const since = places_.rules.schedule.goes_on_sale(run, way.departure.day, way.from,
+                                                         places_.rules.limits.presale_days,
+                                                         sale_time(places_.rules.limits, at));
   out[55] = moment_text(since, offsets_.at(at, since));
   auto const status = status_of(counts, run, way.from, way.to);
   if (auto const late = status.leg.departure_delay / std::chrono::minutes{1}; late > 0) {
@@ -161,22 +163,22 @@ ticket_fields ticket_rows::operator()(direct_journey const& way,
                                       service const& run,
                                       free_counts const* counts,
                                       std::optional<instant> opens) {
-  auto const& schedule = places_.schedule;
+  auto const& schedule = places_.rules.schedule;
   auto out = ticket_fields{};
   auto all = stock{};
   all.money = schedule.money;
   auto const left = places_.of(run, way.departure, counts);
+  auto const leg = published_leg(run, way, counts);
   for (auto const& seats : coaches_run(schedule, run, counts).classes) {
     auto const& known = schedule.place_classes[std::to_underlying(seats.place_class)];
     auto const* const code = seat_code_of(known.code);
     if (code == nullptr) {
       continue;
     }
-    auto offer = offer_of(prices_, run, way, left, seats, places_.now);
-    if (offer.price) offer.price = product_price(fare_, prices_, *offer.price);
-    put_class(out, all, *code, offer.available, offer.price, !opens);
+    auto const price = adult_price(places_, in_class(leg, seats, counts));
+    put_class(out, all, *code, left.available(run, seats, way.from, way.to), price, !opens);
     if (known.standing_percent > 0) {
-      all.add_standing(code->letter, left.standing(seats, way.from, way.to), offer.price);
+      all.add_standing(code->letter, left.standing(seats, way.from, way.to), price);
     }
   }
   if (out[kSoftSleeperField].empty()) {

@@ -27,11 +27,8 @@ std::string row_of(ticket_fields const&);
 // For one answer, on one thread.
 class ticket_rows {
  public:
-  ticket_rows(live_places const& places,
-              tariff const& prices,
-              product const& fare,
-              keyed_hash const& key)
-      : places_{places}, prices_{prices}, fare_{fare}, key_{key}, offsets_{places.schedule} {}
+  ticket_rows(selling_rules const& rules, instant now, keyed_hash const& key)
+      : places_{rules, {sales_channel::web, now}}, key_{key}, offsets_{rules.schedule} {}
 
   // `counts` null: nobody ever held from the departure. `opens`: when it goes on sale, if it is
   // not.
@@ -50,8 +47,6 @@ class ticket_rows {
                 bool has_places);
 
   live_places places_;
-  tariff const& prices_;
-  product const& fare_;
   keyed_hash const& key_;
   local_offsets offsets_;
 };

@@ -8,7 +8,8 @@
 
 #include "catalog/timetable/local_dates.h"
 #include "sales/availability/coaches_run.h"
-#include "sales/availability/live_fare.h"
+#include "sales/availability/published_leg.h"
+#include "sales/offer/fares.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/price_text.h"
 #include "server/compat12306/seat_codes.h"
@@ -97,12 +98,12 @@ void prices_of_train(desk const& d, asked const& a, reply_to reply) {
   for (auto const& seats : coaches_run(schedule, *run, counts).classes) {
     auto const& known = schedule.place_classes[std::to_underlying(seats.place_class)];
     auto const* const code = seat_code_of(known.code);
-    auto const fare = live_fare(d.c.prices, schedule, *run, way, seats, counts, d.c.time.now());
+    auto const fare = adult_price({d.c.rules, {sales_channel::web, d.c.time.now()}},
+                                  published_leg(*run, way, counts, seats));
     if (code == nullptr || !fare) {
       continue;
     }
-    auto const price =
-        "¥" + price_text(product_price(d.c.fare, d.c.prices, fare->to_pay), schedule.money);
+    auto const price = "¥" + price_text(*fare, schedule.money);
     auto const is_digit = code->letter >= '0' && code->letter <= '9';
     prices[(is_digit ? "A" : "") + std::string{code->letter}] = price;
     if (known.standing_percent > 0) {

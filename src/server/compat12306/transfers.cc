@@ -9,7 +9,7 @@
 #include <boost/json.hpp>
 
 #include "catalog/timetable/transfer_table.h"
-#include "sales/availability/sale_start.h"
+#include "sales/offer/sale_start.h"
 #include "server/common/leg_text.h"
 #include "server/common/stretch.h"
 #include "server/compat12306/endpoints.h"
@@ -111,10 +111,7 @@ struct transfer {
 class transfer_writer {
  public:
   transfer_writer(dependencies const& c, instant now)
-      : c_{c},
-        now_{now},
-        offsets_{c.schedule},
-        trains_{{c.schedule, c.limits, c.quotas, now}, c.prices, c.fare, c.accounts.signature()} {}
+      : c_{c}, now_{now}, offsets_{c.schedule}, trains_{c.rules, now, c.accounts.signature()} {}
 
   json::object operator()(transfer const& t) {
     auto const& from = station_at(t.first, t.first.from);

@@ -25,7 +25,7 @@ std::optional<wanted_places> places_lettered(dependencies const& c,
   auto const& run = *c.schedule.find(way.departure.service);
   auto const* const counts = c.sales.seats().find(way.departure);
   auto const left =
-      live_places{c.schedule, c.limits, c.quotas, c.time.now()}.of(run, way.departure, counts);
+      live_places{c.rules, {sales_channel::web, c.time.now()}}.of(run, way.departure, counts);
   auto to_stand = std::optional<wanted_places>{};
   auto const& classes = coaches_run(c.schedule, run, counts).classes;
   for (auto const& seats : classes) {

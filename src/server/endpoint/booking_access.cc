@@ -36,12 +36,16 @@ result<order_id> any_booking_with(request_context const& c, order_reference refe
 }
 
 // Adds what the engine has of this order's booking, if anything.
-result<void> add_live_orders(request_context const& c, order_id id, found_booking& out) {
-  auto live =
-      await_result<booking_view>([&](auto done) { c.sales.find_booking(id, std::move(done)); });
+result<void> add_live_orders(request_context const& c,
+                             order_id id,
+                             std::optional<sales_channel> channel,
+                             found_booking& out) {
+  auto live = await_result<booking_view>(
+      [&](auto done) { c.sales.find_booking(id, std::move(done), channel); });
   if (live) {
     std::ranges::move(live->orders, std::back_inserter(out.orders));
     std::ranges::move(live->journeys, std::back_inserter(out.journeys));
+    if (live->actions) std::ranges::move(*live->actions, std::back_inserter(out.actions.value()));
     out.no_credit = out.no_credit || live->no_credit;
   } else if (live.error().code != refusal_code::unknown_order &&
              live.error().code != refusal_code::storage_full) {
@@ -101,9 +105,11 @@ result<order_id> booking_order_named(request_context const& c,
 
 result<found_booking> load_booking(request_context const& c,
                                    order_id id,
-                                   std::optional<account_id> owner) {
+                                   std::optional<account_id> owner,
+                                   std::optional<sales_channel> channel) {
   auto out = found_booking{};
-  TRY(add_live_orders(c, id, out));
+  if (channel) out.actions.emplace();
+  TRY(add_live_orders(c, id, channel, out));
   TRY(order_history(c).catch_up_to_show());
   if (auto stored = c.orders.find_booking(id)) {
     // A booking of an earlier release can be in the engine in several unlinked parts.
@@ -111,7 +117,7 @@ result<found_booking> load_booking(request_context const& c,
       auto const has_lapsed =
           each.status == order_status::cancelled || each.status == order_status::expired;
       if (each.order != id && !has_lapsed && out.find(each.order) == nullptr) {
-        TRY(add_live_orders(c, each.order, out));
+        TRY(add_live_orders(c, each.order, channel, out));
       }
     }
     add_stored_orders(c, *std::move(stored), out);
@@ -122,9 +128,11 @@ result<found_booking> load_booking(request_context const& c,
   return out;
 }
 
-result<found_booking> booking_in_path(request_context const& c, std::optional<account_id> owner) {
+result<found_booking> booking_in_path(request_context const& c,
+                                      std::optional<account_id> owner,
+                                      std::optional<sales_channel> channel) {
   auto const id = TRY(booking_order_in_path(c, owner));
-  return load_booking(c, id, owner);
+  return load_booking(c, id, owner, channel);
 }
 
 std::string booking_reference_of(request_context const& c, order_id order) {

@@ -33,10 +33,14 @@ result<order_id> booking_order_named(request_context const&,
                                      std::optional<account_id> owner);
 
 // The booking of this order: what the engine has of it, with remedies, and the rest from the store.
+// With a channel, it has the actions that its tickets allow there.
 result<found_booking> load_booking(request_context const&,
                                    order_id,
-                                   std::optional<account_id> owner);
-result<found_booking> booking_in_path(request_context const&, std::optional<account_id> owner);
+                                   std::optional<account_id> owner,
+                                   std::optional<sales_channel> = std::nullopt);
+result<found_booking> booking_in_path(request_context const&,
+                                      std::optional<account_id> owner,
+                                      std::optional<sales_channel> = std::nullopt);
 
 // Of the order's booking, as far as the store knows it.
 std::string booking_reference_of(request_context const&, order_id);

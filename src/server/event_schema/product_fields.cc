@@ -13,8 +13,6 @@
 namespace chepiao::event_stream {
 namespace {
 
-constexpr auto kDiscountNames = std::to_array<std::string_view>({"transfer", "return", "group"});
-
 boost::json::object sold_extra_json(sold_extra const& unit) {
   return {{"product", unit.name.code},
           {"category", category_name(unit.category)},
@@ -22,7 +20,7 @@ boost::json::object sold_extra_json(sold_extra const& unit) {
 }
 
 boost::json::object bundle_discount_json(bundle_discount const& discount) {
-  return {{"kind", enum_entry(kDiscountNames, discount.kind)}, {"amount", count(discount.amount)}};
+  return {{"kind", enum_entry(kDiscountCodes, discount.kind)}, {"amount", count(discount.amount)}};
 }
 
 }  // namespace

@@ -128,7 +128,7 @@ async_result<Value> or_too_late(request_context const& c,
 template <auto Read>
 async_result<contract::Quote> quote_after_sale(request_context const& c) {
   auto const request = TRY(Read(c));
-  auto const ask = [&](auto done) { c.sales.quote(request.command, std::move(done)); };
+  auto const ask = [&](auto done) { api_orders(c.sales).quote(request.command, std::move(done)); };
   return or_too_late(c, request.command, async_result<quote_view>::from(ask))
       .then([&c, subject = request.subject](quote_view const& cost) -> result<contract::Quote> {
         return quote_json(c, cost, subject);
@@ -222,6 +222,7 @@ result<after_sale_request<change_extras>> read_extras_change(request_context con
   change.account = c.caller;
   change.order = TRY(order_id_in_path(c));
   auto const body = TRY(read_input<contract::ExtrasChange>(c));
+  change.part_of_journey = body.part_of_journey.value_or(false);
   for (auto const& each : body.tickets) {
     auto const path = path_in("tickets", change.tickets.size());
     auto const ticket = parse_ticket_id(each.ticket_id);

@@ -91,7 +91,7 @@ class alternative_search {
         seats_{static_cast<std::uint16_t>(
             std::ranges::count(journey.passengers, false, &passenger_ref::on_lap))},
         start_{c.schedule, c.catalog.limits, now_},
-        places_{c.schedule, c.catalog.limits, c.catalog.quotas.get(), now_} {}
+        places_{c.version.rules, {criteria.channel, now_}} {}
 
   std::vector<alternative_route> run() && {
     search_from(open_);
@@ -121,7 +121,7 @@ class alternative_search {
         std::chrono::floor<std::chrono::days>(local.time_since_epoch()).count())};
     for (auto later = 0; later < (criteria_.date ? 1 : 2); ++later) {
       question.date = criteria_.date.value_or(own_day) + later;
-      for (auto const& offer : offers_of(places_, fare_lister{c.catalog, now_}, c.inventory.seats(),
+      for (auto const& offer : offers_of(places_, fare_lister{places_}, c.inventory.seats(),
                                          ways_for(question), seats_)) {
         add(leg, offer);
       }
@@ -162,12 +162,7 @@ class alternative_search {
   // The party needs no free seats on a train that it has tickets for.
   leg_filter filter() const {
     auto const has_seats =
-        bookable_legs{.on_sale = {.schedule = context_.schedule, .last_day = start_.last_day()},
-                      .prices = context_.catalog.prices(),
-                      .seats = context_.inventory.seats(),
-                      .passengers = seats_,
-                      .start = &start_,
-                      .places = places_.quotas == nullptr ? nullptr : &places_};
+        bookable_legs{places_, start_, context_.inventory.seats(), seats_, journey_.passengers};
     return [this, has_seats](departure_id id, stop_index from, stop_index to) {
       auto const is_own = [&](journey_leg const& leg) {
         return leg.state != leg_state::lost && leg.departure == id && leg.from == from &&

@@ -12,7 +12,8 @@ namespace chepiao::api::v1 {
 
 struct alternative_criteria {
   std::optional<service_day> date;  // none: the journey's own day and the next
-  std::vector<station_id> to;       // empty: its own destination
+  sales_channel channel;
+  std::vector<station_id> to;  // empty: its own destination
 };
 
 struct alternative_route {
@@ -21,8 +22,9 @@ struct alternative_route {
   std::vector<ticket_id> replaced;
 };
 
-// Routes with seats for the party, by expected times. They start at the first open leg, or keep the
-// trains before the first broken one. Those closest to the booked journey come first.
+// Routes with room for the party and its extras, by expected times. They start at the first open
+// leg, or keep the trains before the first broken one. Those closest to the booked journey come
+// first.
 std::vector<alternative_route> alternative_routes(public_context const&,
                                                   party_journey const&,
                                                   alternative_criteria const&);

@@ -8,6 +8,7 @@
 #include "catalog/fare/refusals.h"
 #include "catalog/timetable/local_dates.h"
 #include "sales/command/refusals.h"
+#include "sales/journeys/offer_text.h"
 #include "server/common/place_lookup.h"
 #include "server/v1/after_sale.h"
 #include "server/v1/alternative_routes.h"
@@ -39,8 +40,25 @@ result<party_journey> journey_in_path(public_context const& c, found_booking con
   return refuse(refusal_code::unknown_ticket, "journey_id");
 }
 
+// A change takes along the most of each extra that a passenger has on any leg.
+void add_extras_to_party(found_booking const& booking, party_journey& journey) {
+  for (auto const& leg : journey.legs) {
+    for (auto const id : leg.tickets) {
+      auto const& ticket = booking.find(id.order)->tickets.at(id.index);
+      auto& extras =
+          std::ranges::find(journey.passengers, ticket.document, &passenger_ref::document)->extras;
+      for (auto const& [name, units, price] : counted_extras(*ticket.offer)) {
+        auto known = std::ranges::find(extras, name.code, &extra_request::code);
+        if (known == extras.end()) known = extras.insert(known, {.code = name.code});
+        known->quantity = std::max(known->quantity, static_cast<std::uint8_t>(units));
+      }
+    }
+  }
+}
+
 result<alternative_criteria> alternative_criteria_of(public_context const& c,
-                                                     contract::AlternativesQuery const& query) {
+                                                     contract::AlternativesQuery const& query,
+                                                     sales_channel channel) {
   auto const now = c.time.now();
   if (query.date && *query.date < first_search_date(c.schedule, now)) {
     return refuse(refusal_code::past_date, "date");
@@ -48,7 +66,7 @@ result<alternative_criteria> alternative_criteria_of(public_context const& c,
   if (query.date && *query.date - c.schedule.today(now) >= c.catalog.limits.presale_days) {
     return refuse(refusal_code::not_on_sale, "date");
   }
-  auto out = alternative_criteria{.date = query.date, .to = {}};
+  auto out = alternative_criteria{.date = query.date, .channel = channel, .to = {}};
   if (query.to) out.to = TRY(stations_named(c.schedule, *query.to, "to"));
   return out;
 }
@@ -78,6 +96,7 @@ result<void> prepare_change(request_context const& c,
 // All at once, so that they share a batch of the writer.
 async_result<change_candidates> quote_routes(request_context const& c,
                                              found_booking const& booking,
+                                             sales::order_service const& orders,
                                              std::vector<alternative_route> routes) {
   struct pending_quotes {
     change_candidates all;
@@ -99,7 +118,7 @@ async_result<change_candidates> quote_routes(request_context const& c,
         continue;
       }
       ++pending->left;
-      c.sales.quote(each.request.command, [&slot = each.cost, count_down](result<quote_view> cost) {
+      orders.quote(each.request.command, [&slot = each.cost, count_down](result<quote_view> cost) {
         slot = std::move(cost);
         count_down();
       });
@@ -174,15 +193,19 @@ result<contract::JourneyAlternatives> alternatives_json(request_context const& c
 }  // namespace
 
 async_result<contract::JourneyAlternatives> quoted_alternatives(
-    request_context const& c, found_booking booking, contract::AlternativesQuery const& query) {
-  auto const journey = TRY(journey_in_path(c, booking));
-  auto const criteria = TRY(alternative_criteria_of(c, query));
+    request_context const& c,
+    sales::order_service orders,
+    found_booking booking,
+    contract::AlternativesQuery const& query) {
+  auto journey = TRY(journey_in_path(c, booking));
+  add_extras_to_party(booking, journey);
+  auto const criteria = TRY(alternative_criteria_of(c, query, orders.channel()));
   auto const return_departs = next_departure_after(booking, journey);
-  auto plan = [&c, journey, criteria, found = std::move(booking)] {
+  auto plan = [&c, orders, journey, criteria, found = std::move(booking)] {
     auto routes = alternative_routes(c, journey, criteria);
     routes.resize(
         std::min(routes.size(), criteria.date ? kAlternativesOfDateMax : kAlternativesMax));
-    return quote_routes(c, found, std::move(routes));
+    return quote_routes(c, found, orders, std::move(routes));
   };
   return c.run_on(pool_name::planners, std::move(plan))
       .then([&c, return_departs](change_candidates quoted) {

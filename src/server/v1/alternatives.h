@@ -2,6 +2,7 @@
 
 #include "contract/schemas/AlternativesQuery.h"
 #include "contract/schemas/JourneyAlternatives.h"
+#include "sales/orders/order_service.h"
 #include "server/endpoint/booking_access.h"
 
 namespace chepiao::api::v1 {
@@ -10,6 +11,7 @@ namespace chepiao::api::v1 {
 // for the caller. Does not block. Refusals: unknown_ticket, past_date, not_on_sale, overloaded, and
 // those of stations_named().
 async_result<contract::JourneyAlternatives> quoted_alternatives(request_context const&,
+                                                                sales::order_service,
                                                                 found_booking,
                                                                 contract::AlternativesQuery const&);
 

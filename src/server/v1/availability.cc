@@ -58,8 +58,8 @@ std::string counts_text(app::catalog_resources const& version,
   append_stretch_status(out, schedule, what, counts);
   out += ",\"classes\":[";
   auto const now = node.time.now();
-  auto const places = live_places{schedule, catalog.limits, catalog.quotas.get(), now}.of(
-      run, what.departure.id, counts);
+  auto const places =
+      live_places{version.rules, {sales_channel::web, now}}.of(run, what.departure.id, counts);
   for (auto const& each : coaches_run(schedule, run, counts).classes) {
     out += out.back() == '[' ? "{\"class\":" : ",{\"class\":";
     append_quoted(out, schedule.place_classes[std::to_underlying(each.place_class)].code);

@@ -14,6 +14,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/station_json.h"
 #include "server/endpoint/tender_json.h"
+#include "server/v1/ticket_actions_json.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -144,11 +145,13 @@ contract::Booking booking_json(request_context const& c,
   auto const journey_json = [&](party_journey const& journey) {
     return booking_journey_json(c, renderer, booking, journey);
   };
-  return {.booking_id = to_text(booking.id()),
-          .reference = to_text(reference_of(booking.id())),
-          .orders = contract::list_of(booking.orders, order_json),
-          .journeys = contract::list_of(booking.journeys, journey_json),
-          .money = booking_money_json(c, booking)};
+  return {
+      .booking_id = to_text(booking.id()),
+      .reference = to_text(reference_of(booking.id())),
+      .orders = contract::list_of(booking.orders, order_json),
+      .journeys = contract::list_of(booking.journeys, journey_json),
+      .money = booking_money_json(c, booking),
+      .actions = booking.actions ? std::optional{ticket_actions_json(c, booking)} : std::nullopt};
 }
 
 std::vector<contract::rendered_json> journey_legs_json(public_context const& c,

@@ -19,7 +19,7 @@ lowest_fare lowest_fare_of_train(leg_offer const& train, std::uint16_t passenger
 
 lowest_fare lowest_fare_of(journey_offer const& offer,
                            sale_start const& start,
-                           std::uint16_t passengers) {
+                           journey_wish const& criteria) {
   auto const is_cancelled_leg = [](leg_offer const& leg) { return leg.status.leg.cancelled; };
   auto const is_for_sale = [](leg_offer const& leg) {
     return leg.status.is_sold() && std::ranges::any_of(leg.classes, [](auto const& each) {
@@ -37,19 +37,20 @@ lowest_fare lowest_fare_of(journey_offer const& offer,
       return {.status = fare_status::not_on_sale_yet};
     }
   }
-  if (offer.legs.size() == 1) {
-    return lowest_fare_of_train(offer.legs.front(), passengers);
+  if (offer.legs.size() == 1 && !criteria.party) {
+    return lowest_fare_of_train(offer.legs.front(), criteria.passengers);
   }
   auto const* const fare = offer.legs.front().cheapest_fare;
   auto const is_one_fare = std::ranges::all_of(
       offer.legs, [fare](leg_offer const& leg) { return leg.cheapest_fare == fare; });
   return {.status = offer.price ? fare_status::available : fare_status::sold_out,
           .price = offer.price,
-          .fare = is_one_fare ? fare : nullptr};
+          .fare = is_one_fare && offer.price ? fare : nullptr,
+          .total = offer.total};
 }
 
 lowest_fare listed_fare_of(journey_offer const& offer, journey_finder const& finder) {
-  auto out = lowest_fare_of(offer, finder.start(), finder.criteria().passengers);
+  auto out = lowest_fare_of(offer, finder.start(), finder.criteria());
   if (!finder.fares().has_choice()) out.fare = nullptr;
   return out;
 }

@@ -25,12 +25,14 @@ struct lowest_fare {
   fare_status status = fare_status::no_service;
   std::optional<minor_units> price = std::nullopt;  // when available
   product const* fare = nullptr;  // of that price, if there is a choice and all legs agree
+  std::optional<minor_units> total = std::nullopt;  // of a party, which then decides
 
   void merge(lowest_fare const& other) {
     status = std::max(status, other.status);
-    if (other.price && (!price || count(*other.price) < count(*price))) {
+    if (other.price && (!price || other.total.value_or(*other.price) < total.value_or(*price))) {
       price = other.price;
       fare = other.fare;
+      total = other.total;
     }
   }
 };

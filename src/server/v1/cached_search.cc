@@ -47,9 +47,9 @@ void cached_search::expire_after(instant last) {
 }
 
 void cached_search::skip_minor_changes(catalog_snapshot const& catalog) {
-  // With quotas or prices by load, any seat can change what a party is offered.
+  // With quotas, prices by load or a party's extras, any sale can change what is offered.
   auto const is_by_load = [](fare_multiplier const& each) { return !each.load_permille.all(); };
-  if (criteria_.passengers <= kAmpleSeats && !catalog.quotas &&
+  if (criteria_.passengers <= kAmpleSeats && !criteria_.party && !catalog.quotas &&
       std::ranges::none_of(catalog.prices().multipliers, is_by_load)) {
     ignored_version_bits_ = kMinorVersionMask;
   }

@@ -6,6 +6,7 @@
 
 #include "contract/booking.h"
 #include "identity/accounts/guest_refusals.h"
+#include "identity/accounts/traveller_type.h"
 #include "server/common/caller.h"
 #include "server/common/guest_caller.h"
 #include "server/endpoint/endpoint_table.h"
@@ -64,7 +65,7 @@ result<card_request> read_card_order(request_context const& c, contract::NewCard
   if (body.holder) {
     out.holder = TRY(read_traveller(c.accounts, c.catalog, *body.holder, "holder"));
     auto const day = body.first_day.value_or(c.schedule.today(c.time.now()));
-    if (auto const fits = check_ages(c.catalog, {*out.holder}, day); !fits) {
+    if (auto const fits = check_traveller_age(c.catalog, *out.holder, false, day); !fits) {
       return refuse(fits.error().code, "holder.type");
     }
   }

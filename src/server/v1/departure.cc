@@ -10,7 +10,7 @@
 #include "contract/search.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_status.h"
-#include "sales/availability/sale_start.h"
+#include "sales/availability/published_leg.h"
 #include "sales/event/itinerary.h"
 #include "sales/live_catalog/ride.h"
 #include "server/common/leg_status_text.h"
@@ -112,11 +112,11 @@ result<contract::Departure> get_departure(public_context const& c) {
   auto const is_reported_cancelled = state.announced.skips_all(run->calls.size());
   auto const runs = state.runs.from < state.runs.to && !is_reported_cancelled;
   auto const now = c.time.now();
-  auto const start = sale_start{c.schedule, c.catalog.limits, now};
+  auto const whole =
+      published_leg(c.schedule, c.inventory.seats(), id, {{}, stop_index{run->segments()}});
   auto const on_sale =
-      runs && !state.announced.sales_closed && id.day <= start.last_day() &&
-      !start(*run, id, stop_index{0}) &&
-      c.schedule.departs_at(*run, id.day, stop_index{0}) + state.announced.delay_at({}) > now;
+      runs && !state.announced.sales_closed &&
+      check_sale_period({c.version.rules, {sales_channel::web, now}}, whole).has_value();
   auto out =
       contract::Departure{.departure_id = to_text(id),
                           .date = id.day,

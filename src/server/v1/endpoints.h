@@ -58,6 +58,7 @@ void add_card_endpoints(endpoint_table&);
 void add_guest_endpoints(endpoint_table&);
 void add_invoice_endpoints(endpoint_table&);
 void add_order_endpoints(endpoint_table&, trips::trip_list&, trips::trip_feed&);
+void add_party_endpoints(endpoint_table&, promo_guesses&);
 void add_payment_endpoints(endpoint_table&);
 void add_statement_endpoints(endpoint_table&);
 void add_ticket_file_endpoints(endpoint_table&);

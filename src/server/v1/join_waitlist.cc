@@ -76,10 +76,10 @@ async_result<order_response> create_waitlist_order(request_context const& c,
     order.promo =
         promo_claim{.code = std::move(code), .by_guest = is_guest_caller(c.request.caller)};
   }
-  auto const travellers = TRY(read_travellers(c, legs, body.passengers));
+  auto const people = TRY(read_travellers(c, legs, body.passengers));
   order.admitted = TRY(waiting_room_check(c).check(c.caller, c.request, departures_of(legs)));
   auto const meaning = TRY(body_meaning(c, "passengers"));  // the digest has only their ids
-  return store_travellers(c, travellers)
+  return store_travellers(c, people.travellers, people.choices)
       .then([&c, order, key, meaning](std::vector<passenger_ref> const& party) mutable {
         order.order = c.random.next_order_id(c.time.now());
         order.passengers = party;

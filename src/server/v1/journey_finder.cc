@@ -13,8 +13,8 @@ journey_finder::journey_finder(public_context const& c, journey_wish const& crit
     : context_{c},
       criteria_{criteria},
       not_before_{std::max(criteria.not_before, now + milliseconds{1})},
-      observer_{c.catalog, c.inventory.seats(), criteria.passengers, now},
-      fares_{c.catalog, now, criteria.channel},
+      observer_{c, criteria, now},
+      fares_{observer_.places},
       offsets_{c.schedule} {}
 
 std::vector<planned_journey> journey_finder::still_to_leave(
@@ -54,8 +54,10 @@ std::vector<planned_journey> journey_finder::best(service_day day, bool needs_se
 }
 
 std::vector<journey_offer> journey_finder::offers(std::vector<planned_journey> journeys) const {
+  auto const people = criteria_.party ? criteria_.party->buying() : buying_party{};
   return offers_of(observer_.places, fares_, context_.inventory.seats(), std::move(journeys),
-                   criteria_.passengers, criteria_.child_prices);
+                   criteria_.passengers, criteria_.child_prices,
+                   criteria_.party ? &people : nullptr);
 }
 
 journey_finder::candidates journey_finder::gather(service_day day, method how, bool needs_seats) {

@@ -26,16 +26,13 @@ constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order
 });
 static_assert(covers_enum(kOrders));
 
-constexpr auto kSearchChannels = std::to_array<std::pair<std::string_view, std::string_view>>(
-    {{"web", "web"}, {"counter", "counter"}, {"agency", "agency"}});
-
 constexpr auto kYesNo =
     std::to_array<std::pair<std::string_view, bool>>({{"true", true}, {"false", false}});
 
 bool is_option(std::string_view parameter) {
   static constexpr auto kOptions = std::to_array<std::string_view>(
       {"changes", "sort", "only_available", "passengers", "depart_after", "arrive_by", "not_before",
-       "child_prices", "channel"});
+       "child_prices", "channel", "party"});
   return std::ranges::find(kOptions, parameter) != kOptions.end();
 }
 
@@ -110,11 +107,18 @@ result<journey_wish> read_wish(public_context const& c, instant now) {
   out.order = TRY(one_of(c.request, "sort", kOrders, journey_order::departure));
   out.only_available = TRY(one_of(c.request, "only_available", kYesNo, false));
   out.child_prices = TRY(one_of(c.request, "child_prices", kYesNo, false));
-  out.channel = TRY(one_of(c.request, "channel", kSearchChannels, out.channel));
+  auto const channel = channel_called(c.request.query_value("channel").value_or("web"));
+  if (!channel) return refuse(refusal_code::invalid_field, "channel");
+  out.channel = *channel;
   auto const most =
       static_cast<std::size_t>(std::max(c.catalog.limits.passengers_per_order_max, 1));
   out.passengers = static_cast<std::uint16_t>(
       TRY(query_number(c.request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
+  if (auto const party = c.request.query_value("party")) {
+    out.party = TRY(checked_party::of(c.version.rules, out.channel,
+                                      TRY(parse_party(*party, c.catalog.products))));
+    out.passengers = static_cast<std::uint16_t>(seats_needed(out.party->buying().members));
+  }
   out.depart_after = TRY(query_time_of_day(c.request, "depart_after"));
   out.arrive_by = TRY(query_time_of_day(c.request, "arrive_by"));
   if (out.depart_after && out.arrive_by) {

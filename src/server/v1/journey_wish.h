@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@
 #include "platform/base/result.h"
 #include "platform/base/service_day.h"
 #include "platform/http_server/server.h"
+#include "server/common/party_text.h"
 #include "server/endpoint/context.h"
 
 // What a search for journeys asks for.
@@ -38,7 +40,8 @@ struct journey_wish {
   std::optional<std::chrono::minutes> arrive_by;
   instant not_before{};
   bool child_prices = false;
-  std::string_view channel = "web";  // whose fares are listed
+  sales_channel channel = sales_channel::web;    // whose fares and quotas apply
+  std::shared_ptr<checked_party const> party{};  // may be null
 };
 
 // Most that anybody may ask for.

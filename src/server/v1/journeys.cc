@@ -35,7 +35,7 @@ std::int64_t rank_in(journey_order order, journey_offer const& j) {
     case journey_order::duration:
       return (arrives - departs).count();
     case journey_order::price:
-      return j.price ? count(*j.price) : std::numeric_limits<std::int64_t>::max();
+      return j.price ? count(j.total.value_or(*j.price)) : std::numeric_limits<std::int64_t>::max();
     case journey_order::changes:
       return static_cast<std::int64_t>(j.way.changes());
   }

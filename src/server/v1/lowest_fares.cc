@@ -89,6 +89,7 @@ struct fare_calendar {
       } else {
         out += "null";
       }
+      append_total(out, fare.total, money);
       if (fare.fare != nullptr) {
         out += R"(,"product":)";
         append_quoted(out, fare.fare->name.code);

@@ -90,7 +90,7 @@ void add_product_kinds(contract::Settings& out,
   auto const sells = [&](product_kind kind) {
     return std::ranges::any_of(all.products, [&](product const& each) {
       return each.kind == kind && &each != &all.default_fare() &&
-             is_on_sale_today(each, today, "web");
+             is_on_sale_today(each, today, sales_channel::web);
     });
   };
   auto& kinds = out.product_kinds.emplace();

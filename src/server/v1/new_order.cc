@@ -313,53 +313,37 @@ std::vector<departure_id> departures_of(std::vector<leg_request> const& legs) {
   return contract::list_of(legs, &leg_request::departure);
 }
 
-result<std::vector<traveller>> read_travellers(request_context const& c,
-                                               std::vector<leg_request> legs,
-                                               std::vector<json::value> const& list) {
-  auto all = new_order{};
-  all.legs = std::move(legs);
-  TRY(read_passengers(c, all, list));
-  for (auto i = std::size_t{0}; i < all.choices.size(); ++i) {
-    if (auto const& [on_lap, extras, pass] = all.choices[i]; on_lap || pass || !extras.empty()) {
-      auto const* const field = on_lap ? ".on_lap" : pass ? ".pass_id" : ".extras";
-      return refuse(refusal_code::invalid_field, path_in("passengers", i) + field);
-    }
-  }
-  return std::move(all.travellers);
-}
-
-result<new_order> read_watching_travellers(request_context const& c,
-                                           std::vector<json::value> const& list) {
+result<new_order> read_travellers(request_context const& c,
+                                  std::vector<leg_request> const& legs,
+                                  std::vector<json::value> const& list) {
   auto all = new_order{};
   TRY(read_passengers(c, all, list));
-  for (auto i = std::size_t{0}; i < all.choices.size(); ++i) {
-    if (auto const& each = all.choices[i]; each.on_lap || each.pass) {
-      return refuse(refusal_code::invalid_field,
-                    path_in("passengers", i) + (each.on_lap ? ".on_lap" : ".pass_id"));
-    }
+  for (auto const& leg : legs) {
+    TRY(check_ages(c.catalog, all, day_of_leg(c.schedule, leg)));
   }
   return all;
 }
 
-result<void> check_ages(catalog_snapshot const& catalog,
-                        std::vector<traveller> const& travellers,
-                        service_day day) {
-  for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
-    TRY(check_age(catalog, travellers[i], false, day, path_in("passengers", i)));
+result<void> check_ages(catalog_snapshot const& catalog, new_order const& all, service_day day) {
+  for (auto i = std::size_t{0}; i < all.travellers.size(); ++i) {
+    TRY(check_age(catalog, all.travellers[i], all.choices[i].on_lap, day,
+                  path_in("passengers", i)));
   }
   return {};
 }
 
-async_result<std::vector<passenger_ref>> store_travellers(
-    request_context const& c, std::vector<traveller> const& travellers) {
+async_result<std::vector<passenger_ref>> store_travellers(request_context const& c,
+                                                          std::vector<traveller> const& travellers,
+                                                          std::vector<passenger_choices> choices) {
+  choices.resize(travellers.size());
   auto stored = async_result<std::vector<known_traveller>>::from(
       [&](auto done) { c.accounts.remember(c.caller, travellers, std::move(done)); });
   return std::move(stored).then(
-      [travellers](auto const& known) -> result<std::vector<passenger_ref>> {
+      [travellers, choices](auto const& known) -> result<std::vector<passenger_ref>> {
         auto party = std::vector<passenger_ref>{};
         party.reserve(known.size());
         for (auto i = std::size_t{0}; i < known.size(); ++i) {
-          party.push_back(passenger_of(known[i], travellers[i], {}));
+          party.push_back(passenger_of(known[i], travellers[i], choices[i]));
         }
         return party;
       });

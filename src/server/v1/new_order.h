@@ -63,21 +63,19 @@ result<leg_request> resolve_leg(timetable const&, leg_names const&, std::string 
 
 std::vector<departure_id> departures_of(std::vector<leg_request> const&);
 
-// The field `passengers`, where each needs a place of their own on these legs. Refusals:
-// invalid_field, age_does_not_fit, and those of identity for a document.
-result<std::vector<traveller>> read_travellers(request_context const&,
-                                               std::vector<leg_request>,
-                                               std::vector<boost::json::value> const&);
-
-// The same for a watch job, whose passengers may have extras. It has no legs yet.
-result<new_order> read_watching_travellers(request_context const&,
-                                           std::vector<boost::json::value> const&);
+// The field `passengers` of a waitlist request for one of these legs, or of a watch job, which has
+// none yet. Extras are for every leg. Refusals: invalid_field, age_does_not_fit, and those of
+// identity for a document.
+result<new_order> read_travellers(request_context const&,
+                                  std::vector<leg_request> const&,
+                                  std::vector<boost::json::value> const&);
 
 // Whether their ages fit their types on that day. Refusal: age_does_not_fit.
-result<void> check_ages(catalog_snapshot const&, std::vector<traveller> const&, service_day);
+result<void> check_ages(catalog_snapshot const&, new_order const&, service_day);
 
 // Stores the travellers for the caller's account, which gives them their ids.
 async_result<std::vector<passenger_ref>> store_travellers(request_context const&,
-                                                          std::vector<traveller> const&);
+                                                          std::vector<traveller> const&,
+                                                          std::vector<passenger_choices> = {});
 
 }  // namespace chepiao::api::v1

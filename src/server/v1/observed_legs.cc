@@ -52,24 +52,21 @@ class observed_delays final : public known_delays {
 
 }  // namespace
 
-leg_observer::leg_observer(catalog_snapshot const& catalog,
-                           availability const& seats,
-                           std::uint16_t passengers,
-                           instant now)
-    : start{catalog.schedule(), catalog.limits, now},
-      places{catalog.schedule(), catalog.limits, catalog.quotas.get(), now},
-      bookable_{.on_sale = {.schedule = catalog.schedule(), .last_day = start.last_day()},
-                .prices = catalog.prices(),
-                .seats = seats,
-                .passengers = passengers,
-                .start = &start,
-                .places = catalog.quotas ? &places : nullptr} {}
+leg_observer::leg_observer(public_context const& c, journey_wish const& criteria, instant now)
+    : start{c.schedule, c.catalog.limits, now},
+      places{c.version.rules, {criteria.channel, now}},
+      bookable_{.places = places,
+                .start = start,
+                .seats = c.inventory.seats(),
+                .passengers = criteria.passengers,
+                .members = criteria.party ? criteria.party->buying().members
+                                          : std::span<passenger_ref const>{}} {}
 
 observed_leg leg_observer::observe(direct_journey const& leg, bool needs_seats) const {
   auto out = observed_leg{.leg = leg, .state = {.needs_seats = needs_seats}};
   if (auto const* const counts = bookable_.seats.find(leg.departure)) {
     out.version = counts->version();
-    auto const& run = *places.schedule.find(leg.departure.service);
+    auto const& run = *places.rules.schedule.find(leg.departure.service);
     if (auto const status = announced_status(counts, run)) {
       out.state.departure_delay_s = static_cast<std::int32_t>(status->delay_at(leg.from).count());
       out.state.arrival_delay_s =
@@ -89,7 +86,7 @@ std::vector<planned_journey> leg_observer::plan(planner const& routes,
                                                 journey_question question,
                                                 bool needs_seats,
                                                 std::vector<observed_leg>& observed) const {
-  auto const live = live_timetable{places.schedule, places.limits, bookable_.seats};
+  auto const live = live_timetable{places.rules.schedule, places.rules.limits, bookable_.seats};
   auto const delays = observed_delays{live, *this, observed};
   question.delays = &delays;
   auto journeys = routes(question, [&](departure_id id, stop_index from, stop_index to) {
@@ -117,7 +114,7 @@ std::vector<planned_journey> leg_observer::plan(planner const& routes,
 }
 
 instant leg_observer::valid_until(std::vector<observed_leg> const& observed) const {
-  auto const& schedule = places.schedule;
+  auto const& schedule = places.rules.schedule;
   auto const now = places.now;
   auto until = schedule.day_start(schedule.today(now) + 1);
   auto const end_by = [&](instant moment) {

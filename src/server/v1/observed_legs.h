@@ -6,6 +6,7 @@
 #include "catalog/routing/planner.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 #include "server/common/bookable_legs.h"
+#include "server/v1/journey_wish.h"
 
 // The live facts by which a search chooses its journeys. While they hold, so does its choice.
 
@@ -35,7 +36,7 @@ struct observed_leg {
 // Reads legs for one party at one moment. Its arguments outlive it.
 class leg_observer {
  public:
-  leg_observer(catalog_snapshot const&, availability const&, std::uint16_t passengers, instant now);
+  leg_observer(public_context const&, journey_wish const&, instant now);
   leg_observer(leg_observer const&) = delete;
   leg_observer& operator=(leg_observer const&) = delete;
 

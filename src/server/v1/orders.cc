@@ -33,7 +33,7 @@ async_result<contract::rendered_json> get_own_order(request_context const& c) {
 }
 
 result<contract::Booking> get_own_booking(request_context const& c) {
-  auto const booking = TRY(booking_in_path(c, c.caller));
+  auto const booking = TRY(booking_in_path(c, c.caller, sales_channel::web));
   auto out = booking_json(c, booking);
   if (is_guest_caller(c.request.caller)) {
     if (auto const guest = c.accounts.accounts().profile_of(c.caller))
@@ -45,7 +45,7 @@ result<contract::Booking> get_own_booking(request_context const& c) {
 async_result<contract::JourneyAlternatives> list_own_alternatives(
     request_context const& c, contract::AlternativesQuery const& query) {
   auto booking = TRY(booking_in_path(c, c.caller));
-  return quoted_alternatives(c, std::move(booking), query);
+  return quoted_alternatives(c, api_orders(c.sales), std::move(booking), query);
 }
 
 // fetch() throws std::invalid_argument for a cursor that it cannot read.

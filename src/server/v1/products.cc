@@ -5,10 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "catalog/fare/fare_of.h"
-#include "catalog/timetable/boarding_day.h"
 #include "contract/products.h"
+#include "sales/availability/coaches_run.h"
+#include "sales/availability/published_leg.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/product_uses.h"
 #include "server/common/fare_offers.h"
 #include "server/common/product_json.h"
 #include "server/common/stretch.h"
@@ -64,7 +66,7 @@ result<contract::Products> list_products(public_context const& c,
   auto out = contract::Products{
       .products = {}, .return_percent = all.return_percent, .group_discounts = {}};
   for (auto const& each : all.products) {
-    if (is_on_sale_today(each, today, query.channel)) {
+    if (is_on_sale_today(each, today, channel_called(query.channel).value())) {
       out.products.push_back(product_json(c, each));
     }
   }
@@ -81,29 +83,21 @@ result<contract::ExtraOffers> list_extras(public_context const& c,
   auto const now = c.time.now();
   auto const departure = TRY(departure_of(schedule, c.path(), "id"));
   auto const& run = *departure.run;
-  auto const stops = TRY(stretch_between(schedule, run, query.from, query.to, ""));
+  auto const between = TRY(stretch_between(schedule, run, query.from, query.to, ""));
+  auto const stops = stretch{between.from, between.to};
   auto const place_class = TRY(class_called(schedule, query.class_, "class"));
-  auto const fare = TRY(fare_of(c.catalog.prices(), schedule,
-                                {.run = run,
-                                 .day = departure.id.day,
-                                 .from = stops.from,
-                                 .to = stops.to,
-                                 .place_class = place_class,
-                                 .sold_at = now,
-                                 .berth = {}}));
+  auto const at = point_of_sale{c.version.rules, {channel_called(query.channel).value(), now}};
   auto const* const counts = c.inventory.seats().find(departure.id);
-  auto const sale = product_sale{.sold_on = schedule.today(now),
-                                 .travel_day = boarding_day(run, departure.id, stops.from),
-                                 .channel = query.channel};
+  auto const* const seats = coaches_run(schedule, run, counts).find(place_class);
+  if (seats == nullptr) return refuse(refusal_code::unknown_class, "class");
+  auto const leg =
+      published_leg(run, journey_on(schedule, run, departure.id, stops), counts, *seats);
+  auto const ticket =
+      ticket_price{.leg = &leg, .stops = stops, .standard = TRY(standard_fare(at, leg, stops, {}))};
   auto out = contract::ExtraOffers{};
   for (auto const& each : c.catalog.products.products) {
-    if (each.kind != product_kind::extra ||
-        !is_offered(each, {schedule, run, stops.from, stops.to, place_class}, sale)) {
-      continue;
-    }
-    auto const price = product_price(each, c.catalog.prices(), fare.public_price);
-    auto const in_use =
-        counts != nullptr ? counts->uses(each.name.code, {stops.from, stops.to}) : 0;
+    if (each.kind != product_kind::extra || !is_offered_on(at, each, leg, {})) continue;
+    auto const price = extra_price(c.catalog.prices(), each, ticket);
     out.extras.push_back({.code = each.name.code,
                           .name = each.name.name_zh,
                           .name_en = each.name.name_en,
@@ -113,8 +107,8 @@ result<contract::ExtraOffers> list_extras(public_context const& c,
                           .price = contract::money(price, schedule.money),
                           .per_ticket_max = each.per_ticket_max,
                           .passenger_types = passenger_types_json(each),
-                          .available = each.capacity.transform([&](int capacity) {
-                            return contract::integer{std::max(capacity - in_use, 0)};
+                          .available = units_left(each, counts, stops).transform([](int left) {
+                            return contract::integer{left};
                           })});
   }
   return out;

@@ -53,4 +53,17 @@ void promo_guesses::note(asker const& who, refusal const& why) {
   }
 }
 
+api_result<promo_code_view> find_typed_promo(request_context const& c,
+                                             promo_guesses& guesses,
+                                             std::string const& code) {
+  auto const found = TRY(await_result<std::vector<promo_code_view>>(
+      [&](auto done) { c.sales.find_promo_codes(code, std::move(done)); }));
+  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
+  TRY(guesses.check(guesser));
+  if (!found.empty()) return found.front();
+  auto const why = refusal{refusal_code::unknown_promo_code, "promo_code"};
+  guesses.note(guesser, why);
+  return std::unexpected{why};
+}
+
 }  // namespace chepiao::api::v1

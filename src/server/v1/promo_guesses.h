@@ -6,6 +6,7 @@
 #include "platform/base/rng.h"
 #include "platform/http_server/server.h"
 #include "server/endpoint/api_result.h"
+#include "server/endpoint/endpoint_table.h"
 
 namespace chepiao::api::v1 {
 
@@ -27,5 +28,10 @@ class promo_guesses {
   clock const& time_;
   rate_limits limits_;
 };
+
+// The promo code that somebody has typed. Blocks. Refusals: unknown_promo_code, rate_limited.
+api_result<promo_code_view> find_typed_promo(request_context const&,
+                                             promo_guesses&,
+                                             std::string const& code);
 
 }  // namespace chepiao::api::v1

@@ -13,6 +13,7 @@
 #include "planning/realtime/alert_board.h"
 #include "planning/realtime/published_feed.h"
 #include "platform/base/enum_table.h"
+#include "sales/availability/published_leg.h"
 #include "sales/event/itinerary.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
@@ -30,13 +31,18 @@ constexpr auto kSeverityNames = std::to_array<std::string_view>({"severe", "warn
 // Which alerts concern a search: those for its stations, its direct trains, or everybody.
 class alert_filter {
  public:
-  alert_filter(timetable const& schedule, journey_places const& places, instant now)
+  alert_filter(timetable const& schedule,
+               availability const& seats,
+               journey_places const& places,
+               instant now)
       : schedule_{schedule},
         places_{places},
         ways_{direct_journeys(schedule, places.from, places.to, places.day)},
         from_{std::max(now, schedule.day_start(places.day))},
         until_{std::max(from_, schedule.day_start(places.day + 1))} {
-    std::erase_if(ways_, [&](direct_journey const& way) { return way.departs <= now; });
+    std::erase_if(ways_, [&](direct_journey const& way) {
+      return published_leg(schedule, seats, way).has_left(now);
+    });
     for (auto const& way : ways_) {
       until_ = std::max(until_, way.arrives);
     }
@@ -105,7 +111,7 @@ api_result<contract::Alerts> matching_alerts(public_context const& c,
     auto const places = read_journey_places(c, now);
     if (!places) return std::unexpected{search_error(c, places.error())};
     if (!alerts.empty()) {
-      auto const concerns = alert_filter{c.schedule, *places, now};
+      auto const concerns = alert_filter{c.schedule, c.inventory.seats(), *places, now};
       std::erase_if(alerts, [&](auto const& each) { return !concerns(*each); });
     }
   }

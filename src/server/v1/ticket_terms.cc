@@ -1,3 +1,5 @@
+#include "server/v1/ticket_terms.h"
+
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -10,8 +12,10 @@
 #include "catalog/fare/after_sale_periods.h"
 #include "contract/search.h"
 #include "platform/text/scan.h"
+#include "sales/availability/published_leg.h"
 #include "sales/command/product_refusals.h"
-#include "server/common/fare_offers.h"
+#include "sales/offer/fares.h"
+#include "sales/offer/sale_terms.h"
 #include "server/common/stretch.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -45,9 +49,7 @@ result<std::string_view> product_of_terms(product_book const& products,
     return is_standard ? std::string_view{} : code;
   }
   if (products.find(code, product_kind::pass) != nullptr) return code;
-  auto const* const fare = code.empty() || code == kStandardFare
-                               ? &products.default_fare()
-                               : products.find(code, product_kind::fare);
+  auto const* const fare = find_fare(products, code);
   if (fare == nullptr) return refuse(refusal_code::unknown_product, "product");
   return code_in_rules(products, *fare);
 }
@@ -131,19 +133,24 @@ result<contract::TicketTerms> get_terms(public_context const& c,
   auto forfeits = TRY(read_terms_prices(query.non_refundable.value_or(""), "non_refundable"));
   if (forfeits.size() > prices.size()) return refuse(refusal_code::invalid_field, "non_refundable");
   forfeits.resize(prices.size());
-  auto const ticket =
-      new_ticket_terms(schedule, run,
-                       {.departure = departure.id,
-                        .from = stops.from,
-                        .to = stops.to,
-                        .departs = schedule.departs_at(run, departure.id.day, stops.from),
-                        .arrives = {}});
+  auto const leg =
+      published_leg(schedule, c.inventory.seats(), departure.id, {stops.from, stops.to});
   auto const product = TRY(product_of_terms(c.catalog.products, query));
-  auto const& rules = rules_of_sale(c.catalog, run, ticket, schedule.today(*sold_at), product);
-  return terms_renderer{schedule, rules, ticket, std::move(prices), std::move(forfeits)}.json(now);
+  return terms_json(schedule,
+                    rules_of_sale(c.version.rules, leg, schedule.today(*sold_at), product),
+                    {new_ticket_terms(schedule, leg), std::move(prices), std::move(forfeits)}, now);
 }
 
 }  // namespace
+
+contract::TicketTerms terms_json(timetable const& schedule,
+                                 after_sale_rules const& rules,
+                                 shown_tickets shown,
+                                 instant now) {
+  return terms_renderer{schedule, rules, shown.ride, std::move(shown.prices),
+                        std::move(shown.forfeits)}
+      .json(now);
+}
 
 void add_terms_endpoints(endpoint_table& table) {
   table.add<op::getTerms>(get_terms);

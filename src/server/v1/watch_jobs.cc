@@ -120,14 +120,8 @@ using new_watch_job = with_headers<contract::WatchJob>;
 api_result<void> check_watch_promo(request_context const& c,
                                    promo_guesses& guesses,
                                    std::string const& code) {
-  auto const found = TRY(await_result<std::vector<promo_code_view>>(
-      [&](auto done) { c.sales.find_promo_codes(code, std::move(done)); }));
-  auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
-  TRY(guesses.check(guesser));
-  if (!found.empty()) return {};
-  auto const why = refusal{refusal_code::unknown_promo_code, "promo_code"};
-  guesses.note(guesser, why);
-  return std::unexpected{why};
+  TRY(find_typed_promo(c, guesses, code));
+  return {};
 }
 
 api_result<new_watch_job> start_watch_job(request_context const& c,
@@ -156,24 +150,21 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
   if (std::cmp_greater(body.passengers.size(), c.catalog.limits.passengers_per_order_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
-  auto const people = TRY(read_watching_travellers(c, body.passengers));
+  auto const people = TRY(read_travellers(c, {}, body.passengers));
   auto const& travellers = people.travellers;
   if (!criteria.only_tell) {
     // The job orders without the dates of birth, so the ticket type must be right on every day.
     for (auto const day : criteria.boarding_days()) {
-      TRY(check_ages(c.catalog, travellers, day));
+      TRY(check_ages(c.catalog, people, day));
     }
   }
   auto const fewest = body.fewest.value_or(0);
   if (fewest > std::ssize(travellers)) return refuse(refusal_code::invalid_field, "fewest");
   criteria.fewest = fewest.as<std::uint8_t>();
   auto const id = watch_id_of(c.accounts.signature(), c.caller, key);
-  return store_travellers(c, travellers)
-      .then([&c, &guesses, id, criteria, choices = people.choices](auto const& party) mutable {
+  return store_travellers(c, travellers, people.choices)
+      .then([&c, &guesses, id, criteria](auto const& party) mutable {
         criteria.passengers = party;
-        for (auto i = std::size_t{0}; i < party.size(); ++i) {
-          criteria.passengers[i].extras = choices[i].extras;
-        }
         return c.run_on(
             criteria.changes ? pool_name::planners : pool_name::readers,
             [&c, &guesses, id, criteria] { return start_watch_job(c, guesses, id, criteria); });

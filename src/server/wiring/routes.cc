@@ -112,6 +112,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_statement_endpoints(table);
   v1::add_ticket_file_endpoints(table);
   v1::add_waiting_room_endpoints(table, s.waiting_rooms.records);
+  v1::add_party_endpoints(table, shared.promo_guesses);
   v1::add_waitlist_endpoints(table, shared.promo_guesses);
   v1::add_card_endpoints(table);
   v1::add_voucher_endpoints(table, shared.promo_guesses);
@@ -230,7 +231,7 @@ std::vector<http::route> compat_routes(server& s,
       [&s, &shared, api, settings = std::move(settings)](catalog_resources& version) {
         return api::wire12306::routes({.schedule = version.catalog->schedule(),
                                        .prices = version.catalog->prices(),
-                                       .fare = version.catalog->products.default_fare(),
+                                       .rules = version.rules,
                                        .limits = version.catalog->limits,
                                        .quotas = version.catalog->quotas.get(),
                                        .plan = version.plan,

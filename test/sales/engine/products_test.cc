@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "catalog/bundle/presets.h"
-#include "sales/booking/passenger_rules.h"
+#include "sales/offer/passenger_rules.h"
 #include "test/sales/engine/product_world.h"
 
 namespace chepiao::products_tests {

@@ -7032,6 +7032,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/parties": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check a party, and get its text for searches
+         * @description Needs no names, and holds nothing. The text carries the present terms of the passes and the promo code, but neither their ids nor the code, so it may stand in a URL. Errors name their field: `too_many_passengers`, `invalid_field` for a type that is not sold or an age that does not fit it, `child_alone`, `unknown_product`, `product_not_offered`, `too_many_extras`, `unknown_pass`, `pass_used_up`, and those of a promo code.
+         */
+        post: operations["describeParty"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/passes": {
         parameters: {
             query?: never;
@@ -9752,6 +9772,8 @@ export interface components {
         };
         /** @description An order with all its changes and moves. */
         Booking: {
+            /** @description For each paid ticket that has not been refunded or changed. Not in a list of bookings. */
+            actions?: components["schemas"]["TicketActions"][];
             /** @description The id of its first order. */
             booking_id: string;
             /** @description Where its emails go now. Only for a guest who reads their own booking. */
@@ -10375,6 +10397,8 @@ export interface components {
             price: components["schemas"]["Money"];
             /** @description The fare of each leg, if the operator sells more than one. */
             products?: string[];
+            /** @description Only with `party`: what an order of these classes and fares costs. */
+            total?: components["schemas"]["Money"];
         };
         CheckIn: {
             /** @description What the code says: `CP1...`; of a `U2` code its bytes in base64url. */
@@ -10408,6 +10432,8 @@ export interface components {
             relay?: number;
             /** @description Standing places available for the whole journey; only for classes that allow standing. */
             standing?: number;
+            /** @description Only with `party`: what an order of this class at the default fare costs, with discounts and extras. Absent if it would be refused. */
+            total?: components["schemas"]["Money"];
         };
         ClientSecret: {
             client_id: string;
@@ -11847,6 +11873,11 @@ export interface components {
             extras: components["schemas"]["ExtraOffer"][];
         };
         ExtrasChange: {
+            /**
+             * @description Allows a bicycle, pet, wheelchair place or luggage to be added to some legs of a journey only. Without it that is refused as `extra_for_part_of_journey`.
+             * @default false
+             */
+            part_of_journey?: boolean;
             /** @description The quote for the same body: it is done at that cost, or refused. */
             quote?: string;
             tickets: {
@@ -11950,6 +11981,8 @@ export interface components {
             /** @description Of one adult. */
             price: components["schemas"]["Money"];
             terms: components["schemas"]["FareTerms"];
+            /** @description Only with `party`: what an order at this fare costs. Absent if it would be refused. */
+            total?: components["schemas"]["Money"];
         };
         /** @description A summary of the after-sale rules, for a ticket bought now. `/departures/{id}/terms` has the periods and amounts. */
         FareTerms: {
@@ -12266,7 +12299,7 @@ export interface components {
             changes?: components["schemas"]["Change"][];
             /** @description The lowest price of the journey with seats for all passengers; null when a leg has no class left. Only with `changes`. */
             cheapest?: components["schemas"]["CheapestClasses"] | null;
-            /** @description Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats, the fares that all of them have, and the sum of the prices less what transfer fares take off; may be none. Return and group discounts are only in an order's quote. */
+            /** @description Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats, the fares that all of them have, and the sum of the prices less what transfer fares take off; may be none. Only `total` has the other discounts. */
             classes: components["schemas"]["ClassOffer"][];
             /** @description From the first departure to the last arrival. */
             duration_minutes: number;
@@ -12499,6 +12532,8 @@ export interface components {
              * @enum {string}
              */
             status: "available" | "not_on_sale_yet" | "sold_out" | "not_bookable" | "no_service";
+            /** @description Only with `party`: the least that it pays. `price` and `product` are then those of that choice. */
+            total?: components["schemas"]["Money"];
         };
         LowestFares: {
             days: components["schemas"]["LowestFare"][];
@@ -12813,11 +12848,20 @@ export interface components {
         NewOrderNote: {
             text: string;
         };
+        NewParty: {
+            /**
+             * @description Who sells.
+             * @default web
+             * @enum {string}
+             */
+            channel?: "web" | "counter" | "agency";
+            passengers: components["schemas"]["PartyMember"][];
+            promo_code?: string;
+        };
         NewPassenger: {
             /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the settings' `documents_required` is false: then it may be left out or empty, unless the passenger's type has `needs_document`. */
             document_number?: string;
             document_type?: components["schemas"]["DocumentType"];
-            /** @description Not on the waitlist. */
             extras?: components["schemas"]["NewExtra"][];
             /** @description As on the document. Zero-width spaces are removed; a name with nothing visible is refused. */
             name: string;
@@ -12826,7 +12870,7 @@ export interface components {
              * @default false
              */
             on_lap?: boolean;
-            /** @description The order of a pass that this passenger holds. It pays for every leg that it is valid for, and must be valid for one. Not on the waitlist. */
+            /** @description The order of a pass that this passenger holds. It pays for every leg or part of a leg that it is valid for, and must be valid for one. */
             pass_id?: string;
             /** @default adult */
             type?: components["schemas"]["PassengerType"];
@@ -13002,7 +13046,6 @@ export interface components {
              * @description When the request ends, instead of `cut_off`; never later than the shortest cut-off.
              */
             ends_at?: string;
-            /** @description Lap children are not allowed here: declare them when ordering. */
             passengers: components["schemas"]["NewPassenger"][];
             /** @description A fare without a contingent. Left out: the default fare. */
             product?: string;
@@ -13041,7 +13084,7 @@ export interface components {
             not_services?: string[];
             /** @description Notify when seats are available, but do not order. */
             only_tell?: boolean;
-            /** @description Without `on_lap` and `pass_id`. Their `extras` are for all legs. */
+            /** @description Their `extras` are for all legs. */
             passengers: components["schemas"]["NewPassenger"][];
             /** @description Of an adult's ticket without extras and discounts, in the currency's minor unit */
             price_max?: number;
@@ -13057,7 +13100,7 @@ export interface components {
             services?: string[];
             /** @description Accept standing tickets for passengers without a seat. */
             standing?: boolean;
-            /** @description If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the job orders nothing else. Ignored with `only_tell` or `dry`. Not with extras, or a fare with a contingent. */
+            /** @description If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the job orders nothing else. Ignored with `only_tell` or `dry`. Not with a fare that has a contingent. */
             waitlist?: boolean;
             /** @description Any of them. */
             ways: {
@@ -13153,10 +13196,15 @@ export interface components {
             passengers: {
                 /** @description A code for each unit. */
                 extras?: string[];
+                /** @description As in an order. */
+                on_lap?: boolean;
                 /** @description The barcode or reference of a pass that pays the fare. The ticket gets its holder's type. */
                 pass?: string;
                 type: string;
             }[];
+            /** @description A fare that is sold at the counter. Left out: the default fare. */
+            product?: string;
+            promo_code?: string;
             /** @description Station code. */
             to: string;
         };
@@ -13523,6 +13571,28 @@ export interface components {
             text?: string;
             ticket_ids?: string[];
         };
+        Party: {
+            /** @description For the parameter `party`. */
+            party: string;
+            /** @description As an order must name them. */
+            passengers: {
+                /** @description False for a child for whom no lap is left. */
+                on_lap: boolean;
+                type: string;
+            }[];
+        };
+        PartyMember: {
+            /** @description On the day of travel. */
+            age?: number;
+            /** @description On every leg. */
+            extras?: components["schemas"]["NewExtra"][];
+            /** @description As in an order. */
+            on_lap?: boolean;
+            /** @description As in an order. */
+            pass_id?: string;
+            /** @description A passenger type's code. Left out: the cheapest for the `age` that needs no proof, or `adult`. */
+            type?: string;
+        };
         PassBarcode: {
             /** @description `CP1...`, see docs/reference/barcode-format.md. */
             barcode: string;
@@ -13809,7 +13879,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -15190,10 +15260,40 @@ export interface components {
             ticket_id: string;
             to: components["schemas"]["StationRef"];
         };
+        TicketAction: {
+            allowed: boolean;
+            fee?: components["schemas"]["Money"];
+            /** @description Why it is not allowed. As in `Problem`. */
+            refusal?: {
+                code: string;
+                detail: string;
+                detail_zh: string;
+            };
+            /** @description Of a refund. */
+            to_return?: components["schemas"]["Money"];
+            /**
+             * Format: date-time
+             * @description Until when it is allowed at this fee, by the times expected now.
+             */
+            until?: string;
+        };
+        /** @description What can be done now with one ticket alone. Several together can cost less, so get a quote before you act. */
+        TicketActions: {
+            /** @description Its `fee` is that for a ticket of the same price. The new fare and lost discounts are not in it. */
+            change: components["schemas"]["TicketAction"];
+            /** @description Adding or removing extras. It has no `fee`. */
+            extras: components["schemas"]["TicketAction"];
+            refund: components["schemas"]["TicketAction"];
+            /** @description Another seat on the same ride: a change to the ticket's own leg that names `seats`. */
+            seat: components["schemas"]["TicketAction"];
+            /** @description Its terms from now on, by the expected time. Absent while a disruption makes it free. */
+            terms?: components["schemas"]["TicketTerms"];
+            ticket_id: string;
+        };
         TicketDiscount: {
             amount: components["schemas"]["Money"];
-            /** @enum {string} */
-            kind: "transfer" | "return" | "group";
+            /** @description `transfer`, `return`, `group`, or `kept` for what a change has not taken back of an earlier discount. More may be added. */
+            kind: string;
         };
         TicketExtra: {
             category: components["schemas"]["ExtraCategory"];
@@ -28696,6 +28796,11 @@ export interface operations {
                  */
                 only_available?: boolean;
                 /**
+                 * @description Who travels, in place of `passengers`. It adds each `total`, and a class counts as available only if the party's extras have room too. Passengers are separated by commas. Each is a type, then optionally `:` and an age, `:lap`, and `.` and a code for each unit of an extra. An age without a type gets the cheapest type that needs no proof. `POST /parties` gives the text for a party with a pass or a promo code. A party that cannot be sold is refused as there.
+                 * @example adult,adult,child:7
+                 */
+                party?: string;
+                /**
                  * @description The number of passengers without lap infants, up to the limit for one order.
                  * @example 2
                  */
@@ -28767,6 +28872,11 @@ export interface operations {
                 from: string;
                 /** @description Only journeys that leave at or after this instant, such as the arrival of the outward journey of a return trip. */
                 not_before?: string;
+                /**
+                 * @description Who travels, in place of `passengers`. It adds each `total`, and a class counts as available only if the party's extras have room too. Passengers are separated by commas. Each is a type, then optionally `:` and an age, `:lap`, and `.` and a code for each unit of an extra. An age without a type gets the cheapest type that needs no proof. `POST /parties` gives the text for a party with a pass or a promo code. A party that cannot be sold is refused as there.
+                 * @example adult,adult,child:7
+                 */
+                party?: string;
                 /**
                  * @description The number of passengers, up to the limit for one order.
                  * @example 2
@@ -30274,6 +30384,38 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    describeParty: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewParty"];
+            };
+        };
+        responses: {
+            /** @description The party can be sold. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Party"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];

@@ -64,7 +64,7 @@ auto of_any_booking(request_context const& c) -> decltype(Read(c, found_booking{
 async_result<contract::JourneyAlternatives> list_any_alternatives(
     request_context const& c, contract::AlternativesQuery const& query) {
   auto booking = TRY(others_booking_in(c));
-  return v1::quoted_alternatives(c, std::move(booking), query);
+  return v1::quoted_alternatives(c, counter_orders(c), std::move(booking), query);
 }
 
 // The order exists, so it has left an engine that does not know it.
@@ -79,14 +79,6 @@ result<Value> unless_too_late(request_context const& c,
 
 result<reply> decide_for_owner(request_context const& c, auto const& request) {
   return unless_too_late(c, request, submit_for_owner(c, request.command, request.meaning));
-}
-
-void ask_quote(request_context const& c, auto const& command, pipeline::on_quote done) {
-  c.sales.quote(command, std::move(done));
-}
-// Which extras are on sale depends on the channel.
-void ask_quote(request_context const& c, change_extras const& command, pipeline::on_quote done) {
-  counter_orders(c).quote(command, std::move(done));
 }
 
 bool gives_credit(refund_tickets const& command) {
@@ -105,7 +97,7 @@ std::vector<funding_share> split_of_quote(request_context const& c, quote_view c
 template <auto Read>
 result<contract::Quote> quote_for_owner(request_context const& c) {
   auto const request = TRY(Read(c));
-  auto const ask = [&](auto done) { ask_quote(c, request.command, std::move(done)); };
+  auto const ask = [&](auto done) { counter_orders(c).quote(request.command, std::move(done)); };
   auto const cost = TRY(unless_too_late(c, request, await_result<quote_view>(ask)));
   auto out = v1::quote_json(c, cost, request.subject);
   if (auto const split = split_of_quote(c, cost);

@@ -30,6 +30,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/new_order.h"
+#include "server/v1/promo_claim.h"
 
 // Sales on board: a counter sale without names, held, paid and checked in by one request. Each step
 // is decided once for the request's key, so a repeat completes what was interrupted.
@@ -63,12 +64,17 @@ result<v1::new_order> read_on_board_ride(request_context const& c,
   auto const departs = c.schedule.departs_at(*departure.run, departure.id.day, leg.from);
   if (c.time.now() < departs - kCheckInOpens) return refuse(refusal_code::on_board_sale_too_early);
   leg.standing = standing_choice::if_no_seat;
+  leg.product = ride.product.value_or("");
   auto order = v1::new_order{};
+  if (auto code = v1::normalized_promo_code(ride.promo_code.value_or("")); !code.empty()) {
+    order.promo = promo_claim{.code = std::move(code), .by_guest = true};
+  }
   order.legs.push_back(std::move(leg));
   for (auto const& each : ride.passengers) {
     order.travellers.push_back(
         TRY(on_board_traveller(c.catalog, each.type, order.travellers.size())));
     auto& choices = order.choices.emplace_back();
+    choices.on_lap = each.on_lap.value_or(false);
     if (each.pass) choices.pass = TRY(find_shown_pass(c, *each.pass));
     for (auto const& code : each.extras.value_or(std::vector<contract::text>{})) {
       choices.extras.push_back({.code = code});

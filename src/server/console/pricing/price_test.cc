@@ -20,6 +20,7 @@
 #include "planning/catalog_drafts/draft_service.h"
 #include "planning/catalog_drafts/field_reader.h"
 #include "platform/base/currency_digits.h"
+#include "sales/offer/fares.h"
 #include "server/console/endpoints.h"
 #include "server/console/pricing/fare_steps.h"
 #include "server/console/pricing/priced_service.h"
@@ -147,7 +148,7 @@ contract::PriceTestResultTicketChange tested_change(catalog_bundle const& catalo
   if (!fare) return {.refusal = row_of(fare.error().code).wire_code};
   auto const& sold =
       is_fare_offered(fares.own, *catalog.schedule, *next, fares.type) ? fares.own : fares.usual;
-  auto const price = product_price(sold, *catalog.prices, fare->to_pay);
+  auto const price = fare_price(*catalog.prices, sold, fare->to_pay);
   auto const cost =
       cost_of_change(rules, ticket, tested_ticket(*catalog.schedule, *next, price), at);
   if (!cost) return {.refusal = row_of(cost.error().code).wire_code};
@@ -231,8 +232,8 @@ contract::PriceTestResult test_price(catalog_bundle const& catalog,
     return out;
   }
   auto const& run = journey->run;
-  auto const ticket = tested_ticket(schedule, *journey,
-                                    product_price(*fare, *catalog.prices, trace->prices.to_pay));
+  auto const ticket =
+      tested_ticket(schedule, *journey, fare_price(*catalog.prices, *fare, trace->prices.to_pay));
   auto steps = fare_steps_json(*catalog.prices, *trace, journey->category);
   auto code = std::string_view{};
   if (products.has_own_default || fare != &products.default_fare()) {

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <span>
+
+#include "sales/offer/ticket_price.h"
+
+namespace chepiao {
+
+// Gives the tickets of a booking the discounts that they earn together: transfer fares, and then
+// each ticket's highest other discount. New tickets get today's price list, and sold ones keep
+// their own. Requires that every ticket has its fare.
+void earn_discounts(point_of_sale const&, std::span<ticket_price>);
+
+}  // namespace chepiao
