@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "platform/base/bytes.h"
-#include "sales/booking/book.h"
+#include "sales/booking/state/book.h"
 #include "sales/engine/engine.h"
 
 namespace chepiao::sim {

@@ -5,7 +5,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/journal/journal.h"
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 #include "sales/offer/rules.h"
 #include "sales/event/record.h"
 #include "sales/read_model/order_store.h"

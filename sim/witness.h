@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 #include "sales/engine/engine.h"
 #include "sales/inventory/availability.h"
 #include "sim/attempt.h"

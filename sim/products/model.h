@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 #include "sales/event/record.h"
 #include "sim/products/price_list.h"
 

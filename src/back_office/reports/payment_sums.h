@@ -35,7 +35,7 @@ CREATE TABLE report_reversals (
 )sql";
 
 // The part of the fold for provider payments: their daily sums, those that came too late for their
-// order, and reversals. It mirrors sales/booking/apply_money.cc. None changes revenue. A payment
+// order, and reversals. It mirrors sales/booking/state/apply_money.cc. None changes revenue. A payment
 // stays here when it leaves the engine.
 class payment_sums {
  public:

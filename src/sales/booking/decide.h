@@ -2,8 +2,8 @@
 
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
-#include "sales/booking/book.h"
 #include "sales/booking/sale.h"
+#include "sales/booking/state/book.h"
 #include "sales/command/command.h"
 
 // The rules, one file per command. Each looks at the book and says what would happen; nothing

@@ -3,7 +3,7 @@
 #include <optional>
 #include <vector>
 
-#include "sales/booking/seat_plans.h"
+#include "sales/booking/orders/seat_plans.h"
 #include "sales/event/event.h"
 #include "sales/event/record.h"
 #include "sales/offer/point_of_sale.h"

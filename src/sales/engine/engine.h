@@ -12,7 +12,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
-#include "sales/booking/changed_departures.h"
+#include "sales/booking/catalog_changes/changed_departures.h"
 #include "sales/command/catalog_impact.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
@@ -97,7 +97,7 @@ class engine {
   minor_units balance(voucher_id) const;  // likewise
   // The account's passes that are paid for, and neither refunded nor closed; oldest first.
   std::vector<order_view> find_passes(account_id) const;
-  // As in sales/booking/pass_ticket.h.
+  // As in sales/booking/departures/pass_ticket.h.
   std::optional<ticket_id> find_pass_ticket(order_id, std::optional<departure_id>, instant) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "platform/base/check.h"
-#include "sales/booking/impact_of.h"
+#include "sales/booking/catalog_changes/impact_of.h"
 #include "sales/engine/engine.h"
 #include "sales/engine/state.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "sales/booking/packed_row.h"
+#include "sales/booking/state/packed_row.h"
 
 namespace chepiao {
 namespace {

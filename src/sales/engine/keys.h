@@ -9,7 +9,7 @@
 #include "platform/base/check.h"
 #include "platform/base/deferred_bytes.h"
 #include "platform/base/instant.h"
-#include "sales/booking/slot_index.h"
+#include "sales/booking/state/slot_index.h"
 #include "sales/engine/row_queue.h"
 #include "sales/event/record.h"
 

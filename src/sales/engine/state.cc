@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "platform/base/check.h"
-#include "sales/booking/check_leg.h"
-#include "sales/booking/closing.h"
+#include "sales/booking/catalog_changes/follow_catalog.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/find_stops.h"
-#include "sales/booking/follow_catalog.h"
-#include "sales/booking/outlook.h"
+#include "sales/booking/money/closing.h"
+#include "sales/booking/orders/check_leg.h"
+#include "sales/booking/orders/find_stops.h"
+#include "sales/booking/waitlist/outlook.h"
 
 namespace chepiao {
 namespace {

@@ -7,10 +7,10 @@
 #include <set>
 #include <vector>
 
-#include "sales/booking/book.h"
-#include "sales/booking/changed_departures.h"
-#include "sales/booking/release_watch.h"
+#include "sales/booking/catalog_changes/changed_departures.h"
 #include "sales/booking/sale.h"
+#include "sales/booking/state/book.h"
+#include "sales/booking/waitlist/release_watch.h"
 #include "sales/engine/engine.h"
 #include "sales/engine/keys.h"
 

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "back_office/reports/dashboard_sums.h"
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 #include "test/back_office/reports/reported_history.h"
 
 namespace chepiao::test {

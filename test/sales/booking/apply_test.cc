@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "sales/booking/book.h"
+#include "sales/booking/state/book.h"
 #include "test/sales/booking/ledger_sum.h"
 
 namespace chepiao {

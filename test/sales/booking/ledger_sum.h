@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 
 namespace chepiao::test {
 

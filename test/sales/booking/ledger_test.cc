@@ -1,4 +1,4 @@
-#include "sales/booking/ledger.h"
+#include "sales/booking/money/ledger.h"
 
 #include <limits>
 

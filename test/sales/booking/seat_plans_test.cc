@@ -1,10 +1,10 @@
-#include "sales/booking/seat_plans.h"
+#include "sales/booking/orders/seat_plans.h"
 
 #include <string>
 
 #include <gtest/gtest.h>
 
-#include "sales/booking/printed_seats.h"
+#include "sales/booking/state/printed_seats.h"
 #include "test/support/small_world.h"
 
 namespace chepiao {

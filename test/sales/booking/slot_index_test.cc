@@ -1,4 +1,4 @@
-#include "sales/booking/slot_index.h"
+#include "sales/booking/state/slot_index.h"
 
 #include <future>
 #include <map>
@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sales/booking/chunked.h"
+#include "sales/booking/state/chunked.h"
 #include "test/support/seeded_rng.h"
 
 namespace chepiao {

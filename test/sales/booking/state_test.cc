@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sales/booking/order_states.h"
+#include "sales/booking/state/order_states.h"
 
 namespace chepiao {
 namespace {

@@ -1,4 +1,4 @@
-#include "sales/booking/student_trips.h"
+#include "sales/booking/orders/student_trips.h"
 
 #include <vector>
 

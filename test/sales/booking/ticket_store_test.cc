@@ -1,11 +1,11 @@
-#include "sales/booking/ticket_store.h"
+#include "sales/booking/state/ticket_store.h"
 
 #include <set>
 #include <tuple>
 
 #include <gtest/gtest.h>
 
-#include "sales/booking/document_index.h"
+#include "sales/booking/state/document_index.h"
 
 namespace chepiao {
 namespace {

@@ -1,4 +1,4 @@
-#include "sales/booking/till.h"
+#include "sales/booking/money/till.h"
 
 #include <gtest/gtest.h>
 

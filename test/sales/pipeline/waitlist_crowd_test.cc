@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sales/booking/book.h"
+#include "sales/booking/state/book.h"
 #include "sales/pipeline/writer.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"

@@ -1,0 +1,91 @@
+#include "sales/booking/after_sale/card_refund.h"
+
+#include <algorithm>
+
+#include "catalog/fare/refusals.h"
+#include "platform/crypto/hash.h"
+#include "sales/booking/after_sale/wanted_tickets.h"
+#include "sales/booking/orders/passes.h"
+#include "sales/booking/orders/sandbox_orders.h"
+#include "sales/booking/state/recorded_route.h"
+#include "sales/command/product_refusals.h"
+
+namespace chepiao {
+namespace {
+
+bool has_rides_ahead(
+    book const& b, sale const& s, order_id id, card_terms const& terms, instant now) {
+  auto found = false;
+  b.visit_tickets_of(document_of_pass(id, terms), [&](std::uint32_t, ticket_row const& t) {
+    if (auto const& use = b.offer(t)->pass; use && use->pass == id && !t.checked_in) {
+      auto const times = times_of(s.rules.schedule, b, t);
+      found = times && now < times->departs;
+    }
+    return !found;
+  });
+  return found;
+}
+
+minor_units used_part(card_row const& pass, service_day today) {
+  auto const& terms = pass.terms;
+  auto const days = terms.last_day - terms.first_day + 1;
+  auto const begun = terms.rides > 0 ? 0 : std::clamp(today - terms.first_day + 1, 0, days);
+  auto const by_count = terms.rides > 0
+                            ? rounded_share(terms.price, pass.rides_used, terms.rides, {})
+                            : rounded_share(terms.price, begun, days, {});
+  return std::min(std::max(pass.fares_used, by_count), terms.price);
+}
+
+}  // namespace
+
+voucher_id voucher_of(order_id order, bool is_test) {
+  auto text = byte_writer{};
+  text.put_text("voucher");
+  text.put(order.high);
+  text.put(order.low);
+  auto const digest = sha256_of(text.bytes());
+  return voucher_from(byte_reader{digest}.get<std::uint64_t>(), is_test);
+}
+
+result<card_refund> plan_card_refund(
+    book const& b, sale const& s, std::uint32_t slot, refund_tickets const& asked, instant now) {
+  auto const& o = b.order(slot);
+  auto const& card = *b.cards().find(slot);
+  auto const& terms = card.terms;
+  if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
+  TRY(check_ticketed(o, refusal_code::not_refundable));
+  if (!card.is_open || (!asked.waived && now >= terms.refundable_until)) {
+    return refuse(refusal_code::not_refundable);
+  }
+  auto out = card_refund{.refund = {.order = o.id, .amount = terms.price}, .cost = {}};
+  if (terms.kind == product_kind::gift_card) {
+    if (asked.as_credit) return refuse(refusal_code::voucher_not_applicable, "as_credit");
+    if (b.payments().balance(b.supplement(slot).vouchers.voucher, b.money(o)) < terms.price) {
+      return refuse(refusal_code::gift_card_used);
+    }
+  } else {
+    if (has_rides_ahead(b, s, o.id, terms, now)) return refuse(refusal_code::pass_has_reservations);
+    out.cost.used = used_part(card, s.rules.schedule.today(now));
+    auto const left = terms.price - out.cost.used;
+    out.refund.fee = rounded_share(left, asked.waived ? 0 : terms.refund_fee_percent, 100, {});
+    out.refund.amount = left - out.refund.fee;
+    if (out.refund.amount == minor_units{}) return refuse(refusal_code::not_refundable);
+  }
+  if (asked.as_credit) {
+    out.refund.voucher = voucher_of(o.id, is_test_order(b, slot, o.status));
+  }
+  if (asked.waived) {
+    out.refund.cause = refund_cause::waived;
+    out.refund.staff = asked.waived->staff;
+    out.refund.reason = asked.waived->reason;
+  }
+  out.cost.order = o.id;
+  out.cost.money = b.money(o);
+  out.cost.fee = out.refund.fee;
+  out.cost.to_return = out.refund.amount;
+  out.cost.asked_at = now;
+  TRY(check_quoted(asked.quoted, out.cost));
+  return out;
+}
+
+}  // namespace chepiao

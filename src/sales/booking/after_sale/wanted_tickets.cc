@@ -1,0 +1,61 @@
+#include "sales/booking/after_sale/wanted_tickets.h"
+
+#include <string>
+
+#include "sales/booking/after_sale/linked_tickets.h"
+
+namespace chepiao {
+namespace {
+
+result<std::uint64_t> named_tickets(order_row const& o, std::vector<std::uint8_t> const& indices) {
+  auto const field = [](std::size_t i) { return "ticket_ids[" + std::to_string(i) + "]"; };
+  auto mask = std::uint64_t{0};
+  for (auto i = std::size_t{0}; i < indices.size(); ++i) {
+    if (indices[i] >= o.tickets) return refuse(refusal_code::unknown_ticket, field(i));
+    auto const bit = std::uint64_t{1} << indices[i];
+    if ((mask & bit) != 0) return refuse(refusal_code::invalid_field, field(i));
+    mask |= bit;
+  }
+  return mask;
+}
+
+}  // namespace
+
+std::uint64_t all_tickets(order_row const& o) {
+  return o.tickets == 64 ? ~std::uint64_t{0} : (std::uint64_t{1} << o.tickets) - 1;
+}
+
+result<std::uint64_t> wanted_tickets(book const& b,
+                                     std::uint32_t order,
+                                     std::vector<std::uint8_t> const& indices,
+                                     std::optional<quoted_cost> const& quoted,
+                                     instant now) {
+  if (quoted && now >= quoted->valid_until) return refuse(refusal_code::quote_expired);
+  auto const& o = b.order(order);
+  auto const gone = b.refunded(order);
+  auto mask = all_tickets(o) & ~gone;
+  if (!indices.empty()) {
+    mask = TRY(named_tickets(o, indices));
+    if ((mask & gone) != 0) return refuse(refusal_code::already_refunded);
+  }
+  mask = with_linked(b, o, mask);
+  if ((mask & b.changes().changing_tickets(o.id)) != 0) return refuse(refusal_code::change_pending);
+  return mask;
+}
+
+result<void> check_ticketed(order_row const& o, refusal_id otherwise) {
+  if (o.status == order_status::refunded || o.status == order_status::changed) {
+    return refuse(refusal_code::already_refunded);
+  }
+  if (o.status != order_status::ticketed) return refuse(otherwise);
+  return {};
+}
+
+result<void> check_quoted(std::optional<quoted_cost> const& quoted, quote_view const& now) {
+  auto const same = !quoted || (quoted->to_pay == now.to_pay &&
+                                quoted->to_return == now.to_return && quoted->fee == now.fee);
+  if (!same) return refuse(refusal_code::quote_outdated);
+  return {};
+}
+
+}  // namespace chepiao

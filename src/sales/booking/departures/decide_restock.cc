@@ -1,0 +1,67 @@
+#include <utility>
+#include <vector>
+
+#include "sales/booking/decide.h"
+#include "sales/booking/departures/check_operation.h"
+#include "sales/booking/orders/check_leg.h"
+#include "sales/booking/orders/opening.h"
+#include "sales/booking/state/recorded_route.h"
+#include "sales/booking/state/seating.h"
+
+namespace chepiao {
+namespace {
+
+std::vector<ticket_to_seat> tickets_to_seat(book const& b, departure_row const& row) {
+  auto out = std::vector<ticket_to_seat>{};
+  for (auto const ticket : b.live_tickets_on(row)) {
+    auto const& t = b.ticket(b.order(ticket.order), ticket.index);
+    out.push_back({.ticket = ticket, .stops = {t.from, t.to}});
+  }
+  return out;
+}
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const& s, restock_departure const& asked, instant now) {
+  auto there = TRY(check_operation(b, s, asked.departure, asked.replacements, now));
+  auto const& schedule = s.rules.schedule;
+  auto const* const train = schedule.find(asked.departure.service);
+  if (train == nullptr) return refuse(refusal_code::unknown_departure, "departure_id");
+  if (there.is_outdated) return refuse(refusal_code::not_on_sale, "departure_id");
+  // On the way, some have arrived already, and nobody would know who lost a seat.
+  auto const* const row = there.events.empty() ? b.find(asked.departure) : nullptr;
+  auto const leaves = row != nullptr && recorded_route(*row) != nullptr
+                          ? recorded_departure(*row, there.runs_from)
+                          : schedule.departs_at(*train, asked.departure.day, there.runs_from);
+  if (leaves + announced_delay(row, there.runs_from) <= now) {
+    return refuse(refusal_code::departed, "departure_id");
+  }
+  auto const coaches = schedule.formation_called(asked.formation);
+  if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
+  // Opened only now, it has the coaches of the timetable.
+  auto const run_now = formation_run(schedule, *train, row);
+  if (run_now == coaches) {
+    return refuse(refusal_code::same_formation, "formation");
+  }
+  auto happened = departure_restocked{.departure = asked.departure,
+                                      .formation = asked.formation,
+                                      .layout = schedule.layout_hash(*train, *coaches),
+                                      .classes = stock_of(s.rules, schedule.formations[*coaches]),
+                                      .places = {},
+                                      .replacements = asked.replacements};
+  if (row != nullptr) {
+    auto seated = reseat(b, s,
+                         {.formation = *coaches,
+                          .old_formation = run_now,
+                          .old_stock = *row->stock,
+                          .classes = happened.classes,
+                          .segments = row->stock->segments()},
+                         tickets_to_seat(b, *row), row->blocks);
+    happened.places = std::move(seated.places);
+    happened.blocks = std::move(seated.blocks);
+  }
+  there.events.emplace_back(std::move(happened));
+  return outcome{.events = std::move(there.events), .answer = {}};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,78 @@
+#include <tuple>
+
+#include "sales/booking/decide.h"
+#include "sales/booking/money/with_payment.h"
+
+// Reversals that a payment provider reports: failed refunds, external refunds and disputes.
+
+namespace chepiao {
+namespace {
+
+bool is_well_formed(reversal const& r) {
+  constexpr auto kTextMax = std::size_t{64};
+  auto const state_fits =
+      r.kind == reversal_kind::dispute || r.state == reversal_state::cancelled ||
+      (r.kind == reversal_kind::external_refund && r.state == reversal_state::completed);
+  return state_fits && !r.reference.empty() && r.reference.size() <= kTextMax &&
+         r.reason.size() <= kTextMax && r.amount > minor_units{} &&
+         count(r.amount) <= kReversalAmountMax;
+}
+
+// Reports arrive in any order. A refund can only go on to fail; a dispute can change either way.
+bool supersedes(reversal const& reported, reversal const& known) {
+  if (reported.kind != known.kind || reported.state == known.state) {
+    return false;
+  }
+  if (known.kind != reversal_kind::dispute) {
+    return reported.state == reversal_state::cancelled;
+  }
+  return std::tie(reported.as_of, reported.state) > std::tie(known.as_of, known.state);
+}
+
+std::optional<payment_id> reversed_payment(book const& b, record_reversal const& request) {
+  auto const id = b.payments().find_reversible(request.method, request.payment_reference);
+  if (id || !request.archived) {
+    return id;
+  }
+  auto const& stored = request.archived->what;
+  auto const is_meant = stored.row.is_reversible() && stored.row.method == request.method &&
+                        stored.row.reference == request.payment_reference;
+  return is_meant ? std::optional{stored.payment} : std::nullopt;
+}
+
+result<outcome> decide_reversal(payment_id id,
+                                payment_row const& row,
+                                record_reversal const& request) {
+  if (request.money != row.money) return refuse(refusal_code::payment_mismatch);
+  if (!is_well_formed(request.what)) return refuse(refusal_code::invalid_field, "reversal");
+  if (auto const* const known = row.find_reversal(request.what.reference)) {
+    if (!supersedes(request.what, *known)) {
+      return outcome{};
+    }
+  } else if (row.reversals.size() == kReversalsMax) {
+    return refuse(refusal_code::invalid_field, "reversal");
+  }
+  auto recorded = reversal_recorded{.payment = id, .what = request.what};
+  if (request.what.kind == reversal_kind::failed_refund) {
+    if (request.what.payout == 0 || request.what.payout > row.payouts.size()) {
+      return refuse(refusal_code::unknown_payout);
+    }
+    auto const& payout = row.payouts[request.what.payout - 1U];
+    recorded.reopens = payout.settled && !payout.outside_provider && payout.amount > minor_units{};
+    if (recorded.reopens) {
+      recorded.what.amount = payout.amount;
+    }
+  }
+  return outcome{.events = {std::move(recorded)}, .answer = {}};
+}
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const&, record_reversal const& request, instant now) {
+  auto const id = reversed_payment(b, request);
+  if (!id) return refuse(refusal_code::unknown_payment);
+  return with_payment(b, *id, request.archived.get(), now, refusal_code::unknown_payment,
+                      [&](payment_row const& row) { return decide_reversal(*id, row, request); });
+}
+
+}  // namespace chepiao

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <cstdint>
+
+#include "sales/booking/state/book.h"
+#include "sales/offer/party.h"
+
+// Reserving seats with a pass.
+
+namespace chepiao {
+
+// Null unless the order is a pass that is paid for, and neither refunded nor closed.
+card_row const* find_open_pass(book const&, order_id);
+
+// The document that the pass's tickets are on. A holder without one gets a key of the pass's own.
+document_hash document_of_pass(order_id, card_terms const&);
+
+// Whether `who.pass` is this passenger's; if so, `who` gets its document. A clerk vouches for a
+// holder without a document.
+bool identify_holder(book const&, passenger_ref& who, sales_channel);
+
+// Nothing unless find_open_pass finds it.
+std::optional<usable_pass> usable_pass_of(book const&, order_id);
+
+}  // namespace chepiao

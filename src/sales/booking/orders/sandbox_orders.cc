@@ -1,0 +1,55 @@
+#include "sales/booking/orders/sandbox_orders.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+namespace chepiao {
+namespace {
+
+minor_units worth_of_valid_tickets(book const& b, std::uint32_t slot) {
+  auto const& order = b.order(slot);
+  auto const gone = b.refunded(slot);
+  auto sum = minor_units{};
+  for (auto i = std::size_t{0}; i < order.tickets; ++i) {
+    if ((gone >> i & 1U) == 0) {
+      sum += b.ticket(order, i).price();
+    }
+  }
+  return sum;
+}
+
+}  // namespace
+
+bool is_test_order(book const& b, std::uint32_t slot, order_status status) {
+  if (status == order_status::init || status == order_status::reserved ||
+      status == order_status::cancelled || status == order_status::expired) {
+    return false;
+  }
+  auto const& own = b.order(slot);
+  for (auto i = std::size_t{0}; b.has_offers() && i < own.tickets; ++i) {
+    if (auto const& pass = b.offer(b.ticket(own, i))->pass; pass && pass->is_test) return true;
+  }
+  auto sources = std::vector<std::uint32_t>{};  // the orders whose money has reached this one
+  for (auto next = std::size_t{0};; slot = sources[next++]) {
+    // An order for which nothing was due keeps the default method, which is the sandbox.
+    if (b.order(slot).is_provider_test ||
+        (b.order(slot).method == payment_method::sandbox && b.due(slot) > minor_units{})) {
+      return true;
+    }
+    auto const* const change = b.changes().find(slot);
+    auto const has_credit = change != nullptr && change->credit > minor_units{};
+    for (auto const& part : has_credit ? change->parts() : ticket_set{}) {
+      auto const old = b.slot_of(part.order);
+      if (old == book::kNone) {  // it has left memory, but real money would have moved on
+        auto const real = b.payments().funding_left(b.order(slot).id);
+        if (!real || *real < worth_of_valid_tickets(b, slot)) return true;
+      } else if (std::ranges::count(sources, old) == 0) {
+        sources.push_back(old);
+      }
+    }
+    if (next == sources.size()) return false;
+  }
+}
+
+}  // namespace chepiao

@@ -1,0 +1,141 @@
+#include "platform/base/check.h"
+#include "sales/booking/money/closing.h"
+#include "sales/booking/money/money_source.h"
+#include "sales/booking/state/book.h"
+
+// What happens to money beside orders: payments by providers, payouts, balances.
+
+namespace chepiao {
+
+// What goes back to the buyer goes where it came from.
+void book::pay_back(std::uint32_t slot, ledger_account from, minor_units amount, instant at) {
+  auto const& o = orders_[slot];
+  auto const back = till_.give_back(o.id, amount, at);
+  if (back.to_balance > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::balances, back.to_balance);
+  }
+  if (back.to_vouchers > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::vouchers, back.to_vouchers);
+  }
+  if (back.due > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::payouts, back.due);
+  }
+  ledger_.transfer(money(o), from, ledger_account::sandbox, back.rest);
+}
+
+void book::apply(payment_begun const& e, instant at) {
+  till_.apply(e, at);
+  if (e.method == payment_method::balance) {
+    till_.change_balance(e.account, e.money, minor_units{} - e.amount);
+  }
+  // payment_captured then takes the whole price from `counter`, which is left with the cash part.
+  if (!e.tender.is_cash()) {
+    ledger_.transfer(e.money, ledger_account::counter_tenders, ledger_account::counter, e.amount);
+  }
+}
+
+void book::apply(sale_voided const& e, instant) {
+  if (!e.promo_code.empty()) {
+    promos_.release(e.promo_code, e.account);
+  }
+}
+
+void book::apply(fee_returned const& e, instant at) {
+  auto const slot = existing(e.order);
+  CHECK(e.amount > minor_units{} && e.amount <= fees_kept(slot));
+  pay_back(slot, ledger_account::fees, e.amount, at);
+  supplements_[slot].returned += e.amount;
+}
+
+void book::apply(payment_received const& e, instant at) {
+  till_.apply(e, at);
+  if (!e.pays_for) {
+    auto const& row = *till_.find(e.payment);
+    ledger_.transfer(row.money, source_of(row.method), ledger_account::payouts, row.amount);
+  }
+}
+
+void book::apply(payment_ended const& e, instant at) {
+  till_.apply(e, at);
+}
+
+void book::apply(payout_settled const& e, instant at) {
+  till_.apply(e, at);
+  auto const& row = *till_.find(e.payment);
+  auto const paid_from = row.is_other_tender() ? ledger_account::counter_tenders : e.outside_provider ? ledger_account::counter : source_of(row.method);
+  ledger_.transfer(row.money, ledger_account::payouts, paid_from, e.amount - e.covered);
+  // Even a transfer of zero would add the account to the closing balances of older journals.
+  if (e.covered > minor_units{}) {
+    ledger_.transfer(row.money, ledger_account::payouts, ledger_account::reversals,
+                     e.covered - till_.owe_uncovered(e.payment, at));
+  }
+}
+
+void book::apply(reversal_recorded const& e, instant at) {
+  auto const* const row = till_.find(e.payment);
+  CHECK(row != nullptr);
+  auto const provider = source_of(row->method);
+  auto const before = row->withdrawn();
+  till_.apply(e, at);
+  auto const transfer = [&](ledger_account from, ledger_account to, minor_units amount) {
+    if (amount > minor_units{}) {
+      ledger_.transfer(row->money, from, to, amount);
+    }
+  };
+  transfer(ledger_account::reversals, provider, row->withdrawn() - before);
+  transfer(provider, ledger_account::reversals, before - row->withdrawn());
+  transfer(ledger_account::reversals, ledger_account::payouts, till_.owe_uncovered(e.payment, at));
+  if (e.reopens) {
+    transfer(provider, ledger_account::payouts, e.what.amount);
+  }
+}
+
+void book::apply(payments_forgotten const& e, instant) {
+  till_.apply(e);
+}
+
+void book::apply(balance_changed const& e, instant) {
+  till_.change_balance(e.account, e.money, e.amount);
+  if (e.amount > minor_units{}) {
+    ledger_.transfer(e.money, ledger_account::counter, ledger_account::balances, e.amount);
+  } else {
+    ledger_.transfer(e.money, ledger_account::balances, ledger_account::counter,
+                     minor_units{} - e.amount);
+  }
+}
+
+void book::note_transfers(instant at) {
+  if (transfers_seen_ != ledger_.transfers()) {
+    transfers_seen_ = ledger_.transfers();
+    unclosed_since_ = unclosed_since_.value_or(at);
+  }
+}
+
+void book::apply(day_closed const& e, instant) {
+  CHECK(e == closing_of(ledger_, e.day));
+  unclosed_since_.reset();
+}
+
+void book::apply(hall_opened const& e, instant) {
+  halls_.apply(e);
+}
+
+void book::apply(hall_closed const& e, instant) {
+  halls_.apply(e);
+}
+
+void book::save_added(deferred_bytes& image) const {
+  till_.save(image);
+  auto& out = image.writer();
+  halls_.save(out);
+  out.put(unclosed_since_.value_or(instant{}).time_since_epoch().count());
+}
+
+void book::load_added(byte_reader& in) {
+  till_.load(in, [this](order_id id) { return slot_of(id) != kNone; });
+  halls_.load(in);
+  auto const since = instant{milliseconds{in.get<milliseconds::rep>()}};
+  unclosed_since_ = since == instant{} ? std::nullopt : std::optional{since};
+}
+
+}  // namespace chepiao

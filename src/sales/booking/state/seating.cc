@@ -1,0 +1,285 @@
+#include "sales/booking/state/seating.h"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "sales/booking/disruptions/lost_tickets.h"
+namespace chepiao {
+namespace {
+
+// Tickets of one order whose holders travel together, on one stretch in one class.
+struct party_on_board {
+  std::uint32_t order = 0;            // slot
+  std::vector<std::uint8_t> tickets;  // indices
+  stretch stops;
+};
+
+// Whoever takes room on the departure: who bought first comes first.
+std::vector<party_on_board> parties_of(book const& b, std::vector<ticket_to_seat> const& tickets) {
+  auto together = std::map<std::tuple<instant, order_id, std::uint8_t, stop_index, stop_index,
+                                      place_class_id, ticket_place>,
+                           party_on_board>{};
+  for (auto const& [ticket, stops] : tickets) {
+    auto const& o = b.order(ticket.order);
+    auto const& t = b.ticket(o, ticket.index);
+    if (takes_room(t.place) && !t.borrows_place) {
+      auto& party =
+          together[{o.created_at(), o.id, t.leg, stops.from, stops.to, t.place_class, t.place}];
+      party.order = ticket.order;
+      party.tickets.push_back(ticket.index);
+      party.stops = stops;
+    }
+  }
+  auto out = std::vector<party_on_board>{};
+  out.reserve(together.size());
+  for (auto& [journey, party] : together) {
+    out.push_back(std::move(party));
+  }
+  return out;
+}
+
+std::string_view without_leading_zeros(std::string_view number) {
+  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
+}
+
+// A formation that has left the timetable is judged by its classes and the seats in use.
+bool had_one_coach(book const& b,
+                   sale const& s,
+                   new_coaches const& coaches,
+                   std::vector<ticket_to_seat> const& tickets,
+                   std::vector<seat_block> const& blocks) {
+  if (coaches.old_formation) {
+    return s.rules.schedule.formations[*coaches.old_formation].coaches.size() == 1;
+  }
+  auto const& replacement = s.rules.schedule.formations[coaches.formation];
+  for (auto i = std::size_t{0}; i < coaches.old_stock.classes(); ++i) {
+    if (replacement.find(coaches.old_stock.class_at(i)) == nullptr) return false;
+  }
+  auto used = std::set<std::string_view>{};
+  for (auto const& each : tickets) {
+    auto const t = b.ticket(b.order(each.ticket.order), each.ticket.index);
+    if (t.place == ticket_place::seat) used.emplace(b.printed(t).coach);
+  }
+  for (auto const& each : blocks) used.emplace(each.coach);
+  return used.size() <= 1;
+}
+
+// Gives everybody a place in the new coaches.
+class seating {
+ public:
+  seating(book const& b, sale const& s, new_coaches const& coaches, bool was_one_coach)
+      : book_{b},
+        sale_{s},
+        old_coaches_{coaches.old_formation},
+        coaches_{coaches.formation},
+        made_up_{s.rules.schedule.formations[coaches.formation]},
+        is_one_coach_{was_one_coach && made_up_.coaches.size() == 1},
+        stock_{service_day{}, coaches.segments, shapes(coaches)} {}
+
+  // First those whose seats are there by their names, so that as few as possible have to move.
+  new_seating seat_all(std::vector<party_on_board> parties, std::vector<seat_block> const& blocks) {
+    auto others = std::vector<party_on_board>{};
+    for (auto& party : parties) {
+      if (!keep(party)) {
+        others.push_back(std::move(party));
+      }
+    }
+    for (auto const& block : blocks) {
+      keep(block);
+    }
+    for (auto const& party : others) {
+      find_places(party);
+    }
+    return std::move(out_);
+  }
+
+ private:
+  static std::vector<departure_stock::class_shape> shapes(new_coaches const& coaches) {
+    auto out = std::vector<departure_stock::class_shape>{};
+    out.reserve(coaches.classes.size());
+    for (auto const& c : coaches.classes) {
+      out.push_back({.place_class = c.place_class, .seats = c.seats, .standing = c.standing});
+    }
+    return out;
+  }
+
+  // What the new vehicle calls that coach: "1" may be "01", and the only coach may have any name.
+  std::string coach_now(std::string const& old) const {
+    auto out = old;
+    for (auto const& each : made_up_.coaches) {
+      if (each.number == old) return old;
+      if (is_one_coach_ || without_leading_zeros(each.number) == without_leading_zeros(old)) {
+        out = each.number;
+      }
+    }
+    return out;
+  }
+
+  // The seat with that name may belong to another class now.
+  void keep(seat_block const& block) {
+    auto const coach = coach_now(block.coach);
+    for (auto position = std::size_t{0}; position < stock_.classes(); ++position) {
+      auto const place_class = stock_.class_at(position);
+      if (auto const seat = sale_.plans.find(coaches_, place_class, {coach, block.label})) {
+        auto moved_block = block;
+        moved_block.place_class = place_class;
+        moved_block.seat = *seat;
+        moved_block.coach = coach;
+        block_where_free(position, moved_block);
+        return;
+      }
+    }
+  }
+
+  void block_where_free(std::size_t position, seat_block const& block) {
+    auto continues = false;
+    for (auto at = std::to_underlying(block.from); at < std::to_underlying(block.to); ++at) {
+      auto const segment = stretch{stop_index{at}, stop_index{static_cast<std::uint16_t>(at + 1)}};
+      auto const is_free = stock_.is_free(position, block.seat, segment);
+      if (is_free) {
+        stock_.take(position, block.seat, segment);
+        if (!continues) {
+          out_.blocks.emplace_back(block).from = segment.from;
+        }
+        out_.blocks.back().to = segment.to;
+      }
+      continues = is_free;
+    }
+  }
+
+  ticket_row ticket(party_on_board const& party, std::size_t i) const {
+    return book_.ticket(book_.order(party.order), party.tickets[i]);
+  }
+
+  bool keep(party_on_board const& party) {
+    auto const& one = ticket(party, 0);
+    auto const position = stock_.class_position(one.place_class);
+    if (!position || one.place != ticket_place::seat) {
+      return false;
+    }
+    auto seats = std::vector<seat_index>{};
+    for (auto i = std::size_t{0}; i < party.tickets.size(); ++i) {
+      auto const& name = book_.printed(ticket(party, i));
+      auto const seat =
+          sale_.plans.find(coaches_, one.place_class, {coach_now(name.coach), name.label});
+      if (!seat || !stock_.is_free(*position, *seat, party.stops) ||
+          std::ranges::find(seats, *seat) != seats.end()) {
+        return false;
+      }
+      seats.push_back(*seat);
+    }
+    sit(party, *position, seats);
+    return true;
+  }
+
+  void find_places(party_on_board const& party) {
+    auto const& one = ticket(party, 0);
+    auto const position = stock_.class_position(one.place_class);
+    auto const way = party.stops;
+    auto const people = party.tickets.size();
+    if (position && one.place == ticket_place::standing) {
+      if (stock_.stand_free(*position, way) >= people) {
+        stock_.take_standing(*position, way, static_cast<std::uint16_t>(people));
+        return;  // as before
+      }
+    } else if (position && people <= kPartyMax) {
+      auto who = chepiao::party{.size = people};
+      auto const before = old_coaches_ ? sale_.plans.places(*old_coaches_, one.place_class)
+                                       : std::span<seat_place const>{};
+      for (auto i = std::size_t{0}; i < people; ++i) {
+        auto const& t = ticket(party, i);
+        who.needs_company[i] = t.type == passenger_type::child;
+        auto const kind =
+            before.empty() ? place_kind::other : before[std::to_underlying(t.seat)].kind;
+        if (is_berth(kind)) {  // a lower one costs more than an upper one
+          ++who.wish.kinds[std::to_underlying(kind)];
+        }
+      }
+      auto const found = stock_.choose(
+          *position, way, who, sale_.plans.places(coaches_, one.place_class), sale_.rules.policy);
+      if (found) {
+        sit(party, *position, {found->begin(), found->end()});
+        return;
+      }
+    }
+    for (auto const index : party.tickets) {
+      out_.places.push_back({.order = book_.order(party.order).id,
+                             .ticket = index,
+                             .place = ticket_place::none,
+                             .seat = {},
+                             .coach = {},
+                             .label = {}});
+    }
+  }
+
+  void sit(party_on_board const& party,
+           std::size_t position,
+           std::vector<seat_index> const& seats) {
+    auto const& of_class = *made_up_.find(ticket(party, 0).place_class);
+    for (auto i = std::size_t{0}; i < seats.size(); ++i) {
+      auto const& t = ticket(party, i);
+      stock_.take(position, seats[i], party.stops);
+      auto const& printed = of_class.seats[std::to_underlying(seats[i])];
+      auto const& before = book_.printed(t);
+      auto const& coach = made_up_.coaches[printed.coach].number;
+      if (seats[i] != t.seat || coach != before.coach || printed.label != before.label) {
+        out_.places.push_back({.order = book_.order(party.order).id,
+                               .ticket = party.tickets[i],
+                               .place = ticket_place::seat,
+                               .seat = seats[i],
+                               .coach = coach,
+                               .label = printed.label,
+                               .former_coach = coach_now(before.coach),
+                               .former_label = before.label});
+      }
+    }
+  }
+
+  book const& book_;
+  sale const& sale_;
+  std::optional<std::uint32_t> old_coaches_;
+  std::uint32_t coaches_;
+  formation const& made_up_;
+  bool is_one_coach_;  // before and after
+  departure_stock stock_;
+  new_seating out_;
+};
+
+// The ticket of a pending change of extras goes where the ticket goes whose place it borrows.
+void add_borrowers(book const& b, std::vector<departure_restocked::new_place>& places) {
+  for (auto i = std::size_t{0}, lenders = places.size(); i < lenders; ++i) {
+    auto place = places[i];
+    auto const changing = b.changes().changing_tickets(place.order);
+    if ((changing & ticket_bit(place.ticket)) == 0) {
+      continue;
+    }
+    if (auto const slot = b.changes().changing_to(place.order); b.supplement(slot).keeps_places) {
+      place.order = b.order(slot).id;
+      place.ticket =
+          static_cast<std::uint8_t>(std::popcount(changing & (ticket_bit(place.ticket) - 1)));
+      places.push_back(std::move(place));
+    }
+  }
+}
+
+}  // namespace
+
+new_seating reseat(book const& b,
+                   sale const& s,
+                   new_coaches const& coaches,
+                   std::vector<ticket_to_seat> const& tickets,
+                   std::vector<seat_block> const& blocks) {
+  auto out = seating{b, s, coaches, had_one_coach(b, s, coaches, tickets, blocks)}.seat_all(
+      parties_of(b, tickets), blocks);
+  add_borrowers(b, out.places);
+  return out;
+}
+
+}  // namespace chepiao
