@@ -90,6 +90,7 @@ const commands = {
   sim: () => passes('sim', '--seeds', '1..2'),
   'sim-money': () => assert.match(dev('sim-money', '--payments', '100'), /^0 did not end as they must/m),
   'sim-agency': () => passes('sim-agency', '--seeds', '1..1'),
+  walk: () => passes('walk', '--seed', '1', '--steps', '50'),
   mutants: () => assert.match(dev('mutants', '--no-table', 'account_never_leaves'), /^found by seed/m),
   // Its build needs minutes, so only the full run has it.
   fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^full +dev +tools\/libfuzzer$/m),

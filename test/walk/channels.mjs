@@ -1,0 +1,135 @@
+// The interfaces that sell, each behind the same few calls. A request is {buyer, rides, party, promo}.
+//
+// `offer` returns {total, accept}: the price that the channel names, if it names one, and a function that takes the offer and
+// returns the order. With `paysBy`, that pays for it too. `sells` lists what a channel takes beyond adults on one coach at the
+// default fare.
+import { randomUUID } from 'node:crypto'
+import { readOrderPage, ticketText } from '../drill/wire-client.mjs'
+import { dateOf, seatClass } from './company.mjs'
+import { password, Refusal } from './stage.mjs'
+
+const everything = ['journeys', 'fares', 'types', 'lap', 'seats', 'extras', 'promo', 'pass']
+const cents = (text) => Math.round(100 * Number(text))
+
+export const orderBody = (world, { buyer, rides, party, promo }) =>
+  ({ legs: rides.map(world.leg), passengers: party.map((person) => world.passenger(person, buyer)), promo_code: promo })
+
+/** A channel whose quote is sent again with the same body. */
+const quoting = (post) => async (world, request) => {
+  const body = orderBody(world, request)
+  const { quote, total } = await post(world, request.buyer, 'order-quotes', body)
+  return { total: total.amount, accept: () => post(world, request.buyer, 'orders', { ...body, quote }) }
+}
+
+/** Keeps the last request that is not a quote, so that a later step can send it again. */
+function postOnce(world, user, path, body) {
+  const request = [user, 'POST', path, body, randomUUID()]
+  return world.call(...request).then((answer) => {
+    if (!path.endsWith('quotes')) world.lastRequest = { request, answer, booking: world.currentBooking }
+    return answer.order ?? answer
+  })
+}
+
+const atCounter = (world, _, path, body) => postOnce(world, 'boss', `admin/${path.startsWith('bookings') ? '' : 'counter/'}${path}`, body)
+
+/** Protocol Buffers' JSON with the names and numbers of the HTTP API. */
+function fromProto(value, key) {
+  if (Array.isArray(value)) return value.map((each) => fromProto(each))
+  if (typeof value !== 'object') return key === 'amount' ? Number(value) : value
+  const fields = Object.entries(value).map(([name, each]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), fromProto(each, name)])
+  return { ...('currency' in value && { amount: 0 }), ...Object.fromEntries(fields) }
+}
+
+export async function grpc(world, user, method, body) {
+  const response = await world.stage.grpc.call(method, body, { token: user && await world.stage.token(user), key: randomUUID() })
+  if (response.status === 'OK') return fromProto(response.body)
+  throw response.problem ? new Refusal(response.problem.code, `${method}: ${response.text}`) : new Error(`${method}: ${response.text}`)
+}
+
+const grpcMethods = {
+  'order-quotes': 'QuoteOrder', orders: 'CreateOrder', 'refund-quotes': 'QuoteRefund', refunds: 'RefundTickets',
+  'change-quotes': 'QuoteChange', changes: 'ChangeTickets', 'extras-quotes': 'QuoteExtras', extras: 'ChangeExtras',
+}
+
+function overGrpc(world, user, path, body) {
+  const [, orderId, action = path] = path.split('/')
+  const passengers = body.passengers?.map(({ type, ...person }) => ({ ...person, type_code: type }))
+  return grpc(world, user, `Orders.${grpcMethods[action]}`, { ...body, passengers, order_id: orderId })
+}
+
+export async function host(world, text) {
+  const screen = await world.call('agent', 'POST', 'host/sessions/WEB/commands', { text })
+  if (screen.code !== 'ok') throw new Refusal(screen.code, `${text}: ${screen.text}`)
+  return screen.data
+}
+
+export function hostLines(world, { from, to, day }) {
+  const [, date, month] = new Date(dateOf(day)).toUTCString().split(' ')
+  return host(world, `SI^IG^AV:${from}${to}/${date}${month}`).then(({ lines }) => lines, (error) => {
+    if (error.code === 'no_routing') return []
+    throw error
+  })
+}
+
+async function hostOffer(world, { rides: [ride], party }) {
+  const line = (await hostLines(world, ride)).find(({ train }) => train === ride.service)
+  if (!line) throw new Refusal(undefined, 'the host does not list the coach')
+  const documents = party.map((_, i) => `SSR FOID CR HK/PPE1000000${i}/P${i + 1}`)
+  const names = party.map(({ who }) => `1${who}O/LEE`).join('')
+  const { total } = await host(world, [`SD${line.line}O${party.length}`, `NM${names}`, ...documents, 'CT13800000000', 'PAT:A'].join('^'))
+  // The host holds no seats before the end of the entry, so that is where it may refuse.
+  const { pnr, order_id: orderId } = await host(world, '@')
+  return { total: cents(total), accept: () => host(world, `RT${pnr}^ETDZ:1`).then(() => ({ order_id: orderId })), paysBy: 'balance' }
+}
+
+export const wireRows = async (world, { from, to, day }) => (await world.stage.wire.tickets(dateOf(day), from, to)).rows
+
+async function wireOffer(world, { buyer, rides: [ride] }) {
+  const { wire } = world.stage
+  const row = (await wireRows(world, ride)).find((each) => each[3] === ride.service)
+  if (row?.[11] !== 'Y') throw new Refusal(undefined, 'the 12306 interface does not offer the coach')
+  const post = async (path, fields) => (await wire.post(`/otn/${path}`, fields)).json.data
+  async function accept() {
+    if (!wire.passenger) {
+      await post('login/loginAysnSuggest', { 'loginUserDTO.user_name': buyer, 'userDTO.password': password })
+      await post('passengers/add', { passenger_name: 'Ao Lee', passenger_id_type_code: 'B', passenger_id_no: 'E12345678', passenger_type: '1' })
+      wire.passenger = (await post('confirmPassenger/getPassengerDTOs')).normal_passengers.find((each) => each.passenger_id_type_code === 'B')
+    }
+    const train = { secretStr: decodeURIComponent(row[0]), train_date: dateOf(ride.day) }
+    await post('leftTicket/submitOrderRequest', { ...train, tour_flag: 'dc', purpose_codes: 'ADULT' })
+    const { token, form } = readOrderPage((await wire.post('/otn/confirmPassenger/initDc')).text)
+    const confirmed = await post('confirmPassenger/confirmSingleForQueue', {
+      passengerTicketStr: ticketText('O', wire.passenger), key_check_isChange: form.key_check_isChange, REPEAT_SUBMIT_TOKEN: token,
+      leftTicketStr: form.leftTicketStr, train_location: form.train_location,
+    })
+    if (!confirmed.submitStatus) throw new Refusal(undefined, `12306: ${confirmed.errMsg}`)
+    return world.call(buyer, 'GET', `orders/${(await post('confirmPassenger/queryOrderWaitTime')).orderId}`)
+  }
+  return { accept }
+}
+
+async function driverOffer(world, { rides: [ride], party, promo }) {
+  const path = `admin/driver/departures/${world.departureId(ride)}`
+  const passengers = party.map(({ type, extras, lap }) => ({ type, extras, on_lap: lap || undefined }))
+  const body = { from: ride.from, to: ride.to, class: seatClass, product: ride.fare, promo_code: promo, passengers }
+  const total = (await world.call('boss', 'POST', `${path}/quotes`, body)).total.amount
+  return { total, paysBy: 'counter', accept: () => postOnce(world, 'boss', `${path}/sales`, { ride: body, total, tender: 'cash' }) }
+}
+
+async function waitlistOffer(world, request) {
+  const { legs: [{ product, ...wish }], ...rest } = orderBody(world, request)
+  const order = await postOnce(world, request.buyer, 'waitlist', { wishes: [wish], product, cut_off: '20min', ...rest })
+  return { accept: async () => order }
+}
+
+/** `post` takes the shop's paths, for the channels that also refund and change. */
+export const channels = {
+  shop: { sells: everything, offer: quoting(postOnce), post: postOnce },
+  counter: { sells: everything, offer: quoting(atCounter), post: atCounter, isCounter: true },
+  grpc: { sells: everything, offer: quoting(overGrpc), post: overGrpc, takesOrdersOnly: true },
+  waitlist: { sells: ['fares', 'types', 'lap', 'extras', 'promo', 'pass'], offer: waitlistOffer },
+  watch: { sells: ['fares', 'types', 'extras', 'promo'], sellsWithParties: ['lap', 'pass'] },
+  driver: { sells: ['types', 'extras'], sellsWithParties: ['fares', 'lap', 'promo'], offer: driverOffer, isCounter: true },
+  host: { sells: [], offer: hostOffer },
+  12306: { sells: [], offer: wireOffer, largestParty: 1 },
+}

@@ -1,0 +1,119 @@
+// The coach company of the walk: its timetable, products and terms as data, and the feed that tells the server about them.
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+export const minute = 60_000
+export const hour = 60 * minute
+export const day = 24 * hour
+/** Midnight before day 0, in the company's time zone. */
+export const epoch = Date.parse('2030-03-04T00:00:00+08:00')
+export const dateOf = (dayNumber) => new Date(epoch + 8 * hour + dayNumber * day).toISOString().slice(0, 10)
+
+export const seatClass = 'second'
+export const seats = ['1A', '1B', '1C', '1D', '2A', '2B', '2C', '2D']
+export const connectionMinutes = 10
+export const presaleDays = 30
+export const feeFreeDelayMinutes = 60
+
+const kilometres = { ALD: 0, BIR: 70, CED: 160, DAM: 290, ELM: 200 }
+export const stations = Object.keys(kilometres)
+export const distance = (from, to) => Math.abs(kilometres[from] - kilometres[to])
+
+const calls = (first, ...stops) => stops.map((station, i) => ({ station, minutes: (first + i) * 60 }))
+/** A main line and a branch from BIR. Every service runs daily. */
+export const services = {
+  11: calls(7, 'ALD', 'BIR', 'CED', 'DAM'),
+  13: calls(9, 'ALD', 'BIR', 'CED', 'DAM'),
+  15: calls(11, 'ALD', 'BIR', 'CED', 'DAM'),
+  12: calls(13, 'DAM', 'CED', 'BIR', 'ALD'),
+  14: calls(17, 'DAM', 'CED', 'BIR', 'ALD'),
+  21: calls(8.5, 'BIR', 'ELM'),
+  23: calls(12.5, 'BIR', 'ELM'),
+  22: calls(13.5, 'ELM', 'BIR'),
+  24: calls(17.5, 'ELM', 'BIR'),
+}
+/** Its last seats are kept for the counter. */
+export const counterQuota = { service: '15', percent: 25 }
+
+export const types = { adult: 100, child: 50, companion: 0 }
+
+/** `refund` lists [hours left, fee percent]; `change` is a percentage of the old price. */
+export const fares = {
+  saver: { product: { percent: 60, capacity: 3, discounts: false }, refund: [], change: 50 },
+  standard: { product: { percent: 100, default: true }, refund: [[24, 10], [0, 50]], change: 10 },
+  flex: { product: { percent: 130 }, refund: [[0, 0]], change: 0 },
+  resident: { product: { percent: 50, channels: ['counter'] }, refund: [[0, 20]], change: 0 },
+}
+export const extras = {
+  bicycle: { category: 'bicycle', amount: 900, capacity: 2 },
+  wheelchair: { category: 'wheelchair', amount: 0, capacity: 1 },
+  seat: { category: 'seat_choice', amount: 200 },
+}
+export const pass = { code: 'rides', product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'] }, refund: [[0, 0]], change: 0 }
+export const passCovers = (service) => service.startsWith('1')
+export const discounts = { returnPercent: 10, groupSize: 3, groupPercent: 25 }
+export const promoCodes = {
+  TENTH: { percent_off: 10 },
+  FIVER: { amount_off: 500 },
+  LARGE: { percent_off: 40, minimum_total: 5000 },
+}
+
+/** What an import can change: the standard fare of a kilometre, and the minutes by which services are retimed. */
+export const firstEdition = { rate: 10, shifts: {} }
+
+const toml = (value) => Array.isArray(value) ? `[${value.map(toml).join(', ')}]`
+  : typeof value === 'object' ? `{ ${Object.entries(value).map(([key, each]) => `${key} = ${toml(each)}`).join(', ')} }` : JSON.stringify(value)
+const clockTime = (minutes) => new Date(minutes * minute).toISOString().slice(11, 16)
+
+function ruleSet([code, { refund, change }], i) {
+  return [
+    `[[set]]\nid = ${10 + i}\nname = "${code}"\nvalid_from = 2020-01-01`,
+    code === 'standard' ? '' : `products = ["${code}"]`,
+    refund.length ? `refund = ${toml({ tiers: refund.map(([hours, percent]) => ({ at_least: `${hours}h`, percent })) })}` : '',
+    `change = ${toml({ times: 'any', boarding_station: 'free', destination: 'free', tiers: [{ at_least: '0h', base: 'old', percent: change }] })}`,
+  ].join('\n')
+}
+
+export function writeFeed(folder, { rate, shifts }) {
+  const products = [
+    ...Object.entries(fares).map(([code, { product }]) => ({ code, ...product })),
+    ...Object.entries(extras).map(([code, extra]) => ({ code, kind: 'extra', ...extra })),
+    { code: pass.code, kind: 'pass', ...pass.product },
+  ]
+  const stops = Object.entries(services).flatMap(([number, all]) => all.map(({ station, minutes }, i) => {
+    const time = clockTime(minutes + (shifts[number] ?? 0))
+    return [number, i + 1, station, i > 0 ? time : '', i < all.length - 1 ? time : '', distance(all[0].station, station)].join()
+  }))
+  const files = {
+    'network.toml': ['name = "Walk Coaches"', 'currency = "EUR"', 'zone = "Asia/Shanghai"'],
+    'stations.csv': ['code,name', ...stations.map((code) => `${code},Stop ${code}`)],
+    'services.csv': ['key,numbers,kind,formation,days', ...Object.keys(services).map((number) => `${number},${number},bus,van,daily`)],
+    'stops.csv': ['key,sequence,station,arrive,depart,km', ...stops],
+    'rates.csv': ['kind,class,minor_per_1000_km,minimum', `,${seatClass},${rate * 1000},1`],
+    'fares.toml': ['rounding_step = 1'],
+    'passengers.csv': ['type,percent', ...Object.entries(types).map((row) => row.join())],
+    'formations.toml': [
+      'default = "van"',
+      `class = ${toml([{ code: seatClass, zh: '二等座', en: 'Seat' }])}`,
+      `coach = ${toml([{ type: 'V', blocks: [{ class: seatClass, letters: 'AB-CD', rows: seats.length / 4 }] }])}`,
+      `formation = ${toml([{ name: 'van', coaches: ['V'] }])}`,
+    ],
+    'quotas.toml': [
+      'channels = ["web", "counter", "agency"]',
+      `plan = ${toml([{ name: 'counter', version: 1, number: counterQuota.service, protect: [{ channels: ['counter'], percent: counterQuota.percent }] }])}`,
+    ],
+    // A hold ends between the times to which the clock moves, so that no deadline passes in the middle of a step.
+    'selling.toml': [
+      'identity-documents = "optional"', 'guest-checkout = "on"', 'vouchers = "on"', 'children = "alone"', 'hold-seconds = 750',
+      `presale-days = ${presaleDays}`, 'passengers-per-order = 8', 'unpaid-orders-per-account = 1000', 'open-orders-per-account = 100000',
+      `change-minutes = ${connectionMinutes}`, `connection-minutes = ${connectionMinutes}`, `fee-free-delay-minutes = ${feeFreeDelayMinutes}`,
+    ],
+    'products.toml': [
+      `product = ${toml(products.map((product) => ({ name_en: product.code, ...product })))}`,
+      `discounts = ${toml({ return_percent: discounts.returnPercent, group: [{ passengers_min: discounts.groupSize, percent: discounts.groupPercent }] })}`,
+    ],
+    'rules.toml': Object.entries({ ...fares, [pass.code]: pass }).map(ruleSet),
+  }
+  mkdirSync(folder, { recursive: true })
+  for (const [name, lines] of Object.entries(files)) writeFileSync(join(folder, name), `${lines.join('\n')}\n`)
+}

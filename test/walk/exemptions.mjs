@@ -1,0 +1,72 @@
+// Every exemption from a law. Each is either a selling `rule`, or a `fault` that is known and not yet fixed.
+//
+// `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
+import { hour, promoCodes } from './company.mjs'
+import { sum } from './prices.mjs'
+
+const sale = 'every channel sells what was asked, at the same price'
+const floor = 'a step costs no less than the difference in price and its fees'
+const floorAfterDisruption = 'a disruption pays only for a way to the destination'
+const rest = 'no step returns money while the rest costs less than buying it'
+const ceiling = 'a step costs no more than the difference in price and its fees'
+const anew = 'a change costs no more than buying anew'
+
+export const exemptions = [
+  {
+    rule: 'Percentages are rounded for each ticket.',
+    checks: [sale, floor, floorAfterDisruption, rest, ceiling, anew],
+    margin: ({ booking, settlement }) => booking.tickets.filter((ticket) => !settlement || ticket.status === 'TICKETED').length + (settlement?.had.length ?? 0),
+  },
+  {
+    rule: 'A refund never costs money, and a change no more than its new tickets. The rest of a lost discount is not charged.',
+    checks: [floor, floorAfterDisruption],
+    margin: ({ request, settlement }) => settlement.price - (request.kind === 'refund' ? 0 : settlement.anew),
+  },
+  {
+    rule: 'A discount that an earlier step could not take back is kept from money that a later step would return.',
+    checks: [ceiling],
+    margin: ({ settlement }) => Math.min(-settlement.surplus, -settlement.price),
+  },
+  {
+    rule: "A refunded ticket takes its share of a promo code's amount with it.",
+    checks: [floor, floorAfterDisruption, ceiling],
+    margin: ({ booking }) => promoCodes[booking.promo]?.amount_off,
+  },
+  {
+    rule: 'What an earlier fare would not have refunded is not returned by a later change either.',
+    checks: [ceiling],
+    margin: ({ request, given }) => request.kind !== 'refund' && sum(given, (ticket) => ticket.nonRefundable),
+  },
+  {
+    rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
+    checks: [floor, floorAfterDisruption, rest],
+    margin: ({ booking, settlement }) => (booking.isDisturbed || settlement.hasRight)
+      && settlement.unearnedDiscounts + booking.allowance + Math.max(0, settlement.surplus),
+  },
+  {
+    rule: 'A ticket that was moved or rerouted free of charge is worth what was paid for it.',
+    checks: [ceiling],
+    margin: ({ booking }) => booking.allowance,
+  },
+  {
+    rule: 'A new route to the destination is free after a disruption, and so is the room that it needs in the return.',
+    checks: [floorAfterDisruption, rest],
+    margin: ({ settlement }) => settlement.hasRight && (settlement.replacesJourney || settlement.replacesPart || settlement.fees),
+  },
+  {
+    rule: 'A free new route returns no money, even if it is cheaper.',
+    checks: [ceiling],
+    margin: ({ request, settlement }) => request.kind === 'change' && settlement.hasRight && -settlement.price,
+  },
+  {
+    rule: 'After a disruption passengers keep their fare, outside its contingent.',
+    checks: ['a fare stays within its contingent'],
+    margin: ({ booking, byOperator, settlement }, { tally }) => byOperator || settlement?.hasRight
+      || Math.max(...booking.tickets.map((ticket) => tally.held(ticket).filter((other) => other.isOwed).length)),
+  },
+  {
+    rule: 'A driver sells until an hour after the time at the stop.',
+    checks: ['only a coach that runs and has not left is sold'],
+    margin: ({ booking: { via, wish } }, { tally }) => via === 'driver' && tally.runs(wish) && tally.timeLeft(wish) > -hour,
+  },
+]

@@ -1,0 +1,259 @@
+// The laws of the design, as checks of one step.
+//
+// A check runs if the step's event has the field `needs`. With `eachBooking` it runs for every booking that the step has read.
+// It returns what is wrong, or nothing. A breach with an amount `by` can be excused up to a margin: see exemptions.mjs.
+import { channels } from './channels.mjs'
+import { extras, fares, feeFreeDelayMinutes, hour, pass } from './company.mjs'
+import { rideText, runOf } from './notation.mjs'
+import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
+import { isExplained } from './refusals.mjs'
+import { isHeld, overlaps } from './tally.mjs'
+import { isSameRide } from './world.mjs'
+
+const differs = (what, found, expected) => JSON.stringify(found) !== JSON.stringify(expected)
+  && `${what}: ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`
+const above = (what, found, limit) => found > limit && { by: found - limit, text: `${what}: ${found}, expected at most ${limit}` }
+const below = (what, found, limit) => found < limit && { by: limit - found, text: `${what}: ${found}, expected at least ${limit}` }
+const first = (items, check) => items.map(check).find(Boolean)
+const newlyHeld = ({ booking, before }) => booking.tickets.filter((ticket) => isHeld(ticket) && !before.tickets.some(({ id }) => id === ticket.id))
+const isFirstSale = ({ booking, before }) => before.tickets.length === 0 && booking.tickets.length > 0
+const describe = (ticket) =>
+  [ticket.who, rideText(ticket), ticket.type, ticket.pass ? 'pass' : ticket.lap ? 'lap' : ticket.fare, ...[...ticket.extras].sort()].join(' ')
+const sold = ({ id, price, fare, extras: codes, nonRefundable }) => [id, price, fare, codes, nonRefundable]
+
+const stock = {
+  'a seat is sold once': {
+    eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => !ticket.lap), (ticket) =>
+      tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket))
+      && `${ticket.seat} on ${rideText(ticket)} is taken`),
+  },
+  'extras stay within their capacity': {
+    eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => first(ticket.extras, (code) =>
+      tally.freeExtras(ticket, code) < 0 && `more than ${extras[code].capacity} of ${code} on ${rideText(ticket)}`)),
+  },
+  'a fare stays within its contingent': {
+    eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) =>
+      ticket.fare && !ticket.lap && below(`${ticket.fare} left on ${runOf(ticket)}`, tally.freeContingent(ticket, ticket.fare), 0)),
+  },
+  'a pass gives no more than its rides': {
+    eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ridesTaken(ticket.pass), pass.product.rides)),
+  },
+  'only a coach that runs and has not left is sold': {
+    eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => !tally.isOnSale(ticket) && `${rideText(ticket)} was sold`),
+  },
+}
+
+const oneAnswer = {
+  'every channel sells what was asked, at the same price': {
+    eachBooking(event, { tally }) {
+      if (!isFirstSale(event)) return undefined
+      const { request: { rides, party, promo }, via, rate, tickets, view } = event.booking
+      const wanted = ticketsFor(rides, party, via === 'waitlist' ? rate : tally.edition.rate)
+      const [total, price] = [view.orders[0].total.amount, directPrice(wanted, promo)]
+      return differs('tickets', tickets.map(describe).sort(), wanted.map(describe).sort())
+        || above(`total by ${via}`, total, price) || below(`total by ${via}`, total, price)
+    },
+  },
+  'every channel lists the coaches on sale, with their times, seats and prices': {
+    needs: 'listing',
+    check: ({ ride: { from, to, day }, listing }, { tally }) => first(tally.rides(from, to, day), (ride) => {
+      const row = listing.find(({ service }) => service === ride.service)
+      if (!tally.isOnSale(ride)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
+      if (!row) return `${rideText(ride)} is not listed`
+      return below('seats', row.free, tally.certainSeats(ride)) || above('seats', row.free, tally.freeSeats(ride).length)
+        || (row.departs && differs('time', row.departs, tally.departs(ride)))
+        || (row.free > 0 && differs('price', row.price, listPrice({ ...ride, type: 'adult', fare: 'standard', rate: tally.edition.rate })))
+    }),
+  },
+  'a ticket shows the expected time': {
+    eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket)), (ticket) =>
+      differs(rideText(ticket), new Date(ticket.expected), new Date(tally.departs(ticket)))),
+  },
+  'the terms of a departure give the fee of a refund': {
+    needs: 'terms',
+    check({ ticket, terms }, { tally }) {
+      const percent = ticket.pass ? undefined : refundPercent(ticket, tally.timeLeft(ticket))
+      const period = terms.refunds.find(({ before }) => Date.parse(before) > tally.now())
+      return percent !== undefined && (differs('deadline', new Date(terms.refunds.at(-1)?.before), new Date(tally.departs(ticket)))
+        || differs('fee', period?.fee?.amount, share(ticket.price, percent)))
+    },
+  },
+  "a ticket's actions agree with its quotes": {
+    needs: 'actions',
+    check({ actions, refund, seat }) {
+      const stated = ({ allowed, fee, to_return: back, refusal }) => (allowed ? [fee?.amount ?? 0, back?.amount ?? 0] : refusal.code)
+      const quoted = ({ answer, refusal }) => (answer ? [answer.fee.amount, answer.to_return.amount] : refusal.code)
+      return differs('refund', stated(actions.refund), quoted(refund))
+        || (seat && differs('seat', actions.seat.refusal?.code ?? actions.seat.fee?.amount ?? 0, seat.refusal?.code ?? seat.answer.to_pay.amount))
+    },
+  },
+}
+
+const wordHolds = {
+  'a refusal has a true reason': {
+    needs: 'refusal',
+    check: ({ request, refusal }, world) => !isExplained(world, request, refusal) && refusal.message,
+  },
+  'what was offered is accepted': { needs: 'brokenOffer', check: ({ brokenOffer }) => brokenOffer.message },
+  'an order costs its quote': {
+    needs: 'offer',
+    check: ({ offer, booking }) => offer.total !== undefined && differs('total', booking.view.orders[0].total.amount, offer.total),
+  },
+  "a search's total is what the party pays": {
+    needs: 'totals',
+    check: ({ totals }) => first(totals, ({ request, shown, answer, refusal }) =>
+      differs(`${request.rides.map(rideText)} ${request.rides[0].fare ?? ''} (${refusal?.code ?? 'sold'})`, shown ?? null, answer?.total.amount ?? null)),
+  },
+  "the lowest fare is the search's lowest total": {
+    needs: 'lowest',
+    check: ({ lowest: { shown, inSearch } }) => inSearch.length > 0 && above('lowest total', shown ?? Infinity, Math.min(...inSearch)),
+  },
+  'a listed route costs what the list said': { needs: 'listedCost', check: ({ cost, listedCost }) => cost !== undefined && differs('cost', cost, listedCost) },
+}
+
+const noProfit = {
+  'a step costs no less than the difference in price and its fees': {
+    needs: 'settlement',
+    check: ({ cost, settlement }) => !settlement.hasRight && below('cost', cost, settlement.price),
+  },
+  'a disruption pays only for a way to the destination': {
+    needs: 'settlement',
+    check: ({ cost, settlement }) => settlement.hasRight && below('cost', cost, settlement.price),
+  },
+  'no step returns money while the rest costs less than buying it': {
+    needs: 'settlement',
+    check: ({ cost, booking, settlement }) => cost < 0 && below('paid for the rest', booking.net, settlement.priceAfter),
+  },
+}
+
+const noTrap = {
+  'a step costs its quote': {
+    needs: 'settlement',
+    check: ({ cost, booking }, { touched }) => differs('cost', booking.net - touched.get(booking).net, cost),
+  },
+  'another seat costs only the seat fee': {
+    needs: 'settlement',
+    check: ({ step, cost, received }) => step.op === 'seat' && above('cost', cost, received.length * extras.seat.amount),
+  },
+  'each ticket pays the fee of its own terms': {
+    needs: 'settlement',
+    check: ({ quote, settlement }) => above('fee', quote.fee.amount - (quote.lost_discount?.amount ?? 0), settlement.fees),
+  },
+  'a change keeps a fare that its channel sells': {
+    needs: 'settlement',
+    check({ request: { rides, via, party }, given, received }, { tally }) {
+      const { fare } = given[0]
+      const isOffered = fare && (channels[via].isCounter || !fares[fare].product.channels)
+      const fits = (ride) => !ride.fare && tally.freeContingent(ride, fare) >= party.length
+      return isOffered && given.every((ticket) => ticket.fare === fare) && rides.every(fits)
+        && first(received, (ticket) => ticket.fare && differs('fare', ticket.fare, fare))
+    },
+  },
+  'a change costs no more than buying anew': {
+    needs: 'settlement',
+    check: ({ request, cost, settlement }) => above('cost', cost, request.kind === 'refund' ? 0 : settlement.anew),
+  },
+  'a step costs no more than the difference in price and its fees': {
+    needs: 'settlement',
+    check: ({ cost, settlement }) => above('cost', cost, settlement.price),
+  },
+  'an extra is not added to a part of a journey in silence': {
+    needs: 'settlement',
+    check({ step, given, received, settlement: { had, journey } }, { tally }) {
+      const others = had.filter((ticket) => ticket.who === step.who && !given.includes(ticket) && !tally.hasLeft(ticket)
+        && journey.legs.some((leg) => leg.ticket_ids.includes(ticket.id)))
+      const added = received.flatMap((ticket) => ticket.extras.filter((code) => !given.find((old) => isSameRide(old, ticket))?.extras.includes(code)))
+      return step.op === 'extras' && !step.partOfJourney
+        && first(added, (code) => first(others, (ticket) => !ticket.extras.includes(code) && `no ${code} on ${rideText(ticket)}`))
+    },
+  },
+}
+
+const money = {
+  'a booking shows what was paid for it': {
+    eachBooking: ({ booking }) => differs('paid', booking.view.money.paid.amount, sum(Object.values(booking.paid))),
+  },
+  "a booking's money is its tickets and its fees": {
+    eachBooking: ({ booking }) => !booking.unpaidOrder && !booking.isWaiting
+      && differs('paid less refunds and fees', booking.net - booking.view.money.fees.amount, booking.cardPrice ?? sum(booking.live, (ticket) => ticket.price)),
+  },
+  'a payment returns at most what it brought': {
+    eachBooking: ({ booking: { view, paid } }) => first(view.money.refunded_to ?? [], ({ method }) =>
+      above(method, sum(view.money.refunded_to.filter((each) => each.method === method), (each) => each.amount.amount), paid[method] ?? 0)),
+  },
+  'a waiver returns the whole price': {
+    needs: 'waived',
+    check: ({ booking, waived }, { touched }) => below('returned', touched.get(booking).net - booking.net, sum(waived, (ticket) => ticket.price)),
+  },
+  'balances, vouchers, the provider and the reports agree with the bookings': {
+    needs: 'figures',
+    check: ({ figures }, { stage }) => first(figures, (figure) => differs(...figure))
+      || first(stage.provider.record, ({ brought, returned }) => above('returned by the provider', returned, brought)),
+  },
+}
+
+const nobodyStranded = {
+  'a journey that cannot be travelled has a free way out': {
+    eachBooking: ({ booking }, { tally }) => first(booking.journeys, ({ rides, tickets, remedies }) => {
+      const isAhead = tickets.every((ticket) => ticket.status === 'TICKETED' && !ticket.checkedIn) && !tally.hasLeft(rides.at(-1))
+      return isAhead && !remedies && !(rides.every((ride) => tally.runs(ride)) && tally.connects(rides)) && `${rides.map(rideText)} has no remedies`
+    }),
+  },
+  'a long delay makes a ticket free to give up': {
+    needs: 'addedDelay',
+    eachBooking: ({ booking, disrupted, addedDelay }, { tally }) => first(booking.live, (ticket) => runOf(ticket) === runOf(disrupted) && !ticket.checkedIn
+      && addedDelay >= feeFreeDelayMinutes && !tally.hasLeft(ticket) && !ticket.feeFree && `${rideText(ticket)} has a fee`),
+  },
+  'a new route after a disruption is free': {
+    needs: 'settlement',
+    check: ({ request, cost, given, received, settlement }) => settlement.isFree && settlement.replacesPart && settlement.replacesJourney
+      && !received.some((ticket) => !ticket.lap && given.some((old) => old.lap && old.who === ticket.who))
+      && !request.rides.some((ride) => ride.fare || ride.seats)
+      && above('cost', cost, sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => ticket.price)),
+  },
+  'the new routes include each one with room, or a better one': {
+    needs: 'search',
+    check: ({ search: { routes, possible } }, { tally }) => routes.length < 12 && first(possible, (route) =>
+      !routes.some((offer) => tally.departs(offer[0]) >= tally.departs(route[0]) && tally.arrives(offer.at(-1)) <= tally.arrives(route.at(-1)))
+      && `${route.map(rideText)} is not offered`),
+  },
+  'the waitlist gets seats that are free': {
+    eachBooking: ({ booking: { isWaiting, wish, request } }, { tally }) => isWaiting && tally.isOnSale(wish) && tally.timeLeft(wish) > hour
+      && tally.hasSeats(wish, request.party) && tally.hasExtras(wish, request.party) && !request.party[0].hasPass && `${rideText(wish)} has room`,
+  },
+}
+
+const lastMessage = {
+  "the driver's list has everybody with a ticket": {
+    needs: 'manifest',
+    check: ({ manifest: { run, tickets } }, { tally }) => differs('passengers', tickets.map((ticket) => `${ticket.ticket_id} ${ticket.seat}`).sort(),
+      tally.held(run).filter((ticket) => ticket.status === 'TICKETED').map((ticket) => `${ticket.id} ${ticket.seat}`).sort()),
+  },
+}
+
+const pastStays = {
+  'a restart or an import leaves sold tickets as they are': {
+    needs: 'keepsSales',
+    eachBooking: ({ booking, before }) => first(before.tickets.filter((ticket) => ticket.status === 'TICKETED'), (ticket) =>
+      differs('ticket', booking.live.filter(({ id }) => id === ticket.id).map(sold), [sold(ticket)])),
+  },
+  'a closed day keeps its figures': {
+    needs: 'closedDays',
+    check: ({ closedDays }, world) => first(closedDays, ({ day, books }) => differs(day, books, world.closedDays.get(day) ?? books)),
+  },
+}
+
+const decisionsStay = {
+  'a repeated request changes nothing': {
+    needs: 'repeated',
+    eachBooking: ({ repeated, booking, before }) => differs('order', ...repeated)
+      || differs('tickets and money', [booking.tickets.map(sold), booking.net], [before.tickets.map(sold), before.net]),
+  },
+}
+
+const byLaw = {
+  Stock: stock, 'One answer': oneAnswer, 'The word holds': wordHolds, 'No profit': noProfit, 'No trap': noTrap, 'Money is conserved': money,
+  'Nobody is stranded': nobodyStranded, 'The last message is true': lastMessage, 'The past stays': pastStays, 'Decisions stay': decisionsStay,
+}
+
+export const checks = Object.entries(byLaw).flatMap(([law, named]) => Object.entries(named).map(([name, check]) => ({ law, name, ...check })))

@@ -1,0 +1,172 @@
+// Operations on sold tickets: refunds, changes, seats, extras, new routes and waivers. Each is quoted first.
+import { channels } from '../channels.mjs'
+import { stations } from '../company.mjs'
+import { parseRide, rideText, runOf } from '../notation.mjs'
+import { attempt, rideOf } from '../world.mjs'
+import { someFare, someJourney, someRoute, someTickets, withFare } from './choices.mjs'
+
+const ids = (tickets) => tickets.map((ticket) => ticket.id)
+const partyOf = (tickets) => [...new Map(tickets.map((ticket) => [ticket.who, ticket])).values()]
+
+/**
+ * Quotes a step and takes it. `kind` is "refund", "change" or "extras".
+ * The event has the `quote`, its `cost`, the tickets `given` up, and those `received`.
+ */
+async function quoteAndTake(world, step, booking, { kind, given, rides = [], body }) {
+  if (given.length === 0 || booking.unpaidOrder) return undefined
+  const isOneOrder = given.every((ticket) => ticket.order === given[0].order && ticket.status === 'TICKETED')
+  const via = channels[step.via].takesOrdersOnly && !(isOneOrder && rides.length <= 1 && new Set(given.map(rideText)).size === 1) ? 'shop' : step.via
+  const { post, takesOrdersOnly, isCounter } = channels[via]
+  const path = kind === 'extras' || takesOrdersOnly ? `orders/${given[0].order}` : `bookings/${booking.reference}`
+  const { legs, ...rest } = body
+  const sent = takesOrdersOnly ? { ...rest, ...legs?.[0] } : body
+  const request = { via, kind, rides, party: partyOf(given), given, booking, extras: step.extras }
+
+  const { answer: quote, refusal } = await attempt(post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined }))
+  if (refusal && !body.quote) return { request, refusal }
+  const known = new Set(ids(booking.tickets))
+  const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
+  if (order.due && step.abandons) await post(world, booking.owner, `orders/${order.order_id}/cancel`, {})
+  else if (order.due) await world.pay(booking, order, isCounter ? 'counter' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+  await world.read(booking)
+  if (order.due && step.abandons) return { abandoned: true }
+  return { request, quote, cost: quote.to_pay.amount - quote.to_return.amount, given, received: booking.live.filter((ticket) => !known.has(ticket.id)) }
+}
+
+const planning = (plan) => (world, random) => {
+  const found = someJourney(world, random)
+  return found && plan(world, random, found)
+}
+
+/** All rides of the journey that are still ahead, or one of them. */
+function someRides(world, random, { journey }) {
+  const ahead = journey.rides.filter((ride, i) => !world.tally.hasLeft(ride) || journey.legs[i].state !== 'valid')
+  return ahead.length > 0 && random.chance(0.7) ? ahead : [random.pick(journey.rides)]
+}
+
+function newRoute(world, random, rides) {
+  const [{ from, day }, { to }] = [rides[0], rides.at(-1)]
+  const { today } = world.tally
+  const newDay = day > today + 5 ? today + 1 : Math.max(today, day + random.pick([-1, 0, 0, 0, 1, 1, 1, 9]))
+  if (random.chance(0.15)) return random.pick(stations.flatMap((via) => world.tally.routesVia(from, via, to, newDay)))
+  return someRoute(world, random, from, random.chance(0.15) ? random.pick(stations) : to, newDay)
+}
+
+function change(world, step, booking, given, rides) {
+  const body = { ticket_ids: ids(given), legs: rides.map(world.leg), without_extras: step.without && [step.without] }
+  return quoteAndTake(world, step, booking, { kind: 'change', given, rides, body })
+}
+
+const liveTickets = (booking, step) => booking.select(step).filter((ticket) => ticket.status === 'TICKETED')
+
+/** The routes of the journey's day that have room for its party and to which it can be changed as a whole. */
+async function possibleRoutes({ tally, call, leg }, journey, path, user) {
+  const party = partyOf(journey.tickets)
+  const isUsable = (ride) => tally.isOnSale(ride) && tally.hasSeats(ride, party) && tally.hasExtras(ride, party)
+    && !journey.rides.some((booked) => runOf(booked) === runOf(ride))
+  const possible = []
+  for (const route of tally.routes(journey.from.code, journey.to.code, journey.rides[0].day).filter((each) => each.every(isUsable))) {
+    const { answer } = await attempt(call(user, 'POST', `${path}/change-quotes`, { ticket_ids: ids(journey.tickets), legs: route.map(leg) }))
+    if (answer) possible.push(route)
+  }
+  return possible
+}
+
+export const afterSale = {
+  refund: {
+    weight: 20,
+    plan: planning((world, random, found) => ({
+      ...someTickets(random, found, random.chance(0.2) ? found.booking.live : someRides(world, random, found)),
+      asCredit: random.chance(0.05) || undefined,
+    })),
+    run(world, step, booking) {
+      const given = liveTickets(booking, step)
+      return quoteAndTake(world, step, booking, { kind: 'refund', given, body: { ticket_ids: ids(given), as_credit: step.asCredit } })
+    },
+  },
+
+  change: {
+    weight: 20,
+    plan: planning((world, random, found) => {
+      const rides = someRides(world, random, found)
+      const route = newRoute(world, random, rides)
+      const tickets = someTickets(random, found, rides)
+      const fare = random.chance(0.25) ? someFare(random, tickets.via === 'counter') : undefined
+      const keepsRide = route?.some((ride) => rides.some((old) => rideText(old) === rideText(ride)))
+      const isOtherFare = fare && rides.length === 1 && route?.length === 1 && found.journey.tickets.every((ticket) => ticket.fare !== fare && !ticket.pass)
+      return route && (!keepsRide || isOtherFare) && {
+        ...tickets, to: route.map((ride) => withFare(ride, fare)),
+        without: random.chance(0.2) ? random.pick(found.journey.tickets.flatMap((ticket) => ticket.extras).filter((code) => code !== 'seat')) : undefined,
+        abandons: (tickets.via === 'shop' && random.chance(0.05)) || undefined,
+      }
+    }),
+    run: (world, step, booking) => change(world, step, booking, booking.select(step), step.to.map(parseRide)),
+  },
+
+  seat: {
+    weight: 3,
+    plan: planning((world, random, found) => someTickets(random, found, [random.pick(found.journey.rides)])),
+    run(world, step, booking) {
+      const given = liveTickets(booking, step)
+      const seated = given.filter((ticket) => !ticket.lap).length
+      if (seated === 0 || world.tally.freeSeats(given[0]).length < seated) return undefined
+      return change(world, step, booking, given, [{ ...parseRide(rideText(given[0])), seats: world.tally.freeSeats(given[0]).slice(-seated) }])
+    },
+  },
+
+  extras: {
+    weight: 4,
+    plan: planning((world, random, found) => ({
+      ...someTickets(random, found, someRides(world, random, found)),
+      who: random.pick(found.journey.tickets.filter((ticket) => !ticket.lap))?.who ?? 'A',
+      extras: random.pick([['bicycle'], ['bicycle'], ['wheelchair'], ['bicycle', 'wheelchair'], []]),
+      partOfJourney: (world.stage.hasParties && random.chance(0.3)) || undefined,
+    })),
+    run(world, step, booking) {
+      const given = liveTickets(booking, step).filter((ticket, _, [first]) => ticket.order === first.order)
+      const tickets = given.map(({ id }) => ({ ticket_id: id, extras: step.extras.map((code) => ({ code })) }))
+      return quoteAndTake(world, step, booking, { kind: 'extras', given, body: { tickets, part_of_journey: step.partOfJourney } })
+    },
+  },
+
+  reroute: {
+    weight: 4,
+    plan: planning((world, random, found) => {
+      const { booking, via, on } = someTickets(random, found, found.journey.rides)
+      return { booking, via: via === 'grpc' ? 'shop' : via, who: found.journey.tickets[0].who, on, takes: random.below(3) }
+    }),
+    async run(world, step, booking) {
+      const [ticket] = booking.select(step)
+      if (!ticket) return undefined
+      const journey = booking.journeys.find(({ tickets }) => tickets.includes(ticket))
+      const [user, prefix] = step.via === 'counter' ? ['boss', 'admin/'] : [booking.owner, '']
+      const { answer } = await attempt(world.call(user, 'GET', `${prefix}bookings/${booking.reference}/journeys/${journey.journey_id}/alternatives`))
+      const routes = (answer?.alternatives ?? []).map(({ legs }) => legs.map(rideOf))
+      if (journey.legs.every(({ state }) => state === 'valid')) routes.push(journey.rides)
+      const search = { routes, possible: await possibleRoutes(world, journey, `${prefix}bookings/${booking.reference}`, user) }
+      const chosen = answer?.alternatives[step.takes]
+      if (!chosen) return { search }
+      const given = chosen.change.ticket_ids.map((id) => booking.tickets.find((each) => each.id === id))
+      const rides = chosen.legs.filter((leg) => leg.ticket_ids.length === 0).map(rideOf)
+      const taken = await quoteAndTake(world, step, booking, { kind: 'change', given, rides, body: chosen.change })
+      return { ...taken, search, listedCost: chosen.to_pay.amount - chosen.to_return.amount }
+    },
+  },
+
+  waive: {
+    weight: 4,
+    plan(world, random) {
+      // The oldest bookings make room, whatever their terms.
+      const oldest = world.open.find((booking) => booking.live.some((ticket) => !world.tally.hasLeft(ticket)) && !booking.unpaidOrder)
+      const found = random.chance(0.7) ? oldest && { booking: oldest, journey: { tickets: oldest.live } } : someJourney(world, random)
+      return found && { ...someTickets(random, found, found.journey.tickets), via: undefined }
+    },
+    async run(world, step, booking) {
+      const waived = liveTickets(booking, step).filter((ticket, _, [first]) => ticket.order === first.order)
+      if (waived.length === 0) return undefined
+      const { refusal } = await attempt(world.call('boss', 'POST', `admin/orders/${waived[0].order}/refunds`, { reason: 'other', ticket_ids: ids(waived) }))
+      await world.read(booking)
+      return refusal ? { refusal, request: { kind: 'refund', rides: [], party: [], given: waived, booking } } : { waived, byOperator: true }
+    },
+  },
+}

@@ -1,0 +1,176 @@
+// Operations that make a booking, in any channel, and that pay for or cancel it.
+import { channels, orderBody } from '../channels.mjs'
+import { dateOf, pass, seatClass } from '../company.mjs'
+import { parseParty, parseRide } from '../notation.mjs'
+import { customers, office } from '../stage.mjs'
+import { attempt } from '../world.mjs'
+import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, withFare } from './choices.mjs'
+
+function planPurchase(world, random, via, route) {
+  if (!route) return undefined
+  const { isCounter, largestParty, sellsWithParties = [] } = channels[via]
+  const sells = [...channels[via].sells, ...(world.stage.hasParties ? sellsWithParties : [])]
+  const isGuest = via === 'shop' && random.chance(0.06)
+  const buyer = { host: office, 12306: customers[0] }[via] ?? (isGuest ? `guest${world.stepNumber}` : random.pick(customers))
+  const fare = someFare(random, isCounter)
+  return {
+    via, buyer,
+    rides: route.map((ride) => withFare(ride, sells.includes('fares') && (random.chance(0.7) ? fare : someFare(random, isCounter)))),
+    party: someParty(random, sells, { hasPass: world.passes.has(buyer), largest: largestParty }),
+    promo: sells.includes('promo') ? somePromo(random) : undefined,
+    namesSeats: (sells.includes('seats') && random.chance(0.1)) || undefined,
+    voucher: sells.includes('journeys') && random.chance(0.1) ? random.pick([...world.vouchers.keys()]) : undefined,
+    pay: random.chance(0.05) ? undefined : isCounter ? 'counter' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
+  }
+}
+
+/** Undefined if the step needs a pass that a shortened script no longer buys. */
+function requestOf(world, step) {
+  const party = parseParty(step.party)
+  if (party.some((person) => person.hasPass) && !world.passes.has(step.buyer)) return undefined
+  const seated = party.filter((person) => !person.lap).length
+  const rides = step.rides.map(parseRide).map((ride) => {
+    const free = world.tally.freeSeats(ride)
+    return step.namesSeats && free.length >= seated ? { ...ride, seats: free.slice(-seated) } : ride
+  })
+  return { via: step.via, buyer: step.buyer, rides, party, promo: step.promo }
+}
+
+const bookingFields = (step, request) => ({
+  id: step.n, via: step.via, promo: step.promo, request, wish: request.rides[0],
+  owner: channels[step.via].isCounter ? undefined : step.buyer,
+})
+
+const ownChannel = (booking) => channels[booking.owner ? 'shop' : 'counter']
+
+/** Returns the order with what is still due. An empty voucher is refused. */
+async function redeem(world, booking, order, { code }) {
+  const { answer } = await attempt(ownChannel(booking).post(world, booking.owner, `orders/${order.order_id}/vouchers`, { code }))
+  if (answer) booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0))
+  return answer ?? order
+}
+
+async function purchase(world, step) {
+  const request = requestOf(world, step)
+  if (!request) return undefined
+  const { answer: offer, refusal } = await attempt(channels[step.via].offer(world, request))
+  if (refusal) return { request, refusal }
+  // A quote does not look at the passengers' other tickets, so a pass may still be refused.
+  const accepted = request.party[0].hasPass ? await attempt(offer.accept()) : { answer: await offer.accept() }
+  if (accepted.refusal) return { request, refusal: accepted.refusal }
+  let order = accepted.answer
+  const booking = world.newBooking({ ...bookingFields(step, request), reference: order.order_id })
+  if (offer.paysBy) booking.notePayment(offer.paysBy, offer.total)
+  if (order.due && world.vouchers.has(step.voucher)) order = await redeem(world, booking, order, world.vouchers.get(step.voucher))
+  if (order.due && step.pay) await world.pay(booking, order, step.pay)
+  await world.read(booking)
+  return { request, booking, offer }
+}
+
+function someTrip(world, random) {
+  const out = someRoute(world, random)
+  if (!out || random.chance(0.7)) return out
+  const back = someRoute(world, random, out.at(-1).to, out[0].from, out[0].day + random.below(2))
+  return back && world.tally.connects([...out, ...back]) ? [...out, ...back] : out
+}
+
+/** A ride with few seats left, if there is one. */
+function busyRide(world, random) {
+  const rides = Array.from({ length: 4 }, () => bookedRide(world, random)).filter(Boolean)
+  return rides.sort((a, b) => world.tally.freeSeats(a).length - world.tally.freeSeats(b).length)[0]
+}
+
+const oneRide = (world, random) => [(random.chance(0.5) && bookedRide(world, random)) || someRide(world, random)]
+const someUnpaid = (world, random) => random.pick(world.open.filter((booking) => booking.unpaidOrder))
+
+export const buying = {
+  buy: {
+    weight: 26,
+    plan(world, random) {
+      const via = random.pick(['shop', 'shop', 'shop', 'shop', 'shop', 'counter', 'counter', 'grpc', 'grpc', 'driver', 'host', '12306'])
+      const route = channels[via].sells.includes('journeys') ? someTrip(world, random) : oneRide(world, random)
+      return planPurchase(world, random, via, via === 'driver' && random.chance(0.9) ? [{ ...route[0], day: world.tally.today }] : route)
+    },
+    run: purchase,
+  },
+
+  wait: {
+    weight: 4,
+    plan(world, random) {
+      const ride = busyRide(world, random)
+      const step = ride && planPurchase(world, random, 'waitlist', [ride])
+      return step && !world.tally.hasSeats(ride, parseParty(step.party)) ? step : undefined
+    },
+    run: purchase,
+  },
+
+  watch: {
+    weight: 1.5,
+    plan: (world, random) => world.watchJobs.size < 3 && planPurchase(world, random, 'watch', [busyRide(world, random) ?? someRide(world, random)]),
+    async run(world, step) {
+      const request = requestOf(world, step)
+      const [ride] = request.rides
+      const order = orderBody(world, request)
+      const { answer, refusal } = await attempt(world.call(step.buyer, 'POST', 'watch-jobs', {
+        dates: [dateOf(ride.day)], ways: [{ from: ride.from, to: ride.to }], services: [ride.service], classes: [seatClass],
+        product: ride.fare, promo_code: step.promo, passengers: order.passengers,
+      }))
+      if (refusal) return { request, refusal }
+      world.watchJobs.add({ order, watchId: answer.watch_id, fields: bookingFields(step, request) })
+      return { request, everywhere: true }
+    },
+  },
+
+  pay: {
+    weight: 3,
+    plan(world, random) {
+      const booking = someUnpaid(world, random)
+      return booking && { booking: booking.id, pay: booking.isGuest ? 'stripe' : booking.owner ? 'balance' : 'counter' }
+    },
+    async run(world, step, booking) {
+      if (!booking.unpaidOrder) return undefined
+      await world.pay(booking, booking.unpaidOrder, step.pay)
+      await world.read(booking)
+      return {}
+    },
+  },
+
+  withdraw: {
+    weight: 0.7,
+    plan(world, random) {
+      const booking = random.pick(world.open.filter((each) => each.unpaidOrder || each.isWaiting))
+      return booking && { booking: booking.id }
+    },
+    async run(world, step, booking) {
+      if (!booking.unpaidOrder && !booking.isWaiting) return undefined
+      await ownChannel(booking).post(world, booking.owner, `orders/${booking.reference}/cancel`, {})
+      await world.read(booking)
+      return {}
+    },
+  },
+
+  pass: {
+    weight: 0.6,
+    plan: (world, random) => ({ buyer: random.pick(customers) }),
+    async run(world, { n, buyer }) {
+      const order = await world.call(buyer, 'POST', 'card-orders', { product: pass.code, holder: { name: 'Ao Lee' } })
+      const booking = world.newBooking({ id: n, via: 'shop', owner: buyer, reference: order.order_id, cardPrice: pass.product.amount })
+      await world.pay(booking, order, 'balance')
+      await world.read(booking)
+      world.passes.set(buyer, booking)
+      return {}
+    },
+  },
+
+  repeat: {
+    weight: 1,
+    plan: () => ({}),
+    async run(world) {
+      if (!world.bookings.has(world.lastRequest?.booking)) return undefined
+      const { request, answer, booking } = world.lastRequest
+      const again = await world.call(...request)
+      await world.read(world.bookings.get(booking))
+      return { repeated: [answer, again].map((each) => (each.order ?? each).order_id), changesNothing: true }
+    },
+  },
+}

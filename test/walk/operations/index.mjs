@@ -1,0 +1,11 @@
+// Every operation of the walk, by name.
+//
+// `plan(world, random)` returns the fields of a step, or nothing if there is nothing to do. The fields are all that
+// `run(world, step, booking)` may depend on, so that a script can be replayed with steps left out. It returns an event for the
+// laws, or nothing if what the step names does not exist.
+import { afterSale } from './after-sale.mjs'
+import { buying } from './buying.mjs'
+import { operator } from './operator.mjs'
+import { reading } from './reading.mjs'
+
+export const operations = { ...buying, ...afterSale, ...operator, ...reading }

@@ -1,0 +1,148 @@
+// Operations that only ask: searches in every channel, totals for a party, terms, actions, the driver's list and the books.
+import { grpc, hostLines, orderBody, wireRows } from '../channels.mjs'
+import { dateOf } from '../company.mjs'
+import { parseParty, parseRide, rideText, runOf } from '../notation.mjs'
+import { sum } from '../prices.mjs'
+import { customers, office, openingBalance, until } from '../stage.mjs'
+import { attempt, rideOf } from '../world.mjs'
+import { bookedRide, someJourney, someParty, somePromo, someRide, someRoute, someTickets } from './choices.mjs'
+
+const fromSearch = ({ journeys = [] }) => journeys.map(({ legs: [leg], classes: [offer] = [] }) => ({
+  service: leg.service, departs: Date.parse(leg.expected_departs_at), free: offer?.available ?? 0, price: offer?.price?.amount,
+}))
+
+/** What each channel lists between two stops on a day: [{service, free, price, departs}]. */
+const listings = {
+  shop: async (world, { from, to, day }) => fromSearch(await world.call(null, 'GET', `journeys?from=${from}&to=${to}&date=${dateOf(day)}&changes=0`)),
+  grpc: async (world, { from, to, day }) => fromSearch(await grpc(world, null, 'Inventory.Availability', { from, to, date: dateOf(day) })),
+  host: async (world, ride) => (await hostLines(world, ride)).map(({ train, classes: [offer] }) => ({
+    service: train, free: offer?.free ?? 0, price: offer && Math.round(100 * offer.fare),
+  })),
+  12306: async (world, ride) => (await wireRows(world, ride)).map((row) => ({
+    service: row[3], free: Number(row[30]) || 0, price: row[39] ? 10 * Number(row[39].slice(1, 6)) : undefined,
+  })),
+}
+
+const planTicket = (world, random) => {
+  const found = someJourney(world, random)
+  return found && { ...someTickets(random, found, [random.pick(found.journey.rides)]), via: undefined, who: random.pick(found.journey.tickets).who }
+}
+
+async function partyText(world, step, party) {
+  if (!step.promo && !party[0].hasPass) return step.party
+  const passengers = party.map((person) => ({ ...world.passenger(person, step.buyer), name: undefined, age: person.age }))
+  return (await world.call(step.buyer, 'POST', 'parties', { passengers, promo_code: step.promo })).party
+}
+
+export const reading = {
+  search: {
+    weight: 4,
+    plan: (world, random) => ({
+      via: random.pick(Object.keys(listings)),
+      ride: rideText((random.chance(0.7) && bookedRide(world, random)) || someRide(world, random)),
+    }),
+    async run(world, step) {
+      const ride = parseRide(step.ride)
+      return ride.day >= world.tally.today && { ride, listing: await listings[step.via](world, ride) }
+    },
+  },
+
+  totals: {
+    weight: 3,
+    plan(world, random) {
+      const [route, buyer] = [world.stage.hasParties && someRoute(world, random), random.pick(customers)]
+      const party = someParty(random, ['types', 'lap', 'extras', 'pass'], { hasPass: world.passes.has(buyer) })
+      return route && { buyer, from: route[0].from, to: route.at(-1).to, day: route[0].day, party, promo: somePromo(random) }
+    },
+    async run(world, step) {
+      const party = parseParty(step.party)
+      if ((party[0].hasPass && !world.passes.has(step.buyer)) || step.day < world.tally.today) return undefined
+      const { answer: text, refusal } = await attempt(partyText(world, step, party))
+      if (refusal) return { refusal, request: { via: 'shop', buyer: step.buyer, rides: [], party, promo: step.promo } }
+      const query = new URLSearchParams({ from: step.from, to: step.to, date: dateOf(step.day), changes: 1, party: text })
+      const { journeys } = await world.call(null, 'GET', `journeys?${query}`)
+      const totals = []
+      for (const { legs, classes } of journeys.slice(0, 2)) {
+        for (const { code, total } of classes.flatMap((offer) => [{ total: offer.total }, ...offer.products ?? []])) {
+          const request = { ...step, party, rides: legs.map((leg) => ({ ...rideOf(leg), fare: code })) }
+          totals.push({ request, shown: total?.amount, ...await attempt(world.call(step.buyer, 'POST', 'order-quotes', orderBody(world, request))) })
+        }
+      }
+      const all = journeys.flatMap(({ classes, cheapest }) => [cheapest, ...classes, ...classes.flatMap((offer) => offer.products ?? [])])
+      const { days: [lowest] } = await world.call(null, 'GET', `lowest-fares?${query}&days=1`)
+      return { totals, lowest: { shown: lowest.total?.amount, inSearch: all.flatMap((offer) => offer?.total?.amount ?? []) } }
+    },
+  },
+
+  terms: {
+    weight: 3,
+    plan: planTicket,
+    async run(world, step, booking) {
+      const [ticket] = booking.select(step)
+      if (ticket?.status !== 'TICKETED' || booking.unpaidOrder) return undefined
+      const [user, path] = booking.owner ? [booking.owner, 'bookings'] : ['boss', 'admin/bookings']
+      await world.read(booking)
+      const quote = (kind, body) => attempt(world.call(user, 'POST', `${path}/${booking.reference}/${kind}-quotes`, body))
+      const refund = await quote('refund', { ticket_ids: [ticket.id] })
+      const query = new URLSearchParams({ from: ticket.from, to: ticket.to, prices: ticket.price, product: ticket.fare ?? 'standard' })
+      const { answer: terms } = await attempt(world.call(null, 'GET', `departures/${world.departureId(ticket)}/terms?${query}`))
+      const actions = booking.view.actions?.find((each) => each.ticket_id === ticket.id)
+      const [seat] = world.tally.freeSeats(ticket)
+      const reseat = { ticket_ids: [ticket.id], legs: [world.leg({ ...ticket, fare: undefined, seats: [seat] })] }
+      const canReseat = actions && seat && !ticket.lap && world.tally.certainSeats(ticket) > 0
+      return { ticket, refund, terms, actions, seat: canReseat && await quote('change', reseat) }
+    },
+  },
+
+  manifest: {
+    weight: 1,
+    plan(world, random) {
+      const ride = bookedRide(world, random)
+      return ride && { run: runOf(ride) }
+    },
+    async run(world, step) {
+      const run = parseRide(step.run)
+      const { answer } = await attempt(world.call('boss', 'GET', `admin/driver/departures/${world.departureId(run)}`))
+      return answer && { manifest: { run, tickets: answer.passengers.map(({ ticket }) => ticket) } }
+    },
+  },
+
+  audit: {
+    weight: 0.1,
+    plan: () => ({}),
+    async run(world) {
+      const { call, stage } = world
+      const bookings = [...world.bookings.values()]
+      const kept = (method, some = bookings) => sum(some, ({ paid, view }) =>
+        (paid[method] ?? 0) - sum((view.money.refunded_to ?? []).filter((each) => each.method === method), (each) => each.amount.amount))
+      const figures = []
+      for (const name of [office, ...customers]) {
+        const spent = openingBalance - (await call(name, 'GET', 'balance')).balance.amount
+        figures.push([`the balance of ${name}`, spent, kept('balance', bookings.filter(({ owner }) => owner === name))])
+      }
+      let redeemed = 0
+      for (const { code, amount } of world.vouchers.values()) redeemed += amount - (await call(customers[0], 'POST', 'voucher-checks', { code })).balance.amount
+      figures.push(['the vouchers', redeemed, kept('voucher')])
+      // The server sends refunds every 20 seconds, unless staff ask for them at once.
+      const due = async () => (await call('boss', 'GET', 'admin/payouts')).payouts.filter(({ method }) => method === 'stripe')
+      for (const { payout_id: id } of await due()) await attempt(call('boss', 'POST', `admin/payouts/${id}/retry`))
+      await until('the refunds to reach the provider', async () => (await due()).length === 0)
+      figures.push(['the provider', sum(stage.provider.record, ({ brought, returned }) => brought - returned), kept('stripe')])
+      const revenue = `admin/reports/revenue?from=${dateOf(0)}&until=${dateOf(world.tally.today)}`
+      let report
+      await until('the reports', async () => (report = await call('boss', 'GET', revenue)).up_to_date)
+      figures.push(['the revenue report', report.totals.income.amount, sum(bookings.filter((each) => !each.isWaiting && !each.unpaidOrder), ({ net }) => net)])
+      const { days } = await call('boss', 'GET', 'admin/closed-days')
+      return { figures, closedDays: days.filter(({ day }) => day < dateOf(world.tally.today)) }
+    },
+  },
+
+  verify: {
+    weight: 0,
+    async run({ stage }) {
+      await stage.stop('kill')
+      await stage.command('verify')
+      return { ends: true }
+    },
+  },
+}

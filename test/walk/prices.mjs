@@ -1,0 +1,59 @@
+// What tickets cost and which fees their terms allow, worked out from the company's data and the manual alone.
+import { discounts, distance, extras, fares, hour, pass, passCovers, promoCodes, services, types } from './company.mjs'
+import { rideText } from './notation.mjs'
+
+export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
+export const share = (amount, percent) => Math.round(amount * percent / 100)
+export const extrasPrice = (codes) => sum(codes, (code) => extras[code].amount)
+export const termsOf = (ticket) => (ticket.pass ? pass : fares[ticket.fare])
+
+/** The tickets that a party needs for some rides, at the price list `rate`. */
+export const ticketsFor = (rides, party, rate) => rides.flatMap((ride) => party.map((person) => ({
+  ...ride, ...person, rate, fare: ride.fare ?? 'standard', pass: person.hasPass && passCovers(ride.service),
+  extras: [...person.extras, ...(ride.seats && !person.lap ? ['seat'] : [])],
+})))
+
+export function listPrice(ticket) {
+  if (ticket.pass || ticket.lap) return 0
+  return share(share(distance(ticket.from, ticket.to) * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
+}
+
+const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && fares[ticket.fare].product.discounts !== false
+
+const minutesAt = ({ service, day }, station) => day * 1440 + services[service].find((call) => call.station === station).minutes
+
+/** Whether one passenger's tickets lead back to where they began. They turn at the longest stay, and each way must pay a fare. */
+function isRoundTrip(tickets) {
+  const legs = [...tickets].sort((a, b) => minutesAt(a, a.from) - minutesAt(b, b.from))
+  const stays = legs.slice(1).map((leg, i) => minutesAt(leg, leg.from) - minutesAt(legs[i], legs[i].to))
+  const turn = stays.indexOf(Math.max(...stays)) + 1
+  return legs.every((leg, i) => leg.from === legs.at(i - 1).to) && [legs.slice(0, turn), legs.slice(turn)].every((way) => way.some(earnsDiscounts))
+}
+
+function discountPercent(ticket, all) {
+  if (!earnsDiscounts(ticket)) return 0
+  const group = all.filter((other) => earnsDiscounts(other) && rideText(other) === rideText(ticket))
+  const isReturn = isRoundTrip(all.filter((other) => other.who === ticket.who))
+  return Math.max(group.length >= discounts.groupSize ? discounts.groupPercent : 0, isReturn ? discounts.returnPercent : 0)
+}
+
+const discountedFares = (tickets) => tickets.map((ticket) => listPrice(ticket) - share(listPrice(ticket), discountPercent(ticket, tickets)))
+
+export const reachesMinimum = (tickets, promo) => sum(discountedFares(tickets)) >= (promoCodes[promo].minimum_total ?? 0)
+
+function total(tickets, farePrices, { percent_off: percent = 0, amount_off: amount = 0 } = {}) {
+  return Math.max(0, sum(farePrices) - share(sum(farePrices), percent) - amount) + sum(tickets, (ticket) => extrasPrice(ticket.extras))
+}
+
+/** The price of these tickets in one purchase. */
+export const directPrice = (tickets, promo) =>
+  total(tickets, discountedFares(tickets), promo && reachesMinimum(tickets, promo) ? promoCodes[promo] : {})
+
+/** Their price if they had the best discount and the promo code, earned or not. */
+export function lowestPrice(tickets, promo) {
+  const lowest = (ticket) => listPrice(ticket) - share(listPrice(ticket), earnsDiscounts(ticket) ? discounts.groupPercent : 0)
+  return total(tickets, tickets.map(lowest), promoCodes[promo])
+}
+
+/** Undefined if the terms allow no refund with `timeLeft` until departure. */
+export const refundPercent = (ticket, timeLeft) => termsOf(ticket).refund.find(([hours]) => timeLeft >= hours * hour)?.[1]

@@ -1,0 +1,65 @@
+// A payment provider with Stripe's protocol. It keeps its own record of what each payment brought and returned.
+import { createHmac, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import http from 'node:http'
+import { join } from 'node:path'
+
+const secret = 'k'.repeat(32)
+
+export class Provider {
+  /** By the server's payment id: {amount, isPaid, refunds}. */
+  payments = new Map()
+
+  /** Returns the file for `serve --payments`. */
+  async start(folder) {
+    const server = http.createServer(async (request, response) => {
+      let body = ''
+      for await (const part of request) body += part
+      const [path, query] = request.url.split('?')
+      response.writeHead(200, { 'content-type': 'application/json' })
+      response.end(JSON.stringify(this.#answer(request, path, new URLSearchParams(body || query))))
+    })
+    await once(server.listen(0, '127.0.0.1').unref(), 'listening')
+    this.address = `http://127.0.0.1:${server.address().port}`
+    const file = join(folder, 'payments.toml')
+    writeFileSync(join(folder, 'secret'), secret)
+    writeFileSync(file, `name = "Walk"\naddress = "${this.address}"
+      [stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${this.address}"\n`)
+    return file
+  }
+
+  #answer({ method, headers }, path, form) {
+    if (path === '/v1/refunds') {
+      const refunds = this.payments.get(form.get('payment_intent'))?.refunds ?? new Map()
+      if (method === 'GET') return { data: [...refunds.values()] }
+      const key = headers['idempotency-key']
+      const refund = { id: randomUUID(), object: 'refund', status: 'succeeded', currency: 'eur', amount: Number(form.get('amount')) }
+      if (!refunds.has(key)) refunds.set(key, { ...refund, payment_intent: form.get('payment_intent'), metadata: { payout: form.get('metadata[payout]') } })
+      return refunds.get(key)
+    }
+    if (!path.startsWith('/v1/checkout/sessions')) return { data: [] }
+    const id = form.get('client_reference_id') ?? path.split('/')[4]
+    if (!this.payments.has(id)) this.payments.set(id, { amount: Number(form.get('line_items[0][price_data][unit_amount]')), refunds: new Map() })
+    const { amount, isPaid } = this.payments.get(id)
+    const state = isPaid ? { status: 'complete', payment_status: 'paid' } : { status: 'open' }
+    return { id, url: `${this.address}/pay/${id}`, amount_total: amount, currency: 'eur', payment_intent: id, ...state }
+  }
+
+  /** The buyer pays. Returns the signed notice for the server. */
+  pay(id, now) {
+    const payment = Object.assign(this.payments.get(id), { isPaid: true })
+    const object = { id, amount_received: payment.amount, currency: 'eur', metadata: { payment: id } }
+    const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object } })
+    const seconds = Math.floor(now / 1000)
+    return { body, headers: { 'stripe-signature': `t=${seconds},v1=${createHmac('sha256', secret).update(`${seconds}.${body}`).digest('hex')}` } }
+  }
+
+  /** [{brought, returned}] */
+  get record() {
+    return [...this.payments.values()].map(({ amount, isPaid, refunds }) => ({
+      brought: isPaid ? amount : 0,
+      returned: [...refunds.values()].reduce((total, refund) => total + refund.amount, 0),
+    }))
+  }
+}

@@ -1,0 +1,74 @@
+// The refusals that a well-formed request can get, each with what the tally must show for it to be true.
+import { channels } from './channels.mjs'
+import { connectionMinutes, fares, hour, minute, pass, passCovers, presaleDays } from './company.mjs'
+import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.mjs'
+
+const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
+const someGiven = (test) => ({ tally }, { given = [] }) => given.some((ticket) => test(tally, ticket))
+const hasPass = (_, { party }) => party.some((person) => person.hasPass || person.pass)
+// An infant whose tickets are changed without an adult's needs a seat.
+const withoutLaps = (party) => (party.some((person) => !person.lap && person.type !== 'child') ? party : party.map((person) => ({ ...person, lap: false })))
+const noSeats = someRide((tally, ride, { party, via }) => !tally.hasSeats(ride, withoutLaps(party), channels[via].isCounter))
+const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
+// A connection that only a delay makes possible is not sold.
+const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides)
+  || rides.some((ride, i) => i > 0 && tally.scheduled(ride, ride.from) - tally.scheduled(rides[i - 1], rides[i - 1].to) < connectionMinutes * minute)
+const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
+const isAfterSale = (_, { given }) => Boolean(given)
+const leavesLapChild = (_, { booking }) => booking?.tickets.some((ticket) => ticket.lap)
+
+/** A passenger's extras come along on every new leg. */
+function lacksExtras({ tally }, { rides, party, given, kind, extras }) {
+  if (kind === 'extras') return given.some((ticket) => !tally.hasExtras(ticket, [{ extras }]))
+  const extrasOf = ({ who }) => ({ extras: given.filter((ticket) => ticket.who === who).flatMap((ticket) => ticket.extras) })
+  return rides.some((ride) => !tally.hasExtras(ride, given ? party.map(extrasOf) : party))
+}
+
+function lacksRides(world, { party, buyer, rides }) {
+  const passId = party.find((person) => person.pass)?.pass ?? world.passes.get(buyer).reference
+  return world.ridesTaken(passId) + Math.max(1, rides.length) > pass.product.rides
+}
+
+const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition.rate)
+
+const reasons = {
+  sold_out: noSeats,
+  not_admitted: noSeats,
+  seats_available: someRide((tally, ride, { party }) => tally.freeSeats(ride).length >= party.filter((person) => !person.lap).length),
+  extra_sold_out: lacksExtras,
+  product_sold_out: someRide((tally, ride, { party }) => ride.fare && tally.freeContingent(ride, ride.fare) < party.length),
+  product_not_offered: someRide((_, { fare }, { via }) => via === 'waitlist' && fares[fare]?.product.capacity),
+  departed: (world, request) => someRide((tally, ride) => tally.hasLeft(ride))(world, request) || hasLeft(world, request),
+  departure_cancelled: someRide((tally, ride) => !tally.runs(ride)),
+  not_served: someRide((tally, ride, { via }) => !tally.runs(ride) || (via === 'watch' && tally.hasLeft(ride))),
+  not_assigned: someRide((tally, ride) => tally.hasLeft(ride) || ride.day >= tally.today + 7),
+  not_on_sale: isBeyondPresale,
+  not_on_sale_yet: isBeyondPresale,
+  waitlist_closed: someRide((tally, ride) => tally.timeLeft(ride) < 20 * minute),
+  on_board_sale_too_early: someRide((tally, ride) => tally.timeLeft(ride) > 24 * hour),
+  too_many_waiting: (world, { buyer }) => world.open.filter(({ via, owner }) => via === 'waitlist' && owner === buyer).length >= 6,
+  promo_code_below_minimum: (world, request) => !reachesMinimum(ticketsOf(world, request), request.promo),
+  promo_code_not_applicable: (world, request) => ticketsOf(world, request).every((ticket) => listPrice(ticket) === 0),
+  pass_not_valid: (world, request) => hasPass(world, request) && !request.rides.some(({ service }) => passCovers(service)),
+  pass_used_up: lacksRides,
+  journey_conflict: hasPass,
+  ticket_exists: hasPass,
+  connection_broken: (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request),
+  overlapping_legs: isOutOfOrder,
+  return_before_outward: isAfterSale,
+  not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeLeft(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
+  change_too_late: hasLeft,
+  already_checked_in: someGiven((_, ticket) => ticket.checkedIn),
+  child_alone: leavesLapChild,
+  too_many_lap_children: leavesLapChild,
+  credit_not_available: isAfterSale,
+  extras_unchanged: (_, { given, extras }) => given.some((ticket) => String(ticket.extras.filter((code) => code !== 'seat')) === String(extras)),
+  extra_for_part_of_journey: (_, { booking, given }) => booking.journeys.some(({ tickets }) =>
+    tickets.includes(given[0]) && tickets.some((ticket) => ticket.who === given[0].who && !given.includes(ticket))),
+}
+
+/** A channel without codes only has to have one of the reasons that concern seats and times. */
+export function isExplained(world, request, { code }) {
+  const codes = code ? [code] : ['sold_out', 'departed', 'departure_cancelled']
+  return codes.some((each) => reasons[each]?.(world, request))
+}

@@ -1,0 +1,73 @@
+// What a refund, a change or other extras should cost: the price of what remains, less that of what was there, plus fees.
+import { day, hour, services } from './company.mjs'
+import { directPrice, extrasPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
+import { stopIndex } from './tally.mjs'
+import { isSameRide, rideOf } from './world.mjs'
+
+const ridingTime = (tally, rides) => sum(rides, (ride) => tally.arrives(ride) - tally.departs(ride))
+const stopsPassed = (rides) => rides
+  .flatMap(({ service, from, to }) => services[service].slice(stopIndex(service, from) + 1, stopIndex(service, to) + 1))
+  .map((call) => call.station).slice(0, -1)
+
+/** Whether `route` is a free replacement for `booked`, as far as its stops, its length and its date go. */
+function isBounded(tally, route, booked) {
+  const ends = [booked[0].from, booked.at(-1).to]
+  return route[0].from === ends[0] && route.at(-1).to === ends[1] && !stopsPassed(route).some((station) => ends.includes(station))
+    && ridingTime(tally, route) <= 2 * ridingTime(tally, booked) + 2 * hour && Math.abs(tally.departs(route[0]) - tally.departs(booked[0])) <= 7 * day
+}
+
+/** The price of the ticket's extras that none of the passenger's new tickets has. A seat fee counts towards the new ticket instead. */
+function droppedExtras(ticket, received) {
+  const own = received.filter((each) => each.who === ticket.who)
+  const successors = own.some((each) => isSameRide(each, ticket)) ? own.filter((each) => isSameRide(each, ticket)) : own
+  return extrasPrice(ticket.extras.filter((code) => code !== 'seat' && !successors.some((each) => each.extras.includes(code))))
+}
+
+function feeByTerms(tally, ticket, { request: { kind }, received }) {
+  const keptOf = (amount) => share(amount, refundPercent(ticket, tally.timeLeft(ticket)) ?? 100)
+  if (kind === 'refund') return Math.min(ticket.price, Math.max(keptOf(ticket.price), ticket.nonRefundable))
+  const staysOnRide = received.some((each) => isSameRide(each, ticket))
+  const dropped = droppedExtras(ticket, received)
+  return keptOf(dropped) + (staysOnRide ? 0 : share(ticket.price - dropped, termsOf(ticket).change))
+}
+
+export function settle({ tally, touched }, event) {
+  const { booking, given, received, request } = event
+  const before = touched.get(booking)
+  const had = before.tickets.filter((ticket) => ticket.status === 'TICKETED')
+  const journey = before.view.journeys.find(({ legs }) => legs.some((leg) => leg.ticket_ids.includes(given[0].id)))
+  const isFree = (ticket) => ticket.feeFree || ticket.status !== 'TICKETED'
+  const fees = sum(given.filter((ticket) => !isFree(ticket)), (ticket) => feeByTerms(tally, ticket, event))
+  const [priceBefore, priceAfter] = [had, booking.live].map((tickets) => directPrice(tickets, booking.promo))
+
+  const isGiven = (leg) => given.some((ticket) => leg.ticket_ids.includes(ticket.id))
+  const [first, last] = [journey.legs.findIndex(isGiven), journey.legs.findLastIndex(isGiven)]
+  const booked = journey.legs.map(rideOf)
+  const isChange = request.kind === 'change'
+  return {
+    had, journey, fees, priceBefore, priceAfter,
+    price: priceAfter - priceBefore + fees,
+    /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
+    surplus: before.net - booking.fees - priceBefore,
+    anew: directPrice(received),
+    unearnedDiscounts: priceAfter - lowestPrice(booking.live, booking.promo),
+    hasRight: given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies),
+    isFree: given.every(isFree),
+    replacesPart: isChange && isBounded(tally, request.rides, booked.slice(first, last + 1)),
+    replacesJourney: isChange && isBounded(tally, [...booked.slice(0, first), ...request.rides, ...booked.slice(last + 1)], booked),
+  }
+}
+
+/** Carries over to the next step what the laws need to know of this one. */
+export function remember({ touched, closedDays }, { booking: own, settlement, quote, byOperator, closedDays: shown = [] }) {
+  for (const { day: date, books } of shown) closedDays.set(date, books)
+  if (settlement) own.fees += Math.min(settlement.fees, quote.fee.amount)
+  for (const [booking, before] of touched) {
+    if (booking.tickets.length > 0 && !booking.view.orders[0].promo_code) booking.promo = undefined
+    const hasLostTickets = before.tickets.some((old) => old.status === 'TICKETED' && !booking.live.some(({ id }) => id === old.id))
+    if (!(byOperator && hasLostTickets) && !(booking === own && settlement?.hasRight)) continue
+    booking.isDisturbed = true
+    for (const ticket of booking.live) ticket.isOwed ||= !before.tickets.some(({ id }) => id === ticket.id)
+    booking.allowance = Math.max(booking.allowance, directPrice(booking.live, booking.promo) - booking.net + booking.fees)
+  }
+}

@@ -1,0 +1,164 @@
+// The real program with the company's data, a test clock and a client for each interface.
+import { execFile } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { cpSync, mkdirSync, rmSync } from 'node:fs'
+import https from 'node:https'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { reservePorts } from '../cluster/ports.mjs'
+import { Clock, removeClockFiles } from '../compat/lib/clock.mjs'
+import { Client } from '../drill/client.mjs'
+import { compileProtos, GrpcClient } from '../drill/grpc-client.mjs'
+import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
+import { WireClient } from '../drill/wire-client.mjs'
+import { writeSelfSigned } from '../support/self_signed.mjs'
+import { dateOf, epoch, firstEdition, hour, minute, promoCodes, services, writeFeed } from './company.mjs'
+import { Provider } from './provider.mjs'
+
+export const customers = ['ann', 'bob', 'cyd']
+/** The account for which the agency's host session buys. */
+export const office = 'office'
+export const openingBalance = 100_000_000
+export const password = 'drill-password-1'
+/** Services leave on multiples of five minutes. The clock stays between those, so a run does not depend on its speed. */
+export const startTime = epoch + 6 * hour + minute
+
+/** An answer that says no, with its stable code. */
+export class Refusal extends Error {
+  constructor(code, text) {
+    super(text)
+    this.code = code
+  }
+}
+
+/** Polls for something that the server does in the background. */
+export async function until(what, probe) {
+  const deadline = performance.now() + 10_000
+  for (let interval = 1; !(await probe()); interval = Math.min(2 * interval, 32)) {
+    if (performance.now() > deadline) throw new Error(`waited in vain for ${what}`)
+    await pause(interval)
+  }
+}
+
+export class Stage {
+  folder = newFolder('walk')
+  data = join(this.folder, 'data')
+  provider = new Provider()
+  tokens = new Map()
+  /** By service: what its departure ids begin with. */
+  prefixes = {}
+
+  /** Sets the company up once. Each run then starts from a copy. */
+  async open() {
+    const nextPort = await reservePorts()
+    const [grpcPort, wirePort, port] = [nextPort(), nextPort(), nextPort()]
+    // The server's own certificate would be dated by the test clock.
+    const { certificate, key } = writeSelfSigned(this.folder)
+    this.wireAddress = [wirePort, certificate, { host: 'localhost' }]
+    this.server = new Server(this.data, '--payments', await this.provider.start(this.folder), '--grpc', `127.0.0.1:${grpcPort}`,
+      '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
+      '--mail-server', join(this.folder, 'mail'), '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
+    this.server.port = port
+    this.grpc = new GrpcClient(compileProtos(this.folder), `127.0.0.1:${grpcPort}`)
+    mkdirSync(join(this.folder, 'mail'))
+    this.clock = new Clock(startTime - 5 * minute)
+    await this.import(firstEdition)
+    await this.#start()
+    await this.#createAccounts()
+    this.hasParties = '/api/v1/parties' in (await this.http.call('GET', '/openapi.json')).body.paths
+    for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
+    for (const [service, [first, second]] of Object.entries(services)) {
+      const { journeys } = await this.call(null, 'GET', `journeys?from=${first.station}&to=${second.station}&date=${dateOf(1)}`)
+      const id = journeys.find(({ legs }) => legs[0].service === service).legs[0].departure_id
+      this.prefixes[service] = id.split('-')[0]
+      await this.call('boss', 'PUT', `admin/departures/${id}/drivers`, { every_day: ['boss'] })
+    }
+    await this.stop('stop')
+    cpSync(this.data, `${this.data}-template`, { recursive: true })
+    this.firstTokens = this.tokens
+  }
+
+  async #createAccounts() {
+    for (const username of ['boss', office, ...customers]) await this.call(null, 'POST', 'accounts', { username, password, email: `${username}@example.org` })
+    await this.command('staff', 'appoint', 'boss')
+    for (const name of [office, ...customers]) await this.call('boss', 'PUT', `admin/balances/${name}`, { balance: openingBalance, was: 0 })
+    await this.call('boss', 'PUT', 'admin/agency/offices/ALD001', { name: 'Agency', station: 'ALD', buyer: office })
+    await this.call('boss', 'POST', 'admin/agency/members', { username: 'agent', password, offices: ['ALD001'] })
+    await this.call('boss', 'POST', 'admin/shifts', { opening_float: 0 })
+    for (const name of ['agent', office, ...customers]) await this.token(name)
+  }
+
+  async reset() {
+    await this.stop('kill')
+    for (const folder of [this.data, join(this.folder, 'mail')]) removeFolder(folder)
+    mkdirSync(join(this.folder, 'mail'))
+    cpSync(`${this.data}-template`, this.data, { recursive: true })
+    this.tokens = new Map(this.firstTokens)
+    this.provider.payments.clear()
+    await this.restartAt(startTime)
+  }
+
+  /** The server reads a jump of its clock only when it starts. */
+  async restartAt(time, how) {
+    await this.stop(how)
+    this.clock = new Clock(time)
+    await this.#start()
+  }
+
+  async #start() {
+    this.server.env = this.clock.environment()
+    await this.server.start()
+    this.http = new Client(this.server.port)
+    this.wire = new WireClient(...this.wireAddress)
+    this.wire.connections = new https.Agent({ keepAlive: true })
+    // The gRPC client keeps its channel, and learns of a restart only when it calls.
+    await until('gRPC to serve', async () => (await this.grpc.call('grpc.health.v1.Health.Check')).status === 'OK')
+  }
+
+  /** `how` is 'stop' or 'kill'. */
+  async stop(how) {
+    if (!this.server?.process) return
+    this.http?.close()
+    this.wire?.connections.destroy()
+    await this.server[how]()
+    removeClockFiles(this.server.process.pid)
+    this.server.process = undefined
+  }
+
+  /** It does not wait, so that it also works while the process exits. */
+  close() {
+    if (this.server?.process?.kill('SIGKILL')) removeClockFiles(this.server.process.pid)
+    this.http?.close()
+    this.grpc?.close()
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
+  }
+
+  /** Runs a subcommand. It must not block, because the provider answers from this process. */
+  command(...words) {
+    return new Promise((resolve, reject) => execFile(program, [...words, '--data', this.data], { env: this.clock.environment() },
+      (error, out, err) => (error ? reject(new Error(`chepiao ${words[0]}: ${out}${err}`)) : resolve(out))))
+  }
+
+  import(edition) {
+    writeFeed(join(this.folder, 'feed'), edition)
+    return this.command('import', 'native', join(this.folder, 'feed'), '--accept', 'all', '--on-conflict', 'refund')
+  }
+
+  /** Signs in when there is no session, or it is about to end. A name that begins with "guest" checks out as one. */
+  async token(name) {
+    if (!(this.tokens.get(name)?.endsAt > this.clock.now() + 10 * minute)) {
+      const request = name.startsWith('guest') ? ['guest-sessions', { email: `${name}@example.org` }] : ['sessions', { username: name, password }]
+      const session = await this.call(null, 'POST', ...request)
+      this.tokens.set(name, { token: session.token, endsAt: Date.parse(session.expires_at) })
+    }
+    return this.tokens.get(name).token
+  }
+
+  /** A call of /api/v1 as `user`. Returns the body, or throws a Refusal. */
+  async call(user, method, path, body, key = method === 'GET' ? undefined : randomUUID()) {
+    const response = await this.http.call(method, `/api/v1/${path}`, { body, key, token: user && await this.token(user) })
+    if (response.status < 300) return response.body
+    const text = `${method} ${path}: ${response.status} ${response.body?.code} ${response.body?.field ?? ''} ${response.body?.detail}`
+    throw response.status < 500 ? new Refusal(response.body?.code, text) : new Error(text)
+  }
+}

@@ -1,0 +1,98 @@
+// The walk's own record of how the coaches run and what is taken in them.
+import {
+  connectionMinutes, counterQuota, epoch, day as dayLength, extras, fares, firstEdition, minute, seats, services, stations,
+} from './company.mjs'
+import { runOf } from './notation.mjs'
+
+export const stopIndex = (service, station) => services[service].findIndex((call) => call.station === station)
+export const isHeld = (ticket) => ['RESERVED', 'PAID', 'TICKETED'].includes(ticket.status)
+export const overlaps = (a, b) => runOf(a) === runOf(b)
+  && stopIndex(a.service, a.from) < stopIndex(a.service, b.to) && stopIndex(a.service, b.from) < stopIndex(a.service, a.to)
+
+export class Tally {
+  edition = firstEdition
+  /** By departure: minutes. */
+  delays = new Map()
+  /** By departure: the stops between which it still runs, or null if it is cancelled. */
+  cuts = new Map()
+  /** By departure, then by id: every ticket that the server has shown. */
+  #tickets = new Map()
+
+  constructor(now) {
+    this.now = now
+  }
+
+  get today() {
+    return Math.floor((this.now() - epoch) / dayLength)
+  }
+
+  scheduled({ service, day }, station) {
+    return epoch + day * dayLength + (services[service][stopIndex(service, station)].minutes + (this.edition.shifts[service] ?? 0)) * minute
+  }
+
+  delay = (ride) => this.delays.get(runOf(ride)) ?? 0
+  departs = (ride) => this.scheduled(ride, ride.from) + this.delay(ride) * minute
+  arrives = (ride) => this.scheduled(ride, ride.to) + this.delay(ride) * minute
+  timeLeft = (ride) => this.departs(ride) - this.now()
+  hasLeft = (ride) => this.timeLeft(ride) < 0
+  isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
+  connects = (rides) => rides.every((ride, i) => i === 0 || this.departs(ride) - this.arrives(rides[i - 1]) >= connectionMinutes * minute)
+
+  runs(ride) {
+    const cut = this.cuts.get(runOf(ride))
+    const index = (station) => stopIndex(ride.service, station)
+    return cut === undefined || (cut !== null && index(cut.from) <= index(ride.from) && index(ride.to) <= index(cut.to))
+  }
+
+  rides(from, to, day) {
+    return Object.keys(services).filter((service) => stopIndex(service, from) >= 0 && stopIndex(service, from) < stopIndex(service, to))
+      .map((service) => ({ service, day, from, to }))
+  }
+
+  /** The routes of a day that change coaches at `via`. */
+  routesVia(from, via, to, day) {
+    return this.rides(from, via, day).flatMap((first) => this.rides(via, to, day).map((second) => [first, second]))
+      .filter((route) => route[0].service !== route[1].service && this.connects(route))
+  }
+
+  /** The direct rides of a day, or else its routes with one change. */
+  routes(from, to, day) {
+    const direct = this.rides(from, to, day)
+    return direct.length > 0 ? direct.map((ride) => [ride]) : stations.flatMap((via) => this.routesVia(from, via, to, day))
+  }
+
+  record(ticket) {
+    if (!this.#tickets.has(runOf(ticket))) this.#tickets.set(runOf(ticket), new Map())
+    this.#tickets.get(runOf(ticket)).set(ticket.id, ticket)
+  }
+
+  held(run) {
+    return [...this.#tickets.get(runOf(run))?.values() ?? []].filter(isHeld)
+  }
+
+  freeSeats(ride) {
+    const taken = this.held(ride).filter((ticket) => overlaps(ticket, ride)).map((ticket) => ticket.seat)
+    return seats.filter((seat) => !taken.includes(seat))
+  }
+
+  /** The seats that a buyer gets whatever the counter has sold of its quota. */
+  certainSeats(ride, atCounter) {
+    const isLimited = !atCounter && ride.service === counterQuota.service
+    return Math.max(0, this.freeSeats(ride).length - (isLimited ? seats.length * counterQuota.percent / 100 : 0))
+  }
+
+  /** The places of an extra that are free on every segment of the ride. */
+  freeExtras(ride, code) {
+    const calls = services[ride.service].slice(stopIndex(ride.service, ride.from), stopIndex(ride.service, ride.to) + 1)
+    const users = this.held(ride).filter((ticket) => ticket.extras.includes(code))
+    const loads = calls.slice(1).map((call, i) => users.filter((user) => overlaps(user, { ...ride, from: calls[i].station, to: call.station })).length)
+    return (extras[code].capacity ?? Infinity) - Math.max(...loads)
+  }
+
+  freeContingent(ride, fare) {
+    return (fares[fare].product.capacity ?? Infinity) - this.held(ride).filter((ticket) => ticket.fare === fare && !ticket.lap).length
+  }
+
+  hasSeats = (ride, party, atCounter) => this.certainSeats(ride, atCounter) >= party.filter((person) => !person.lap).length
+  hasExtras = (ride, party) => Object.keys(extras).every((code) => this.freeExtras(ride, code) >= party.filter((person) => person.extras.includes(code)).length)
+}

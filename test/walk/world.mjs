@@ -1,0 +1,186 @@
+// The state of one run: the bookings as their buyers see them, and the money that the walk has handed over.
+import { dateOf, day, epoch, seatClass } from './company.mjs'
+import { rideText, runOf } from './notation.mjs'
+import { Refusal, until } from './stage.mjs'
+import { isHeld, Tally } from './tally.mjs'
+
+const dayOfId = (id) => Math.floor((Date.UTC(id.slice(-8, -4), id.slice(-4, -2) - 1, id.slice(-2)) - epoch) / day)
+/** A leg or ticket of a response as a ride. */
+export const rideOf = (leg) => ({ service: leg.service, day: dayOfId(leg.departure_id), from: leg.from.code, to: leg.to.code })
+
+/** Resolves to {answer} or {refusal}, for a request that the server may refuse. */
+export const attempt = (request) => request.then((answer) => ({ answer }), (error) => {
+  if (error instanceof Refusal) return { refusal: error }
+  throw error
+})
+
+export class Booking {
+  tickets = []
+  /** By method: what the walk has paid. */
+  paid = {}
+  /** The fees that its terms have allowed so far. */
+  fees = 0
+  /** The most that its tickets have been worth beyond their payment, because of something that the operator caused. */
+  allowance = 0
+  features = new Set()
+
+  /** `id` is the number of the step that made it. Staff read a booking that has no `owner`. */
+  constructor(fields) {
+    Object.assign(this, fields)
+  }
+
+  notePayment(method, amount) {
+    this.paid[method] = (this.paid[method] ?? 0) + amount
+  }
+
+  get live() {
+    return this.tickets.filter((ticket) => ticket.status === 'TICKETED')
+  }
+
+  get net() {
+    return this.view.money.paid.amount - this.view.money.refunded.amount
+  }
+
+  get unpaidOrder() {
+    return this.view.orders.find((order) => order.due)
+  }
+
+  get isGuest() {
+    return Boolean(this.owner?.startsWith('guest'))
+  }
+
+  get isWaiting() {
+    return this.via === 'waitlist' && this.view.orders[0].status === 'PAID'
+  }
+
+  /** Its journeys, each with `rides` and `tickets`. They include tickets that a disruption has refunded. */
+  get journeys() {
+    return this.view.journeys.map((journey) => ({
+      ...journey,
+      rides: journey.legs.map(rideOf),
+      tickets: journey.passengers.flatMap((person) => person.ticket_ids).map((id) => this.tickets.find((ticket) => ticket.id === id)),
+    }))
+  }
+
+  /** The tickets that a step names by passengers and rides. */
+  select({ who, on }) {
+    return this.journeys.flatMap((journey) => journey.tickets).filter((ticket) => who.includes(ticket.who) && on.includes(rideText(ticket)))
+  }
+}
+
+export class World {
+  bookings = new Map()
+  /** By account: the booking of its pass. */
+  passes = new Map()
+  /** By the number of the step that issued it: {code, amount}. */
+  vouchers = new Map()
+  watchJobs = new Set()
+  /** By date: the ledger's figures as they were first shown. */
+  closedDays = new Map()
+  /** The bookings that were read in this step, each with the `tickets`, `view` and `net` that it had before. */
+  touched = new Map()
+
+  constructor(stage) {
+    this.stage = stage
+    this.call = stage.call.bind(stage)
+    this.tally = new Tally(() => stage.clock.now())
+  }
+
+  departureId = (ride) => `${this.stage.prefixes[ride.service]}-${dateOf(ride.day).replaceAll('-', '')}`
+
+  leg = (ride) => ({
+    departure_id: this.departureId(ride), from: ride.from, to: ride.to, class: seatClass,
+    product: ride.fare, seats: ride.seats?.map((seat) => ({ coach: '01', seat })),
+  })
+
+  passenger = ({ who, type, lap, extras, hasPass }, buyer) => ({
+    name: `${who}o Lee`, type, on_lap: lap || undefined, pass_id: hasPass ? this.passes.get(buyer).reference : undefined,
+    extras: extras.length > 0 ? extras.map((code) => ({ code })) : undefined,
+  })
+
+  /** The bookings that may still change. */
+  get open() {
+    const isAhead = (ticket) => isHeld(ticket) && this.tally.arrives(ticket) > this.tally.now() - day
+    return [...this.bookings.values()].filter((booking) => booking.unpaidOrder || booking.isWaiting || booking.tickets.some(isAhead))
+  }
+
+  ridesTaken(passId) {
+    return [...this.bookings.values()].flatMap(({ tickets }) => tickets.filter((ticket) => ticket.pass === passId && isHeld(ticket))).length
+  }
+
+  /** It joins `bookings` when it is first read. */
+  newBooking = (fields) => new Booking({ rate: this.tally.edition.rate, ...fields })
+
+  async read(booking) {
+    if (!this.touched.has(booking)) this.touched.set(booking, { tickets: booking.tickets, view: booking.view, net: booking.view ? booking.net : 0 })
+    booking.view = await this.call(booking.owner ?? 'boss', 'GET', `${booking.owner ? '' : 'admin/'}bookings/${booking.reference}`)
+    this.bookings.set(booking.id, booking)
+    const feeFree = new Set(booking.view.journeys.flatMap(({ legs }) => legs).flatMap((leg) => (leg.fee_free ? leg.ticket_ids : [])))
+    const known = new Map(booking.tickets.map((ticket) => [ticket.id, ticket]))
+    booking.tickets = booking.view.orders.flatMap((order) => order.tickets.map((shown, i) => {
+      const ticket = {
+        service: shown.service, day: dayOfId(shown.departure_id), from: shown.from.code, to: shown.to.code,
+        id: shown.ticket_id, order: order.order_id, status: shown.status, seat: shown.seat, price: shown.price.amount,
+        who: shown.passenger.name[0] ?? String.fromCharCode(65 + i), type: shown.passenger.type, lap: shown.place === 'lap',
+        fare: shown.pass ? undefined : shown.product?.code ?? 'standard', pass: shown.pass?.pass_id,
+        extras: (shown.extras ?? []).map(({ code }) => code).sort(), nonRefundable: shown.non_refundable?.amount ?? 0,
+        checkedIn: shown.checked_in, feeFree: feeFree.has(shown.ticket_id), expected: Date.parse(shown.expected_departs_at),
+        replaces: order.replaces?.ticket_ids ?? [],
+      }
+      // A ticket that is only reissued keeps its price list, and one from the waitlist has that of the request.
+      const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find((old) => old && isSameRide(old, ticket))
+      ticket.rate = original?.rate ?? (order.waits_for ? booking.rate : this.tally.edition.rate)
+      ticket.isOwed = original?.isOwed
+      known.set(ticket.id, ticket)
+      this.tally.record(ticket)
+      return ticket
+    }))
+  }
+
+  async readAll(bookings) {
+    for (const booking of bookings) await this.read(booking)
+  }
+
+  /** Pays what is due. `method` is "balance", "stripe" or "counter". */
+  async pay(booking, order, method) {
+    const path = `orders/${order.order_id}/payments`
+    if (method === 'counter') await this.call('boss', 'POST', `admin/${path}`, { method })
+    else if (method === 'balance' || order.due.amount === 0) await this.call(booking.owner, 'POST', path, { method: 'balance' })
+    else {
+      const { payment_id: id } = await this.call(booking.owner, 'POST', path, { method })
+      await this.stage.http.call('POST', '/api/v1/payment-notices/stripe', this.stage.provider.pay(id, this.tally.now()))
+    }
+    booking.notePayment(method, order.due.amount)
+  }
+
+  /** Learns what the waitlist and the watch jobs have made of the seats that a step freed. */
+  async settle(everywhere) {
+    const runs = new Set([...this.touched.keys()].flatMap((booking) => booking.tickets.map(runOf)))
+    for (const booking of this.bookings.values()) {
+      if (booking.isWaiting && (everywhere || runs.has(runOf(booking.wish)))) await this.read(booking)
+    }
+    const jobs = [...this.watchJobs].filter((job) => everywhere || runs.has(runOf(job.fields.wish)))
+    await until('the watch jobs to order what the shop sells', async () => {
+      const states = []
+      for (const job of jobs) states.push(await this.#isJobAtRest(job))
+      return states.every(Boolean)
+    })
+  }
+
+  /** Whether the job has ended, or the shop would refuse its order too. */
+  async #isJobAtRest(job) {
+    if (!this.watchJobs.has(job)) return true
+    const { watchId, order, fields } = job
+    const { owner, wish } = fields
+    const found = (await this.call(owner, 'GET', 'watch-jobs')).watch_jobs.find((each) => each.watch_id === watchId)
+    if (found.order_id) await this.read(this.newBooking({ ...fields, reference: found.order_id }))
+    if (found.status !== 'WATCHING') return this.watchJobs.delete(job)
+    if (!this.tally.isOnSale(wish)) return true
+    const { refusal } = await attempt(this.call(owner, 'POST', 'order-quotes', { ...order, promo_code: undefined }))
+    // The reason for the refusal may be a job's order that is not listed yet.
+    const map = refusal && await this.call(null, 'GET', `departures/${this.departureId(wish)}/seats?from=${wish.from}&to=${wish.to}&class=${seatClass}`)
+    return map?.free === this.tally.freeSeats(wish).length
+  }
+}
+
+export const isSameRide = (a, b) => a.who === b.who && rideText(a) === rideText(b) && a.fare === b.fare
