@@ -14,6 +14,7 @@
 #include "sales/booking/orders/check_capacity.h"
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/orders/own_order.h"
+#include "sales/command/expected_times.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"
 #include "sales/offer/passenger_rules.h"

@@ -11,6 +11,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/journey_rights.h"
 #include "sales/booking/orders/booking_orders.h"
+#include "sales/command/expected_times.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"
 #include "sales/offer/sale_terms.h"

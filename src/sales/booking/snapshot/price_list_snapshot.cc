@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sales/booking/snapshot/snapshot_fields.h"
 #include "sales/booking/state/book.h"
 
 // The part of a snapshot from version 14 on: uncollected discounts, and the waitlist's tickets.
