@@ -241,7 +241,8 @@ std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
     auto const& [way, place_class] = option.legs.front();
     auto const is_exact = option.legs.size() == 1 && !option.is_longer;
     auto const is_open =
-        option.not_before <= places.now && places.now < option.departs() - limits.cut_offs.front();
+        option.not_before <= places.now &&
+        !option.has_left(places.rules.schedule, seats, places.now + limits.cut_offs.front());
     auto const asked = wish_request{.departure = way.departure,
                                     .from = way.from,
                                     .to = way.to,

@@ -165,7 +165,8 @@ result<void> check_segments_of(ticket_row const& adult,
       }
       auto const needs_adult =
           t.on_lap || (t.is_child && needs_companion(rules, passenger_type::child, t.category));
-      account.add(t, needs_adult);
+      // A lap is never that of another booking's adult.
+      account.add(t, needs_adult && (t.in_booking || !t.on_lap));
       if (t.in_booking) {
         booking.add(t, needs_adult);
       }

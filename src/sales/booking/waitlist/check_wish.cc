@@ -58,6 +58,8 @@ result<party_fare> fare_of_party(point_of_sale const& at,
     auto ticket = held_ticket{};
     ticket.offer = offer_of_type(at.rules, *each.who);
     record_price(at, each, ticket);
+    // A later version may give the fare a contingent, and the request is served all the same.
+    if (!ticket.offer->product.code.empty()) ticket.offer.edit().is_outside_contingent = true;
     out.public_price = std::max(out.public_price, ticket.public_price);
     out.prices.push_back(ticket.price);
     out.tickets.push_back({ticket.rules, std::move(ticket.offer)});
@@ -121,8 +123,7 @@ result<checked_wish> check_wish(book const& b,
                                 leg_field field) {
   auto const place =
       TRY(check_leg(b, at, wanted.departure, {wanted.from, wanted.to}, wanted.place_class, field));
-  // A late train may still make up its delay, and the passengers must be told in time for it.
-  auto const closes_at = TRY(end_of(until, place.scheduled.departs, at.rules.limits.waitlist));
+  auto const closes_at = TRY(end_of(until, place.departs(), at.rules.limits.waitlist));
   if (closes_at <= at.now) return refuse(refusal_code::waitlist_closed, field("departure_id"));
   if (seats_needed(people.members) > place.seats->seats.size()) {
     return refuse(refusal_code::too_many_passengers, field("class"));

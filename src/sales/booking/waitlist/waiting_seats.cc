@@ -93,6 +93,13 @@ bool may_travel(book const& b,
          has_room_for_products(b, d.rules, row.passengers, wish);
 }
 
+// A request for a late train ends by its expected time, and the train may make up its delay.
+bool is_still_served(awaited_departure const& d, stretch on) {
+  return d.at.serves(on.from, on.to) &&
+         !live_leg_of(d.train, journey_on(d.rules.schedule, d.train, d.at.id, on), state_of(&d.at))
+              .has_left(d.now);
+}
+
 waiting_wish on_stretch(departure_id id, wished_stretch const& where) {
   auto out = waiting_wish{};
   out.departure = id;
@@ -137,7 +144,7 @@ std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure c
   waiting.visit_kinds(
       at.id,
       [&](wished_stretch const& where) {
-        if (!at.serves(where.from, where.to)) {
+        if (!is_still_served(d, {where.from, where.to})) {
           there = {};
           return std::uint16_t{0};
         }
@@ -166,7 +173,8 @@ std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure c
   auto const& row = *waiting.find(best.order);
   auto next = next_in_line{.order = best.order};
   auto const liked = std::ranges::find_if(row.wishes, [&](waiting_wish const& wish) {
-    if (wish.departure != at.id || d.now >= wish.closes_at || !at.serves(wish.from, wish.to)) {
+    if (wish.departure != at.id || d.now >= wish.closes_at ||
+        !is_still_served(d, {wish.from, wish.to})) {
       return false;
     }
     auto const place = place_for(d, wish, row.seats());
