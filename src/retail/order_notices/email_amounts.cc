@@ -78,6 +78,9 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
   auto label = order.card ? d.say("email.payment.card_total") : d.say("email.payment.total");
   if (order.replaces) {
     add_change_rows(d, order.order, *order.replaces, out);
+    if (news.restored > minor_units{}) {
+      out.emplace_back(d.say("email.payment.discount_restored"), minus(news.restored));
+    }
     paid += order.replaces->fee - order.replaces->credit;
     label = d.say("email.payment.extra");
   } else if (order.waits_for) {

@@ -71,7 +71,7 @@ class reader_of_news {
                      .credit = e.voucher,
                      .reclaimed = e.reclaimed});
   }
-  // It follows the refund of its booking.
+  // It follows the refund or change of its booking.
   void operator()(discount_returned const& e) {
     auto& refund = news_.at(news_.size() - 1);
     refund.amount += e.amount;

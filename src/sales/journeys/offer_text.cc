@@ -74,6 +74,7 @@ std::string offer_text::discount(discount_kind kind) const {
 
 std::vector<std::string> offer_text::products(ticket_offer const& offer) const {
   auto out = std::vector{fare(offer)};
+  if (offer.pass && !offer.product.code.empty()) out.push_back(name(offer.product));
   for (auto const& each : counted_extras(offer)) {
     out.push_back(extra(each));
   }

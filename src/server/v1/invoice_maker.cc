@@ -56,7 +56,9 @@ void add_ticket_lines(std::vector<invoice_line>& out,
                       language in) {
   auto const& offer = *t.offer;
   auto const ride = invoice_line_text(t, sold, schedule, in);
-  auto const& fare = offer.pass ? offer.pass->name : offer.product;
+  // Who rides further than a pass is valid pays a fare for the rest.
+  auto const is_on_pass = offer.pass && t.price == offer.extras_price();
+  auto const& fare = is_on_pass ? offer.pass->name : offer.product;
   auto text = ride;
   for (auto const* const name : {&offer.passenger, &fare}) {
     text += name->code.empty() ? "" : ", " + invoice_name(*name, in);

@@ -32,7 +32,9 @@ promo_guesses::promo_guesses(clock const& time, rng& random)
     : time_{time}, limits_{promo_guess_rules(), {random.next_u64(), random.next_u64()}} {}
 
 asker promo_guesses::guesser_of(account_id account, http::request const& request) {
-  return {.account = account, .device = 0, .network = subscriber_of(request.peer)};
+  // Callers who are not signed in must not share one account's limit.
+  auto const known = account != account_id{} ? std::optional{account} : std::nullopt;
+  return {.account = known, .device = 0, .network = subscriber_of(request.peer)};
 }
 
 api_result<void> promo_guesses::check(asker const& who) {

@@ -85,7 +85,8 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     auto const changes_nothing = route.pattern.ends_with("quotes") ||
                                  route.pattern.ends_with("-proposals") ||
                                  route.pattern.ends_with("-checks") ||
-                                 route.pattern.ends_with("-searches");
+                                 route.pattern.ends_with("-searches") ||
+                                 route.pattern.ends_with("/parties");
     // Asked twice these are refused, or change nothing.
     auto const once_only =
         (route.pattern.starts_with("/api/v1/admin/departures") &&

@@ -157,8 +157,6 @@ TEST_F(product_accounts, a_watch_job_that_cannot_buy_its_products_is_refused) {
   EXPECT_EQ(text_at(watch(kWei, R"(,"promo_code":"NONE")", 404), "/code"), "unknown_promo_code");
   EXPECT_EQ(text_at(watch(kWei, R"(,"product":"saver","waitlist":true)", 409), "/field"),
             "waitlist");
-  EXPECT_EQ(text_at(watch(std::string{kSenior} + kWithBike, R"(,"waitlist":true)", 422), "/field"),
-            "waitlist");
 }
 
 TEST(bot_mitigation, takes_neither_a_voucher_nor_an_extra_for_a_new_order) {

@@ -2,7 +2,6 @@
 
 #include "catalog/timetable/search.h"
 #include "sales/booking/orders/check_leg.h"
-#include "sales/booking/state/recorded_route.h"
 
 namespace chepiao {
 namespace {
@@ -37,8 +36,7 @@ std::optional<leg_place> next_train(book const& b,
   auto const first_day = schedule.local_date(trip.from, trip.not_before);
   for (auto const day : {first_day, first_day + 1}) {
     for (auto const& way : direct_journeys(schedule, {trip.from}, {trip.to}, day)) {
-      if (way.departs + announced_delay(b.find(way.departure), way.from) < trip.not_before)
-        continue;
+      if (way.departs < trip.not_before) continue;
       if (auto const place = place_with_seats(b, s, way, trip.seats, now)) return place;
     }
   }
