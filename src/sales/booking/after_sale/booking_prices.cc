@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "catalog/fare/rounding.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/price_party.h"
@@ -31,6 +32,28 @@ minor_units promo_share_of_format_3(book const& b, order_row const& o, std::size
   return share;
 }
 
+// A change of extras keeps the fares.
+bool has_waitlist_fares(book const& b, std::uint32_t slot) {
+  while (slot != book::kNone && b.supplement(slot).keeps_places) {
+    slot = b.slot_of(b.changes().find(slot)->old_order);
+  }
+  return slot != book::kNone && b.waitlist().find(slot) != nullptr;
+}
+
+// The waitlist of format 3 took the code off before the group discount. This divides their sum as
+// in any other sale, so that a change does not give the difference once more.
+void put_promo_last(minor_units price, ticket_offer& offer) {
+  auto const given = [&] { return sum_of(offer.discounts, &bundle_discount::amount); };
+  auto const before = given();
+  auto const base = price - offer.extras_price() + before;
+  if (base == minor_units{}) return;
+  for (auto& step : offer.discounts) {
+    step.amount += rounded_share(step.amount, count(offer.promo->amount), count(base), {});
+    step.unused += rounded_share(step.unused, count(offer.promo->amount), count(base), {});
+  }
+  offer.promo->amount = std::max(offer.promo->amount + before - given(), minor_units{});
+}
+
 // A change has settled nothing until it is paid.
 order_supplement settled_by(book const& b, std::uint32_t slot) {
   return b.order(slot).status == order_status::reserved ? order_supplement{} : b.supplement(slot);
@@ -57,6 +80,9 @@ shared_offer sold_offer(book const& b, ticket_id id) {
     auto& share = offer.edit().promo.emplace(whole_promo(b.promos().find(use->code)->definition));
     share.amount = promo_share_of_format_3(b, o, id.index);
     share.unused = {};
+    if (has_waitlist_fares(b, b.slot_of(id.order))) {
+      put_promo_last(b.ticket(id).price(), offer.edit());
+    }
   }
   return offer;
 }

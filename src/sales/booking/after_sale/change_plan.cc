@@ -73,7 +73,7 @@ class change_planner {
 
   result<change_plan> plan() {
     TRY(check_new_legs());
-    TRY(check_travellers());
+    if (!is_seat_change_) TRY(check_travellers());
     auto& tickets = plan_.cost.tickets;
     for (auto i = std::size_t{0}; i < legs_.size(); ++i) {
       legs_[i].relay_parts_max = 1;  // one ticket for each passenger and leg
@@ -133,7 +133,8 @@ class change_planner {
     }
     fresh_ = new_ticket_terms(sale_.rules.schedule, plan_.places.front());
     fresh_.to = plan_.places.back().scheduled.to;
-    is_seat_change_ = is_seat_change(book_, old_, legs_, plan_.places) &&
+    is_seat_change_ = request_.without_extras.empty() &&
+                      is_seat_change(book_, old_, legs_, plan_.places) &&
                       std::ranges::equal(
                           old_, party_, {}, [](auto const& one) { return one.who.on_lap; },
                           &passenger_ref::on_lap);

@@ -134,10 +134,12 @@ void share_promo_again(waiting_wish const& wish,
                        std::span<held_ticket> tickets) {
   auto whole = wish.tickets.front().offer->promo.value();
   whole.unused = whole.percent_off > 0 ? minor_units{} : wish.discount;
-  whole.minimum_total = {};
+  auto const minimum = std::exchange(whole.minimum_total, {});
   whole.first_travel_day = whole.last_travel_day = std::nullopt;
   for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
-    tickets[i].price += std::exchange(tickets[i].offer.edit().promo.value().amount, {});
+    auto& share = tickets[i].offer.edit().promo.value();
+    share.minimum_total = minimum;  // it still counts for refunds
+    tickets[i].price += std::exchange(share.amount, {});
     prices[i].fare = total_fares(tickets.subspan(i, 1));
   }
   if (!apply_promo(whole, prices)) return;
