@@ -8,7 +8,8 @@ import { readOrderPage, ticketText } from '../drill/wire-client.mjs'
 import { dateOf, seatClass } from './company.mjs'
 import { password, Refusal } from './stage.mjs'
 
-const everything = ['journeys', 'fares', 'types', 'lap', 'seats', 'extras', 'promo', 'pass']
+const oneCoach = ['fares', 'types', 'lap', 'extras', 'promo', 'pass']
+const everything = [...oneCoach, 'journeys', 'seats']
 const cents = (text) => Math.round(100 * Number(text))
 
 export const orderBody = (world, { buyer, rides, party, promo }) =>
@@ -41,7 +42,7 @@ function fromProto(value, key) {
 }
 
 export async function grpc(world, user, method, body) {
-  const response = await world.stage.grpc.call(method, body, { token: user && await world.stage.token(user), key: randomUUID() })
+  const response = await world.stage.callGrpc(method, body, { token: user && await world.stage.token(user), key: randomUUID() })
   if (response.status === 'OK') return fromProto(response.body)
   throw response.problem ? new Refusal(response.problem.code, `${method}: ${response.text}`) : new Error(`${method}: ${response.text}`)
 }
@@ -50,11 +51,13 @@ const grpcMethods = {
   'order-quotes': 'QuoteOrder', orders: 'CreateOrder', 'refund-quotes': 'QuoteRefund', refunds: 'RefundTickets',
   'change-quotes': 'QuoteChange', changes: 'ChangeTickets', 'extras-quotes': 'QuoteExtras', extras: 'ChangeExtras',
 }
+const bookingMethods = { 'refund-quotes': 'QuoteBookingRefund', refunds: 'RefundBooking', 'change-quotes': 'QuoteBookingChange', changes: 'ChangeBooking' }
 
 function overGrpc(world, user, path, body) {
-  const [, orderId, action = path] = path.split('/')
+  const [resource, id, action = path] = path.split('/')
+  if (resource === 'bookings') return grpc(world, user, `Bookings.${bookingMethods[action]}`, { ...body, reference: id })
   const passengers = body.passengers?.map(({ type, ...person }) => ({ ...person, type_code: type }))
-  return grpc(world, user, `Orders.${grpcMethods[action]}`, { ...body, passengers, order_id: orderId })
+  return grpc(world, user, `Orders.${grpcMethods[action]}`, { ...body, passengers, order_id: id })
 }
 
 export async function host(world, text) {
@@ -126,10 +129,10 @@ async function waitlistOffer(world, request) {
 export const channels = {
   shop: { sells: everything, offer: quoting(postOnce), post: postOnce },
   counter: { sells: everything, offer: quoting(atCounter), post: atCounter, isCounter: true },
-  grpc: { sells: everything, offer: quoting(overGrpc), post: overGrpc, takesOrdersOnly: true },
-  waitlist: { sells: ['fares', 'types', 'lap', 'extras', 'promo', 'pass'], offer: waitlistOffer },
-  watch: { sells: ['fares', 'types', 'extras', 'promo'], sellsWithParties: ['lap', 'pass'] },
-  driver: { sells: ['types', 'extras'], sellsWithParties: ['fares', 'lap', 'promo'], offer: driverOffer, isCounter: true },
+  grpc: { sells: everything, offer: quoting(overGrpc), post: overGrpc },
+  waitlist: { sells: oneCoach, offer: waitlistOffer },
+  watch: { sells: oneCoach },
+  driver: { sells: ['fares', 'types', 'lap', 'extras', 'promo'], offer: driverOffer, isCounter: true },
   host: { sells: [], offer: hostOffer },
   12306: { sells: [], offer: wireOffer, largestParty: 1 },
 }

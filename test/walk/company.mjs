@@ -49,8 +49,11 @@ export const extras = {
   wheelchair: { category: 'wheelchair', amount: 0, capacity: 1 },
   seat: { category: 'seat_choice', amount: 200 },
 }
-export const pass = { code: 'rides', product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'] }, refund: [[0, 0]], change: 0 }
-export const passCovers = (service) => service.startsWith('1')
+export const pass = {
+  code: 'rides', product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'], stations: ['ALD', 'BIR', 'CED'] }, refund: [[0, 0]], change: 0,
+}
+/** The kilometres of a ride that the pass pays for. It ends one stop short of the main line's end. */
+export const passDistance = ({ service, from, to }) => (service.startsWith('1') ? distance(...[from, to].map((stop) => (stop === 'DAM' ? 'CED' : stop))) : 0)
 export const discounts = { returnPercent: 10, groupSize: 3, groupPercent: 25 }
 export const promoCodes = {
   TENTH: { percent_off: 10 },

@@ -2,7 +2,6 @@
 //
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
-import { sum } from './prices.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
 const floor = 'a step costs no less than the difference in price and its fees'
@@ -23,19 +22,14 @@ export const exemptions = [
     margin: ({ request, settlement }) => settlement.price - (request.kind === 'refund' ? 0 : settlement.anew),
   },
   {
-    rule: 'A discount that an earlier step could not take back is kept from money that a later step would return.',
+    rule: 'A discount that an earlier step could not take back is not given again, and is kept from money that a later step would return.',
     checks: [ceiling],
-    margin: ({ settlement }) => Math.min(-settlement.surplus, -settlement.price),
+    margin: ({ settlement }) => Math.min(-settlement.surplus, Math.max(-settlement.price, settlement.gainedDiscounts)),
   },
   {
     rule: "A refunded ticket takes its share of a promo code's amount with it.",
     checks: [floor, floorAfterDisruption, ceiling],
     margin: ({ booking }) => promoCodes[booking.promo]?.amount_off,
-  },
-  {
-    rule: 'What an earlier fare would not have refunded is not returned by a later change either.',
-    checks: [ceiling],
-    margin: ({ request, given }) => request.kind !== 'refund' && sum(given, (ticket) => ticket.nonRefundable),
   },
   {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',

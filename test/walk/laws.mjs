@@ -18,7 +18,8 @@ const first = (items, check) => items.map(check).find(Boolean)
 const newlyHeld = ({ booking, before }) => booking.tickets.filter((ticket) => isHeld(ticket) && !before.tickets.some(({ id }) => id === ticket.id))
 const isFirstSale = ({ booking, before }) => before.tickets.length === 0 && booking.tickets.length > 0
 const describe = (ticket) =>
-  [ticket.who, rideText(ticket), ticket.type, ticket.pass ? 'pass' : ticket.lap ? 'lap' : ticket.fare, ...[...ticket.extras].sort()].join(' ')
+  [ticket.who, rideText(ticket), ticket.type, ticket.lap ? 'lap' : ticket.fare, ticket.pass && 'pass', ...[...ticket.extras].sort()]
+    .filter(Boolean).join(' ')
 const sold = ({ id, price, fare, extras: codes, nonRefundable }) => [id, price, fare, codes, nonRefundable]
 
 const stock = {
@@ -72,7 +73,7 @@ const oneAnswer = {
   'the terms of a departure give the fee of a refund': {
     needs: 'terms',
     check({ ticket, terms }, { tally }) {
-      const percent = ticket.pass ? undefined : refundPercent(ticket, tally.timeLeft(ticket))
+      const percent = ticket.fare && refundPercent(ticket, tally.timeLeft(ticket))
       const period = terms.refunds.find(({ before }) => Date.parse(before) > tally.now())
       return percent !== undefined && (differs('deadline', new Date(terms.refunds.at(-1)?.before), new Date(tally.departs(ticket)))
         || differs('fee', period?.fee?.amount, share(ticket.price, percent)))

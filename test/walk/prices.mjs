@@ -1,24 +1,26 @@
 // What tickets cost and which fees their terms allow, worked out from the company's data and the manual alone.
-import { discounts, distance, extras, fares, hour, pass, passCovers, promoCodes, services, types } from './company.mjs'
+import { discounts, distance, extras, fares, hour, pass, passDistance, promoCodes, services, types } from './company.mjs'
 import { rideText } from './notation.mjs'
 
 export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
 export const share = (amount, percent) => Math.round(amount * percent / 100)
 export const extrasPrice = (codes) => sum(codes, (code) => extras[code].amount)
-export const termsOf = (ticket) => (ticket.pass ? pass : fares[ticket.fare])
+export const termsOf = (ticket) => fares[ticket.fare] ?? pass
 
-/** The tickets that a party needs for some rides, at the price list `rate`. */
+/** The tickets that a party needs for some rides, at the price list `rate`. One that a pass pays in full has no fare. */
 export const ticketsFor = (rides, party, rate) => rides.flatMap((ride) => party.map((person) => ({
-  ...ride, ...person, rate, fare: ride.fare ?? 'standard', pass: person.hasPass && passCovers(ride.service),
+  ...ride, ...person, rate, pass: person.hasPass && passDistance(ride) > 0,
+  fare: person.hasPass && passDistance(ride) === distance(ride.from, ride.to) ? undefined : ride.fare ?? 'standard',
   extras: [...person.extras, ...(ride.seats && !person.lap ? ['seat'] : [])],
 })))
 
 export function listPrice(ticket) {
-  if (ticket.pass || ticket.lap) return 0
-  return share(share(distance(ticket.from, ticket.to) * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
+  if (!ticket.fare || ticket.lap) return 0
+  const kilometres = distance(ticket.from, ticket.to) - (ticket.pass ? passDistance(ticket) : 0)
+  return share(share(kilometres * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
 }
 
-const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && fares[ticket.fare].product.discounts !== false
+const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && !ticket.pass && fares[ticket.fare].product.discounts !== false
 
 const minutesAt = ({ service, day }, station) => day * 1440 + services[service].find((call) => call.station === station).minutes
 

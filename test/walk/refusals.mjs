@@ -1,6 +1,6 @@
 // The refusals that a well-formed request can get, each with what the tally must show for it to be true.
 import { channels } from './channels.mjs'
-import { connectionMinutes, fares, hour, minute, pass, passCovers, presaleDays } from './company.mjs'
+import { connectionMinutes, fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
 import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.mjs'
 
 const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
@@ -49,7 +49,7 @@ const reasons = {
   too_many_waiting: (world, { buyer }) => world.open.filter(({ via, owner }) => via === 'waitlist' && owner === buyer).length >= 6,
   promo_code_below_minimum: (world, request) => !reachesMinimum(ticketsOf(world, request), request.promo),
   promo_code_not_applicable: (world, request) => ticketsOf(world, request).every((ticket) => listPrice(ticket) === 0),
-  pass_not_valid: (world, request) => hasPass(world, request) && !request.rides.some(({ service }) => passCovers(service)),
+  pass_not_valid: (world, request) => hasPass(world, request) && !request.rides.some(passDistance),
   pass_used_up: lacksRides,
   journey_conflict: hasPass,
   ticket_exists: hasPass,

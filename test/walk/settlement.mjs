@@ -1,9 +1,10 @@
 // What a refund, a change or other extras should cost: the price of what remains, less that of what was there, plus fees.
 import { day, hour, services } from './company.mjs'
-import { directPrice, extrasPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
+import { directPrice, extrasPrice, listPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
 import { stopIndex } from './tally.mjs'
 import { isSameRide, rideOf } from './world.mjs'
 
+const fullPrice = (ticket) => listPrice(ticket) + extrasPrice(ticket.extras)
 const ridingTime = (tally, rides) => sum(rides, (ride) => tally.arrives(ride) - tally.departs(ride))
 const stopsPassed = (rides) => rides
   .flatMap(({ service, from, to }) => services[service].slice(stopIndex(service, from) + 1, stopIndex(service, to) + 1))
@@ -23,12 +24,18 @@ function droppedExtras(ticket, received) {
   return extrasPrice(ticket.extras.filter((code) => code !== 'seat' && !successors.some((each) => each.extras.includes(code))))
 }
 
-function feeByTerms(tally, ticket, { request: { kind }, received }) {
-  const keptOf = (amount) => share(amount, refundPercent(ticket, tally.timeLeft(ticket)) ?? 100)
-  if (kind === 'refund') return Math.min(ticket.price, Math.max(keptOf(ticket.price), ticket.nonRefundable))
-  const staysOnRide = received.some((each) => isSameRide(each, ticket))
-  const dropped = droppedExtras(ticket, received)
-  return keptOf(dropped) + (staysOnRide ? 0 : share(ticket.price - dropped, termsOf(ticket).change))
+/** The fees for the tickets that one passenger gives up. */
+function feesByTerms(tally, given, { request: { kind }, received }) {
+  const keptOf = (ticket, amount) => share(amount, refundPercent(ticket, tally.timeLeft(ticket)) ?? 100)
+  const refundFee = (ticket) => Math.min(ticket.price, Math.max(keptOf(ticket, ticket.price), ticket.nonRefundable))
+  if (kind === 'refund') return sum(given, refundFee)
+  const own = received.filter((ticket) => ticket.who === given[0].who)
+  const moved = given.filter((ticket) => !own.some((each) => isSameRide(each, ticket)))
+  // What the old fare would not have refunded moves to the new tickets, and is a fee where they are too cheap to hold it.
+  const keepsFare = own.every((ticket, i) => ticket.fare === given[Math.min(i, given.length - 1)].fare)
+  const forfeit = sum(given, keepsFare ? (ticket) => ticket.nonRefundable : refundFee) - sum(own, (ticket) => ticket.price + ticket.kept)
+  return sum(moved, (ticket) => share(ticket.price - droppedExtras(ticket, received), termsOf(ticket).change))
+    + Math.max(forfeit, sum(given, (ticket) => keptOf(ticket, droppedExtras(ticket, received))))
 }
 
 export function settle({ tally, touched }, event) {
@@ -37,7 +44,8 @@ export function settle({ tally, touched }, event) {
   const had = before.tickets.filter((ticket) => ticket.status === 'TICKETED')
   const journey = before.view.journeys.find(({ legs }) => legs.some((leg) => leg.ticket_ids.includes(given[0].id)))
   const isFree = (ticket) => ticket.feeFree || ticket.status !== 'TICKETED'
-  const fees = sum(given.filter((ticket) => !isFree(ticket)), (ticket) => feeByTerms(tally, ticket, event))
+  const charged = given.filter((ticket) => !isFree(ticket))
+  const fees = sum([...new Set(charged.map(({ who }) => who))], (who) => feesByTerms(tally, charged.filter((ticket) => ticket.who === who), event))
   const [priceBefore, priceAfter] = [had, booking.live].map((tickets) => directPrice(tickets, booking.promo))
 
   const isGiven = (leg) => given.some((ticket) => leg.ticket_ids.includes(ticket.id))
@@ -49,6 +57,8 @@ export function settle({ tally, touched }, event) {
     price: priceAfter - priceBefore + fees,
     /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
     surplus: before.net - booking.fees - priceBefore,
+    /** By how much its discounts have grown. */
+    gainedDiscounts: sum(booking.live, fullPrice) - priceAfter - (sum(had, fullPrice) - priceBefore),
     anew: directPrice(received),
     unearnedDiscounts: priceAfter - lowestPrice(booking.live, booking.promo),
     hasRight: given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies),

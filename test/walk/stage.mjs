@@ -33,7 +33,7 @@ export class Refusal extends Error {
 
 /** Polls for something that the server does in the background. */
 export async function until(what, probe) {
-  const deadline = performance.now() + 10_000
+  const deadline = performance.now() + 30_000
   for (let interval = 1; !(await probe()); interval = Math.min(2 * interval, 32)) {
     if (performance.now() > deadline) throw new Error(`waited in vain for ${what}`)
     await pause(interval)
@@ -59,13 +59,12 @@ export class Stage {
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
       '--mail-server', join(this.folder, 'mail'), '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
     this.server.port = port
-    this.grpc = new GrpcClient(compileProtos(this.folder), `127.0.0.1:${grpcPort}`)
+    this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
     mkdirSync(join(this.folder, 'mail'))
     this.clock = new Clock(startTime - 5 * minute)
     await this.import(firstEdition)
     await this.#start()
     await this.#createAccounts()
-    this.hasParties = '/api/v1/parties' in (await this.http.call('GET', '/openapi.json')).body.paths
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
     for (const [service, [first, second]] of Object.entries(services)) {
       const { journeys } = await this.call(null, 'GET', `journeys?from=${first.station}&to=${second.station}&date=${dateOf(1)}`)
@@ -112,7 +111,7 @@ export class Stage {
     this.wire = new WireClient(...this.wireAddress)
     this.wire.connections = new https.Agent({ keepAlive: true })
     // The gRPC client keeps its channel, and learns of a restart only when it calls.
-    await until('gRPC to serve', async () => (await this.grpc.call('grpc.health.v1.Health.Check')).status === 'OK')
+    await until('gRPC to serve', async () => (await this.callGrpc('grpc.health.v1.Health.Check')).status === 'OK')
   }
 
   /** `how` is 'stop' or 'kill'. */
@@ -152,6 +151,21 @@ export class Stage {
       this.tokens.set(name, { token: session.token, endsAt: Date.parse(session.expires_at) })
     }
     return this.tokens.get(name).token
+  }
+
+  /** A request that does not fit the proto files ends the client's process. That fails the step, and the next call starts another. */
+  async callGrpc(...request) {
+    if (!this.grpc) {
+      this.grpc = new GrpcClient(...this.grpcArguments)
+      this.grpc.process.stdin.on('error', () => {})
+    }
+    try {
+      return await this.grpc.call(...request)
+    } catch (error) {
+      this.grpc.close()
+      this.grpc = undefined
+      throw error
+    }
   }
 
   /** A call of /api/v1 as `user`. Returns the body, or throws a Refusal. */

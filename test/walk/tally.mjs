@@ -36,7 +36,8 @@ export class Tally {
   timeLeft = (ride) => this.departs(ride) - this.now()
   hasLeft = (ride) => this.timeLeft(ride) < 0
   isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
-  connects = (rides) => rides.every((ride, i) => i === 0 || this.departs(ride) - this.arrives(rides[i - 1]) >= connectionMinutes * minute)
+  connects = (rides) => rides.every((ride, i) => i === 0
+    || this.departs(ride) - this.arrives(rides[i - 1]) >= (runOf(ride) === runOf(rides[i - 1]) ? 0 : connectionMinutes * minute))
 
   runs(ride) {
     const cut = this.cuts.get(runOf(ride))

@@ -1,9 +1,11 @@
 // The state of one run: the bookings as their buyers see them, and the money that the walk has handed over.
 import { dateOf, day, epoch, seatClass } from './company.mjs'
 import { rideText, runOf } from './notation.mjs'
+import { isExplained } from './refusals.mjs'
 import { Refusal, until } from './stage.mjs'
 import { isHeld, Tally } from './tally.mjs'
 
+const passRefusals = ['pass_not_valid', 'pass_used_up', 'journey_conflict', 'ticket_exists']
 const dayOfId = (id) => Math.floor((Date.UTC(id.slice(-8, -4), id.slice(-4, -2) - 1, id.slice(-2)) - epoch) / day)
 /** A leg or ticket of a response as a ride. */
 export const rideOf = (leg) => ({ service: leg.service, day: dayOfId(leg.departure_id), from: leg.from.code, to: leg.to.code })
@@ -117,13 +119,20 @@ export class World {
     this.bookings.set(booking.id, booking)
     const feeFree = new Set(booking.view.journeys.flatMap(({ legs }) => legs).flatMap((leg) => (leg.fee_free ? leg.ticket_ids : [])))
     const known = new Map(booking.tickets.map((ticket) => [ticket.id, ticket]))
+    // A driver's passengers have no names. Their new tickets come in the order in which the old ones were named.
+    const nameless = ({ replaces }, i) => {
+      const party = replaces && [...new Set((booking.changing ?? replaces.ticket_ids).map((id) => known.get(id).who))]
+      return party ? party[i % party.length] : String.fromCharCode(65 + i)
+    }
     booking.tickets = booking.view.orders.flatMap((order) => order.tickets.map((shown, i) => {
       const ticket = {
         service: shown.service, day: dayOfId(shown.departure_id), from: shown.from.code, to: shown.to.code,
         id: shown.ticket_id, order: order.order_id, status: shown.status, seat: shown.seat, price: shown.price.amount,
-        who: shown.passenger.name[0] ?? String.fromCharCode(65 + i), type: shown.passenger.type, lap: shown.place === 'lap',
-        fare: shown.pass ? undefined : shown.product?.code ?? 'standard', pass: shown.pass?.pass_id,
+        who: shown.passenger.name[0] ?? known.get(shown.ticket_id)?.who ?? nameless(order, i),
+        type: shown.passenger.type, lap: shown.place === 'lap',
+        fare: shown.product?.code, pass: shown.pass?.pass_id,
         extras: (shown.extras ?? []).map(({ code }) => code).sort(), nonRefundable: shown.non_refundable?.amount ?? 0,
+        kept: shown.discounts?.find(({ kind }) => kind === 'kept')?.amount.amount ?? 0,
         checkedIn: shown.checked_in, feeFree: feeFree.has(shown.ticket_id), expected: Date.parse(shown.expected_departs_at),
         replaces: order.replaces?.ticket_ids ?? [],
       }
@@ -135,6 +144,7 @@ export class World {
       this.tally.record(ticket)
       return ticket
     }))
+    booking.changing = undefined
   }
 
   async readAll(bookings) {
@@ -177,6 +187,13 @@ export class World {
     if (found.status !== 'WATCHING') return this.watchJobs.delete(job)
     if (!this.tally.isOnSale(wish)) return true
     const { refusal } = await attempt(this.call(owner, 'POST', 'order-quotes', { ...order, promo_code: undefined }))
+    // A job that its pass has hindered tries again by the clock, so its owner stops it. A quote does not see the holder's other tickets.
+    const hindrance = [refusal?.code, found.news.at(-1).why?.code].find((code) => passRefusals.includes(code))
+    if (hindrance) {
+      if (!isExplained(this, fields.request, { code: hindrance })) throw new Error(`the watch job was refused with ${hindrance}`)
+      await this.stage.http.call('DELETE', `/api/v1/watch-jobs/${watchId}`, { token: await this.stage.token(owner) })
+      return false
+    }
     // The reason for the refusal may be a job's order that is not listed yet.
     const map = refusal && await this.call(null, 'GET', `departures/${this.departureId(wish)}/seats?from=${wish.from}&to=${wish.to}&class=${seatClass}`)
     return map?.free === this.tally.freeSeats(wish).length

@@ -3,7 +3,7 @@ import { channels } from '../channels.mjs'
 import { stations } from '../company.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
 import { attempt, rideOf } from '../world.mjs'
-import { someFare, someJourney, someRoute, someTickets, withFare } from './choices.mjs'
+import { someFare, someJourney, someRoute, someTickets, wheelchairJourney, withFare } from './choices.mjs'
 
 const ids = (tickets) => tickets.map((ticket) => ticket.id)
 const partyOf = (tickets) => [...new Map(tickets.map((ticket) => [ticket.who, ticket])).values()]
@@ -14,12 +14,14 @@ const partyOf = (tickets) => [...new Map(tickets.map((ticket) => [ticket.who, ti
  */
 async function quoteAndTake(world, step, booking, { kind, given, rides = [], body }) {
   if (given.length === 0 || booking.unpaidOrder) return undefined
-  const isOneOrder = given.every((ticket) => ticket.order === given[0].order && ticket.status === 'TICKETED')
-  const via = channels[step.via].takesOrdersOnly && !(isOneOrder && rides.length <= 1 && new Set(given.map(rideText)).size === 1) ? 'shop' : step.via
-  const { post, takesOrdersOnly, isCounter } = channels[via]
-  const path = kind === 'extras' || takesOrdersOnly ? `orders/${given[0].order}` : `bookings/${booking.reference}`
+  const { via } = step
+  const { post, isCounter } = channels[via]
+  const isOneLeg = given.every((ticket) => ticket.order === given[0].order && ticket.status === 'TICKETED' && rideText(ticket) === rideText(given[0]))
+  // gRPC takes the calls on an order where they are enough, so that both kinds are used.
+  const isOnOrder = via === 'grpc' && isOneLeg && rides.length <= 1 && !body.quote
+  const path = kind === 'extras' || isOnOrder ? `orders/${given[0].order}` : `bookings/${booking.reference}`
   const { legs, ...rest } = body
-  const sent = takesOrdersOnly ? { ...rest, ...legs?.[0] } : body
+  const sent = isOnOrder ? { ...rest, ...legs?.[0] } : body
   const request = { via, kind, rides, party: partyOf(given), given, booking, extras: step.extras }
 
   const { answer: quote, refusal } = await attempt(post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined }))
@@ -28,6 +30,7 @@ async function quoteAndTake(world, step, booking, { kind, given, rides = [], bod
   const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
   if (order.due && step.abandons) await post(world, booking.owner, `orders/${order.order_id}/cancel`, {})
   else if (order.due) await world.pay(booking, order, isCounter ? 'counter' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+  booking.changing = ids(given)
   await world.read(booking)
   if (order.due && step.abandons) return { abandoned: true }
   return { request, quote, cost: quote.to_pay.amount - quote.to_return.amount, given, received: booking.live.filter((ticket) => !known.has(ticket.id)) }
@@ -120,7 +123,7 @@ export const afterSale = {
       ...someTickets(random, found, someRides(world, random, found)),
       who: random.pick(found.journey.tickets.filter((ticket) => !ticket.lap))?.who ?? 'A',
       extras: random.pick([['bicycle'], ['bicycle'], ['wheelchair'], ['bicycle', 'wheelchair'], []]),
-      partOfJourney: (world.stage.hasParties && random.chance(0.3)) || undefined,
+      partOfJourney: random.chance(0.3) || undefined,
     })),
     run(world, step, booking) {
       const given = liveTickets(booking, step).filter((ticket, _, [first]) => ticket.order === first.order)
@@ -131,9 +134,10 @@ export const afterSale = {
 
   reroute: {
     weight: 4,
-    plan: planning((world, random, found) => {
+    plan: planning((world, random, anyJourney) => {
+      const found = (random.chance(0.25) && wheelchairJourney(world, random)) || anyJourney
       const { booking, via, on } = someTickets(random, found, found.journey.rides)
-      return { booking, via: via === 'grpc' ? 'shop' : via, who: found.journey.tickets[0].who, on, takes: random.below(3) }
+      return { booking, via, who: found.journey.tickets[0].who, on, takes: random.below(3) }
     }),
     async run(world, step, booking) {
       const [ticket] = booking.select(step)

@@ -4,12 +4,11 @@ import { dateOf, pass, seatClass } from '../company.mjs'
 import { parseParty, parseRide } from '../notation.mjs'
 import { customers, office } from '../stage.mjs'
 import { attempt } from '../world.mjs'
-import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, withFare } from './choices.mjs'
+import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, wheelchairJourney, withFare } from './choices.mjs'
 
 function planPurchase(world, random, via, route) {
   if (!route) return undefined
-  const { isCounter, largestParty, sellsWithParties = [] } = channels[via]
-  const sells = [...channels[via].sells, ...(world.stage.hasParties ? sellsWithParties : [])]
+  const { isCounter, largestParty, sells } = channels[via]
   const isGuest = via === 'shop' && random.chance(0.06)
   const buyer = { host: office, 12306: customers[0] }[via] ?? (isGuest ? `guest${world.stepNumber}` : random.pick(customers))
   const fare = someFare(random, isCounter)
@@ -90,6 +89,18 @@ export const buying = {
       const via = random.pick(['shop', 'shop', 'shop', 'shop', 'shop', 'counter', 'counter', 'grpc', 'grpc', 'driver', 'host', '12306'])
       const route = channels[via].sells.includes('journeys') ? someTrip(world, random) : oneRide(world, random)
       return planPurchase(world, random, via, via === 'driver' && random.chance(0.9) ? [{ ...route[0], day: world.tally.today }] : route)
+    },
+    run: purchase,
+  },
+
+  // Fills the best route of another wheelchair user, whom a search must then offer a slower one. Chance alone hardly gets there.
+  crowd: {
+    weight: 1,
+    plan(world, random) {
+      const { journey } = (random.chance(0.7) && wheelchairJourney(world, random)) || {}
+      const routes = world.tally.routes('ALD', 'ELM', journey?.rides[0].day ?? world.tally.today + random.pick([1, 2, 3]))
+      const step = planPurchase(world, random, 'shop', journey ? routes.at(-1)?.slice(0, 1) : routes[0])
+      return step && { ...step, party: 'adult.wheelchair' }
     },
     run: purchase,
   },

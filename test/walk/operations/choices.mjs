@@ -47,6 +47,11 @@ export function someJourney(world, random) {
   return journey && { booking, journey }
 }
 
+/** A journey with a change that a wheelchair user has not begun. */
+export const wheelchairJourney = (world, random) => random.pick(world.open.filter((booking) => !booking.hasFailed && !booking.unpaidOrder)
+  .flatMap((booking) => booking.journeys.map((journey) => ({ booking, journey })))
+  .filter(({ journey: { rides, tickets } }) => rides.length > 1 && !world.tally.hasLeft(rides[0]) && tickets.some(({ extras }) => extras.includes('wheelchair'))))
+
 /** The fields by which a step names some or all passengers of a journey on `rides`, and a channel that serves them. */
 export function someTickets(random, { booking, journey }, rides) {
   const everybody = [...new Set(journey.tickets.map((ticket) => ticket.who))]

@@ -61,11 +61,16 @@ export const operator = {
       { ...edition, shifts: { ...edition.shifts, [random.pick(Object.keys(services))]: random.pick([-15, 0, 15, 45]) } },
     ]),
     async run(world, { rate, shifts }) {
-      const isRetimed = JSON.stringify(shifts) !== JSON.stringify(world.tally.edition.shifts)
+      const { tally } = world
+      const gain = (service) => (tally.edition.shifts[service] ?? 0) - (shifts[service] ?? 0)
+      const retimed = Object.keys(services).filter(gain)
+      // A coach that has set out runs as it was sold, which the tally does not follow.
+      const start = (service) => tally.scheduled({ service, day: tally.today }, services[service][0].station) - Math.max(0, gain(service)) * minute
+      if (retimed.some((service) => start(service) < tally.now())) return undefined
       await world.stage.import({ rate, shifts })
-      world.tally.edition = { rate, shifts }
+      tally.edition = { rate, shifts }
       await world.readAll(world.open)
-      return { everywhere: true, keepsSales: true, byOperator: isRetimed }
+      return { everywhere: true, keepsSales: true, byOperator: retimed.length > 0 }
     },
   },
 

@@ -50,7 +50,7 @@ export const reading = {
   totals: {
     weight: 3,
     plan(world, random) {
-      const [route, buyer] = [world.stage.hasParties && someRoute(world, random), random.pick(customers)]
+      const [route, buyer] = [someRoute(world, random), random.pick(customers)]
       const party = someParty(random, ['types', 'lap', 'extras', 'pass'], { hasPass: world.passes.has(buyer) })
       return route && { buyer, from: route[0].from, to: route.at(-1).to, day: route[0].day, party, promo: somePromo(random) }
     },
@@ -86,7 +86,7 @@ export const reading = {
       const refund = await quote('refund', { ticket_ids: [ticket.id] })
       const query = new URLSearchParams({ from: ticket.from, to: ticket.to, prices: ticket.price, product: ticket.fare ?? 'standard' })
       const { answer: terms } = await attempt(world.call(null, 'GET', `departures/${world.departureId(ticket)}/terms?${query}`))
-      const actions = booking.view.actions?.find((each) => each.ticket_id === ticket.id)
+      const actions = booking.view.actions.find((each) => each.ticket_id === ticket.id)
       const [seat] = world.tally.freeSeats(ticket)
       const reseat = { ticket_ids: [ticket.id], legs: [world.leg({ ...ticket, fare: undefined, seats: [seat] })] }
       const canReseat = actions && seat && !ticket.lap && world.tally.certainSeats(ticket) > 0
