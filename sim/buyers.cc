@@ -146,7 +146,8 @@ command_body buyers::body_of(wish const& w, std::uint64_t tries) const {
                           .account = account,
                           .tickets = other->tickets,
                           .new_order = id_of(w.number, tries),
-                          .leg = leg_of(other->leg)};
+                          .leg = leg_of(other->leg),
+                          .channel = other->channel};
   }
   auto const& back = std::get<refund_wish>(w.what);
   auto out = refund_tickets{

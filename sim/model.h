@@ -272,7 +272,9 @@ class model {
   std::optional<refusal_id> people_refusal(change_tickets const&,
                                            std::vector<passenger_ref> const&,
                                            std::uint64_t tickets) const;
-  void begin_change(order_view&, exchange const&, instant) const;
+  bool is_seat_change(order_view const&, std::uint64_t tickets, leg_request const&, instant) const;
+  bool changes_only_seats(record const&, change_tickets const* asked) const;
+  void begin_change(order_view&, exchange const&, instant);
   void lose(order_view&, gone_tickets const&);
   void show_waiting(order_view&) const;
 
@@ -311,14 +313,16 @@ class model {
   // Not served yet, and what its passengers may be moved to.
   std::map<departure_id, std::vector<departure_id>> disrupted_;
   bool serving_ = false;  // the record is about them
+  bool changing_seats_ = false;               // the record is a change of seats only
+  std::optional<sales_channel> changing_at_;  // from the command, since its event names none
   std::map<order_id, order_id> moved_;
-  std::map<order_id, instant> bought_;  // of orders that others were moved to
+  std::map<order_id, instant> bought_;  // of orders that keep the terms of another
   trip_register trips_;
   std::set<ticket_id> fee_free_;
   std::set<ticket_id> missed_;
   std::set<std::pair<order_id, departure_id>> lost_;  // until the departure is closed
   // What the record that is being folded still owes to moved, waiting and stranded orders.
-  std::optional<order_id> owed_free_;
+  std::optional<order_tickets> owed_free_;
   ticket_set owed_refunds_;
   std::set<order_id> owed_endings_;
   std::set<order_id> owed_notices_;

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <bit>
 #include <set>
+#include <tuple>
 
 #include "catalog/fare/refusals.h"
 #include "sim/after_sale.h"
@@ -183,9 +184,11 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   auto due = std::int64_t{0};
   auto party = std::vector<passenger_ref>{};
   auto people = std::size_t{0};
+  auto const keeps_tickets = is_seat_change(*o, mask, asked.leg, now);
   for (auto const& one : old) {
-    fresh.price = price_instead(one, fresh, now);
-    auto const cost = change_cost_of(one.trip, plain(fresh, now), now);
+    fresh.price = keeps_tickets ? one.price : price_instead(one, fresh, now);
+    auto const cost =
+        keeps_tickets ? plain_change{} : change_cost_of(one.trip, plain(fresh, now), now);
     if (cost.refused) {
       return cost.refused;
     }
@@ -199,15 +202,16 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   if (orders_.contains(asked.new_order)) {
     return refusal_code::invalid_field;
   }
-  if (auto const refused = people_refusal(asked, party, mask)) {
+  if (auto const refused = people_refusal(asked, party, mask); refused && !keeps_tickets) {
     return refused;
   }
-  if (auto const refused = route_refusal({o->order, mask}, asked.leg, false)) {
+  if (auto const refused = route_refusal({o->order, mask}, asked.leg, false);
+      refused && !keeps_tickets) {
     return refused;
   }
   auto leg = asked.leg;
   leg.relay_parts_max = 1;
-  if (auto const refused = places_refusal(leg, people, {sales_channel::web, now})) {
+  if (auto const refused = places_refusal(leg, people, {asked.channel, now})) {
     return refused;
   }
   if (auto const refused = children_refusal(*o, these, instead)) {
@@ -291,8 +295,49 @@ std::optional<refusal_id> model::people_refusal(change_tickets const& asked,
   return {};
 }
 
+// Everybody has one ticket for this very ride, and names another seat.
+bool model::is_seat_change(order_view const& o,
+                           std::uint64_t tickets,
+                           leg_request const& leg,
+                           instant now) const {
+  return !leg.seats.empty() &&
+         std::ranges::all_of(journeys_of(o, tickets, now), [&](changed_journey const& one) {
+           auto const& t = o.tickets[static_cast<std::size_t>(std::countr_zero(one.tickets))];
+           return std::has_single_bit(one.tickets) && !one.leaves_lap &&
+                  t.place != ticket_place::none && t.departure == leg.departure &&
+                  t.from == leg.from && t.to == leg.to && t.place_class == leg.place_class;
+         });
+}
+
+// Without its command, a change of seats shows in that the tickets keep all else.
+bool model::changes_only_seats(record const& r, change_tickets const* asked) const {
+  auto const made = std::ranges::find_if(
+      r.events, [](event const& one) { return std::holds_alternative<order_reserved>(one); });
+  auto const* const e = made == r.events.end() ? nullptr : &std::get<order_reserved>(*made);
+  auto const* const old =
+      e != nullptr && e->replaces ? own(e->replaces->order, e->account) : nullptr;
+  if (old == nullptr) {
+    return false;
+  }
+  if (asked != nullptr) {
+    return is_seat_change(*old, ticket_mask(e->replaces->tickets), asked->leg, r.at);
+  }
+  auto const terms = [](held_ticket const& t) {
+    return std::tuple{t.departure, t.from,  t.to,    t.place_class,
+                      t.price,     t.rules, t.marks, t.place == ticket_place::lap};
+  };
+  auto const frees = std::holds_alternative<order_affected>(r.events.back());
+  auto const keeps_all = [&](std::uint8_t index, held_ticket const& fresh) {
+    auto const& t = old->tickets.at(index);
+    return terms(t) == terms(fresh) && t.place != ticket_place::none &&
+           (frees || !fee_free_.contains({old->order, index}));
+  };
+  return e->replaces->fee == minor_units{} &&
+         std::ranges::equal(e->replaces->tickets, e->tickets, keeps_all);
+}
+
 // The new order of a change: the same people, at the cost of this moment.
-void model::begin_change(order_view& fresh, exchange const& e, instant at) const {
+void model::begin_change(order_view& fresh, exchange const& e, instant at) {
   auto const* const old = own(e.order, fresh.account);
   demand(old != nullptr && old->status == order_status::ticketed, "changed, though no ticket");
   demand(change_of(e.order) == nullptr, "order {} is changed twice at once", e.order);
@@ -316,10 +361,15 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) const
     demand(who.passenger == after.passenger && who.document == after.document &&
                who.type == after.type && who.on_lap == (after.place == ticket_place::lap),
            "a changed ticket is somebody else's");
-    demand(after.price == price_instead(journeys[i], after, at),
+    demand(after.price == (changing_seats_ ? price : price_instead(journeys[i], after, at)),
            "a changed ticket at another price");
     auto const is = plain(after, at);
-    auto const cost = change_cost_of(was, is, at);
+    auto const cost = changing_seats_ ? plain_change{.refused = {}, .marks = was.marks}
+                                      : change_cost_of(was, is, at);
+    if (changing_seats_ && fee_free_.contains({e.order, e.tickets[i]})) {
+      owed_free_ = owed_free_.value_or(order_tickets{fresh.order});
+      owed_free_->tickets |= std::uint64_t{1} << i;
+    }
     demand(!cost.refused && after.marks == cost.marks, "changed against the rules");
     auto const day_ends = day_starts(day_of(was.departs) + 1);
     auto const by_rules = at < was.departs ? was.departs : day_ends;
@@ -334,6 +384,9 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) const
   auto const net = count(fresh.total) + count(row.fee) - count(row.credit);
   fresh.due = minor_units{std::max<std::int64_t>(net, 0)};
   fresh.replaces = row;
+  if (changing_seats_) {
+    bought_[fresh.order] = bought(*old);
+  }
 }
 
 // Never without a seat, never with two: the old tickets go in the record that makes the new ones

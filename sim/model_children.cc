@@ -80,6 +80,8 @@ void judge(std::vector<rider> riders,
     return std::ranges::none_of(riders, is_adult) &&
            (may_go_alone ? std::ranges::any_of(riders, on_lap) : !riders.empty());
   };
+  // A lap is never that of another booking's adult.
+  std::erase_if(riders, [&](rider const& r) { return on_lap(r) && !r.in_booking; });
   out.alone = out.alone || is_alone();
   std::erase_if(riders, [](rider const& r) { return !r.in_booking; });
   out.alone = out.alone || is_alone();

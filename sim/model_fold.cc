@@ -43,6 +43,9 @@ void model::fold(record const& r, std::uint64_t number, command_body const* aske
            std::holds_alternative<departure_restocked>(e);
   });
   serving_ = !operated && is_settlement(r);
+  auto const* const change = asked == nullptr ? nullptr : std::get_if<change_tickets>(asked);
+  changing_seats_ = !serving_ && changes_only_seats(r, change);
+  changing_at_ = change == nullptr ? std::nullopt : std::optional{change->channel};
   demand(asked == nullptr || r.result.has_value() || operated, "a command without a result");
   demand(r.identity.has_value() == r.result.has_value(), "a record that nobody asked for");
   demand((!r.identity && !operated) || !owes_seats(r.at),
@@ -216,7 +219,8 @@ void model::demand_sold(held_ticket const& t, order_reserved const& e, instant a
                                .seats = {}};
   auto const paid = t.place == ticket_place::lap ? minor_units{} : price(t.type, leg);
   demand(t.price == paid || e.replaces, "a wrong price");  // begin_change checks those of a change
-  demand(std::to_underlying(t.rules) == rules_sold_on(day_of(at)), "sold under other rules");
+  auto const sold = changing_seats_ ? bought(orders_.at(e.replaces->order)) : at;
+  demand(std::to_underlying(t.rules) == rules_sold_on(day_of(sold)), "sold under other rules");
   demand(e.replaces || t.marks == 0, "a new ticket with the marks of a change");
 }
 
@@ -258,7 +262,7 @@ void model::happen(order_reserved const& e, instant at) {
     move_here(o, e, to, at);
     bought_[e.order] = bought(order(e.replaces->order));
     moved_[e.replaces->order] = e.order;
-    owed_free_ = e.order;
+    owed_free_ = order_tickets{e.order, (std::uint64_t{1} << e.tickets.size()) - 1};
   } else if (e.replaces) {
     begin_change(o, *e.replaces, at);
   } else {

@@ -101,8 +101,9 @@ void model::happen(order_affected const& e, instant) {
     }
     std::ranges::for_each(e.tickets, [&](auto i) { missed_.insert({e.order, i}); });
   } else {
-    demand(std::exchange(owed_free_, std::nullopt) == e.order && !e.notifies &&
-               e.fee_free.size() == o.tickets.size(),
+    demand(std::exchange(owed_free_, std::nullopt) ==
+                   order_tickets{e.order, ticket_mask(e.fee_free)} &&
+               !e.notifies,
            "order {} gets free tickets without a reason", e.order);
   }
   std::ranges::for_each(e.fee_free, [&](auto i) { fee_free_.insert({e.order, i}); });

@@ -121,8 +121,12 @@ void model::demand_admitted(order_reserved const& e, instant at) const {
     auto const& [departure, place_class, from, to] = where;
     auto const leg = leg_request{
         .departure = departure, .from = from, .to = to, .place_class = place_class, .seats = {}};
-    demand(people <= admitted(leg, {e.channel, at}), "{} seats of {} were sold that are kept",
-           people, departure);
+    auto most = admitted(leg, {changing_at_.value_or(e.channel), at});
+    if (e.replaces && !changing_at_) {
+      most = std::max({most, admitted(leg, {sales_channel::counter, at}),
+                       admitted(leg, {sales_channel::agency, at})});
+    }
+    demand(people <= most, "{} seats of {} were sold that are kept", people, departure);
   }
 }
 

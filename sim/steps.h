@@ -68,6 +68,7 @@ struct change_wish {
   std::vector<std::uint8_t> tickets;  // empty: all
   leg_wish leg;                       // instead
   whose of = whose::bought;
+  sales_channel channel{};
 };
 struct join_wish {               // to wait for seats
   std::vector<leg_wish> wishes;  // best liked first

@@ -207,6 +207,9 @@ step read_wish(words& in) {
   } else if (in.skip("changes")) {
     auto other = change_wish{.order = in.number<wish_number>(), .tickets = {}, .leg = {}};
     other.of = in.skip("moved") ? whose::moved : whose::bought;
+    if (in.skip("at")) {
+      other.channel = read_name<sales_channel>(in, kChannelNames);
+    }
     while (!in.skip(":")) {
       other.tickets.push_back(in.number<std::uint8_t>());
     }

@@ -115,7 +115,9 @@ std::string text_of(enter_wish const& w) {
 }
 std::string text_of(change_wish const& w) {
   auto const which = w.tickets.empty() ? "" : fmt::format("{} ", fmt::join(w.tickets, " "));
-  return fmt::format("changes {} {}{}: {}", w.order, text_of(w.of), which, text_of(w.leg));
+  auto const at =
+      w.channel == sales_channel{} ? "" : fmt::format("at {} ", name_of(kChannelNames, w.channel));
+  return fmt::format("changes {} {}{}{}: {}", w.order, text_of(w.of), at, which, text_of(w.leg));
 }
 
 std::string text_of(wish const& s) {

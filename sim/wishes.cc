@@ -94,6 +94,9 @@ change_wish director::draw_change(stage const& s, wish_number order) {
     out.tickets.push_back(static_cast<std::uint8_t>(chance_.below(3)));
   }
   auto const* const made = s.people().find(order);
+  if (auto const* const hold = made == nullptr ? nullptr : std::get_if<hold_wish>(&made->what)) {
+    out.channel = hold->channel;
+  }
   if (made != nullptr && chance_.percent(85)) {
     auto const legs = legs_of(*made);
     auto const before = out.leg;

@@ -304,8 +304,10 @@ class activation_checker {
                  train->station(is->from) == was.leg->from.station.id &&
                  train->station(is->to) == was.leg->to.station.id,
              "{} now waits for other stations", id);
-      demand(is->closes_at <
-                 time_on(was.departure.day, train->stops[std::to_underlying(is->from)].departs_s),
+      auto const boards =
+          time_on(was.departure.day, train->stops[std::to_underlying(is->from)].departs_s);
+      // A request for a late train keeps the delay that it was made with.
+      demand(is->closes_at < boards || is->closes_at - boards <= was.closes_at - was.leg->from.at,
              "{} waits beyond its departure", id);
     }
     if (old_run == nullptr) {

@@ -433,6 +433,9 @@ void model::on(order_widened const& e, instant) {
     demand(train != nullptr, "{} waits for {}, which does not run", e.order, wish.departure);
     auto const leg = in_force().leg(wish.departure, *train, wish.from, wish.to);
     demand(!wish.leg || is_same_journey(*wish.leg, leg), "{} waits for another journey", e.order);
+    auto const* const run = now_.find_open(wish.departure);
+    auto const delay = run != nullptr ? run->status.delay_at(wish.from) : seconds{0};
+    demand(wish.closes_at < leg.from.at + delay, "{} waits beyond its departure", e.order);
     wish.leg = leg;
     wishes.push_back(std::move(wish));
   }
@@ -449,7 +452,7 @@ void model::on(order_granted const& e, instant at) {
                                       is_same_journey(*wish.leg, given);
                              }),
          "{} gets a journey that it did not wait for", e.order);
-  demand(given.from.at > at, "{} gets seats after its departure", e.order);
+  demand(now_.rides()({e.order, 0}).departs > at, "{} gets seats after its departure", e.order);
   order.wishes.clear();
   order.deposit = 0;
 }

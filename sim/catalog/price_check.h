@@ -8,7 +8,7 @@ namespace chepiao::sim::catalog {
 // Throws `wrong`.
 void check_prices(model const&, order_reserved const&, instant at);
 
-// The part of their orders' promo discounts that falls on these tickets.
+// What promo codes have taken off these tickets.
 std::int64_t discount_share(sales_state const&, ticket_set const&);
 
 }  // namespace chepiao::sim::catalog

@@ -70,6 +70,18 @@ void check_counts(sales_state const& sales, modelled_run const& run, free_counts
   }
 }
 
+bool has_free_seats(free_counts const& counts) {
+  for (auto c = std::uint8_t{0}; c < kClasses; ++c) {
+    for (auto at = std::uint16_t{0}; at < counts.segments(); ++at) {
+      if (counts.free(place_class_id{c}, stop_index{at}, static_cast<stop_index>(at + 1))
+              .value_or(0) > 0) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
 // In all that journeys and money are derived from.
 bool is_same_order(order_view const& a, order_view const& b) {
   // The store keeps no credit for a change that ended unpaid.
@@ -113,7 +125,11 @@ void check_published(model const& expected, availability const& published) {
       } else if (train != nullptr && train->stops == run->train.stops &&
                  !run->has_older_coaches(in_force)) {
         demand(counts != nullptr, "readers see all seats of {} as free", id);
-        check_counts(sales, *run, *counts);
+        if (train->number == run->train.number || run->is_cancelled()) {
+          check_counts(sales, *run, *counts);
+        } else {  // it had set out when it got another number, and is not sold any more
+          demand(!has_free_seats(*counts), "readers see free seats of {}, which is off sale", id);
+        }
       }
     }
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "sim/demand.h"
+#include "sim/products/fee_check.h"
 #include "sim/railway.h"
 
 namespace chepiao::sim::products {
@@ -19,13 +21,59 @@ namespace {
 // None: something of it is not on offer.
 using expected_tickets = std::optional<std::vector<held_ticket>>;
 
+bool has_extra(held_ticket const& t, std::string const& code) {
+  return std::ranges::any_of(t.offer->extras,
+                             [&](sold_extra const& unit) { return unit.name.code == code; });
+}
+
+bool is_seat_change(change_tickets const& asked, std::span<held_ticket const> old) {
+  auto const& leg = asked.leg;
+  auto const is_same_ride = [&](held_ticket const& t) {
+    return t.departure == leg.departure && t.from == leg.from && t.to == leg.to &&
+           t.place_class == leg.place_class && t.place != ticket_place::none &&
+           (leg.product.empty() || leg.product == t.offer->product.code);
+  };
+  auto const is_adult = [](held_ticket const& t) { return t.type != passenger_type::child; };
+  return !leg.seats.empty() && std::ranges::all_of(old, is_same_ride) &&
+         std::ranges::count(old, ticket_place::lap, &held_ticket::place) <=
+             std::ranges::count_if(old, is_adult);
+}
+
+// The shop's order for the same party and ride.
+hold_seats hold_like(join_waitlist const& asked) {
+  auto const& wish = asked.wishes.front();
+  auto leg = leg_request{wish.departure, wish.from, wish.to, wish.place_class, {}};
+  leg.product = asked.product;
+  return {
+      .order = asked.order, .legs = {leg}, .passengers = asked.passengers, .promo = asked.promo};
+}
+
+// The passengers' other tickets that would be without a bicycle which this adds to one of theirs.
+std::vector<std::pair<held_ticket, held_ticket>> left_without_bicycle(
+    model const& sales, change_extras const& asked, std::span<held_ticket const> fresh) {
+  auto after = sales.position_of(asked.order).tickets;
+  auto gains = std::vector<held_ticket>{};
+  for (auto i = std::size_t{0}; i < fresh.size(); ++i) {
+    auto const& old = sales.order(asked.order).tickets.at(asked.tickets[i].ticket).held;
+    std::ranges::replace(after, old, fresh[i]);
+    if (has_extra(fresh[i], "bicycle") && !has_extra(old, "bicycle")) gains.push_back(fresh[i]);
+  }
+  auto out = std::vector<std::pair<held_ticket, held_ticket>>{};
+  for (auto const& t : gains) {
+    for (auto const& other : after) {
+      if (other.document == t.document && !has_extra(other, "bicycle")) out.emplace_back(t, other);
+    }
+  }
+  return out;
+}
+
 // Works out what is sold, from the price list in force.
 class calculator {
  public:
-  calculator(model const& sales, instant now)
-      : sales_{sales}, list_{sales.in_force()}, today_{day_of(now)} {}
+  calculator(model const& sales, instant now, sales_channel channel = sales_channel::web)
+      : sales_{sales}, list_{sales.in_force()}, today_{day_of(now)}, channel_{channel} {}
 
-  // Without a promo code.
+  // Without discounts and the promo code.
   expected_tickets hold(hold_seats const& asked) const {
     auto out = std::vector<held_ticket>{};
     for (auto leg = std::size_t{0}; leg < asked.legs.size(); ++leg) {
@@ -36,7 +84,6 @@ class calculator {
         out.push_back(*std::move(t));
       }
     }
-    add_discounts(out, asked.passengers.size());
     for (auto i = std::size_t{0}; i < out.size(); ++i) {
       auto const& who = asked.passengers[i % asked.passengers.size()];
       auto const uses_pass = [&](held_ticket const& t) {
@@ -45,9 +92,7 @@ class calculator {
       if ((who.pass && std::ranges::none_of(out, uses_pass)) || !add_extras(out[i], who.extras)) {
         return std::nullopt;
       }
-      if (!asked.legs[out[i].leg].seats.empty() && !who.on_lap && list_.find(kSeatFee) != nullptr) {
-        add_unit(out[i], priced_unit(kSeatFee, out[i]));
-      }
+      add_seat_fee(out[i], asked.legs[out[i].leg], {});
     }
     return out;
   }
@@ -69,9 +114,15 @@ class calculator {
     return out;
   }
 
-  // With the old extras, and without discounts and seat fees.
+  // With the old extras, and without discounts.
   expected_tickets change(change_tickets const& asked) const {
-    auto const old = sales_.tickets_in({{asked.order, ticket_mask(asked.tickets)}});
+    auto old = sales_.tickets_in({{asked.order, ticket_mask(asked.tickets)}});
+    if (is_seat_change(asked, old)) {
+      for (auto& t : old) {
+        if (!has_extra(t, kSeatFee)) add_seat_fee(t, asked.leg, t);
+      }
+      return old;
+    }
     auto laps = std::ranges::count_if(
         old, [](held_ticket const& t) { return t.type != passenger_type::child; });
     auto out = std::vector<held_ticket>{};
@@ -94,11 +145,13 @@ class calculator {
           add_unit(*t, unit);
         }
       }
+      add_seat_fee(*t, asked.leg, had);
       out.push_back(*std::move(t));
     }
     return out;
   }
 
+ private:
   std::optional<held_ticket> ticket(passenger_ref const& who,
                                     leg_request const& leg,
                                     std::string const& fare) const {
@@ -111,30 +164,39 @@ class calculator {
     t.to = leg.to;
     t.place = who.on_lap ? ticket_place::lap : ticket_place::seat;
     t.public_price = minor_units{adult};
-    if (who.pass && is_valid(*who.pass, leg)) {
+    if (!fare.empty() && list_.find(fare) == nullptr) return std::nullopt;
+    auto const covered = who.pass ? segments_covered(*who.pass, t, leg.place_class) : 0;
+    if (covered == segments) {
       set_fare(t, who, list_.default_fare);
       t.offer = shared_offer{
           {.pass = pass_use{.pass = *who.pass, .name = {}, .fare = std::exchange(t.price, {})}}};
       return t;
     }
-    if (!fare.empty() && (list_.find(fare) == nullptr || (!who.on_lap && !is_on_sale(fare, leg)))) {
-      return std::nullopt;
-    }
+    if (!fare.empty() && !who.on_lap && !is_on_sale(fare, leg)) return std::nullopt;
     set_fare(t, who, fare.empty() ? list_.default_fare : fare);
+    if (covered > 0) {
+      auto const rest = minor_units{
+          list_.fare(t.offer->product.code, who.type, who.category, segments - covered)};
+      t.offer.edit().pass = pass_use{.pass = *who.pass, .name = {}, .fare = t.price - rest};
+      t.price = rest;
+    }
     return t;
   }
 
- private:
   bool is_on_sale(std::string const& fare, leg_request const& leg) const {
     auto const* const planned = list_.find(fare);
-    return planned != nullptr && leg.departure.day - today_ >= planned->days_ahead_min;
+    return planned != nullptr && leg.departure.day - today_ >= planned->days_ahead_min &&
+           (!planned->is_counter_only || channel_ == sales_channel::counter);
   }
 
-  bool is_valid(order_id pass, leg_request const& leg) const {
+  int segments_covered(order_id pass, held_ticket const& t, place_class_id place_class) const {
     auto const& terms = sales_.order(pass).card.value();
-    return sales_.order(pass).status == order_status::ticketed &&
-           terms.first_day <= leg.departure.day && leg.departure.day <= terms.last_day &&
-           (terms.scope.classes.empty() || leg.place_class == place_class_id{0});
+    auto const is_valid = sales_.order(pass).status == order_status::ticketed &&
+                          terms.first_day <= t.departure.day && t.departure.day <= terms.last_day &&
+                          (terms.scope.classes.empty() || place_class == place_class_id{0});
+    auto const [from, to] = stations_of(t);
+    auto const leaves_scope = !terms.scope.stations.empty() && std::max(from, to) == kSegments;
+    return is_valid ? std::abs(to - from) - (leaves_scope ? 1 : 0) : 0;
   }
 
   // It must be on sale, and have room for the whole party.
@@ -157,28 +219,15 @@ class calculator {
     }
   }
 
-  // The scenario's orders have one leg, or a second one straight back.
-  void add_discounts(std::vector<held_ticket>& tickets, std::size_t party) const {
-    auto const is_eligible = [&](held_ticket const& t) {
-      auto const* const fare = list_.find(t.offer->product.code);
-      return t.place != ticket_place::lap && !t.offer->pass &&
-             (fare == nullptr || fare->takes_discounts);
-    };
-    auto const for_group = [&](int leg) {
-      return list_.group_percent(static_cast<int>(std::ranges::count_if(
-          tickets, [&](held_ticket const& t) { return t.leg == leg && is_eligible(t); })));
-    };
-    auto const is_return =
-        tickets.size() > party && list_.return_percent > std::max(for_group(0), for_group(1));
-    for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
-      auto& t = tickets[i];
-      auto const both_ways = is_eligible(tickets[(i + party) % tickets.size()]);
-      auto const percent = !is_return ? for_group(t.leg) : both_ways ? list_.return_percent : 0;
-      if (is_eligible(t)) {
-        auto const reduced = minor_units{count(t.price) * (100 - percent) / 100};
-        t.offer.edit().discounts.push_back({.amount = t.price - reduced});
-        t.price = reduced;
-      }
+  // It is paid once, and a seat that is not chosen again has none.
+  void add_seat_fee(held_ticket& t, leg_request const& leg, held_ticket const& had) const {
+    if (leg.seats.empty() || t.place == ticket_place::lap) return;
+    auto const paid = std::ranges::find(had.offer->extras, kSeatFee,
+                                        [](sold_extra const& unit) { return unit.name.code; });
+    if (paid != had.offer->extras.end()) {
+      add_unit(t, *paid);
+    } else if (list_.find(kSeatFee) != nullptr) {
+      add_unit(t, priced_unit(kSeatFee, t));
     }
   }
 
@@ -217,6 +266,7 @@ class calculator {
   model const& sales_;
   price_list const& list_;
   service_day today_;
+  sales_channel channel_;
 };
 
 template <typename Event>
@@ -226,25 +276,100 @@ Event const* find_event(record const& r) {
   return found == r.events.end() ? nullptr : std::get_if<Event>(&*found);
 }
 
-// All of a ticket's offer that the calculator predicts, except its discounts.
-std::string offer_text(held_ticket const& t, bool with_seat_fee = true) {
+// All of a ticket's offer that the calculator predicts.
+std::string offer_text(held_ticket const& t) {
   auto units = std::vector<std::string>{};
   for (auto const& unit : t.offer->extras) {
-    if (with_seat_fee || unit.name.code != kSeatFee) {
-      units.push_back(fmt::format("{} for {}", unit.name.code, count(unit.price)));
-    }
+    units.push_back(fmt::format("{} for {}", unit.name.code, count(unit.price)));
   }
   std::ranges::sort(units);
   return fmt::format(
-      "'{}'{}{} with {}", t.offer->product.code,
+      "'{}' for {}{}{} with {}", t.offer->product.code, full_fare(t),
       t.offer->is_outside_contingent ? " outside the contingent" : "",
       t.offer->pass ? fmt::format(" by pass for {}", count(t.offer->pass->fare)) : "", units);
 }
 
-cents promo_discount_on(cents fares, std::optional<promo_claim> const& promo) {
-  return !promo                   ? 0
-         : promo->code == "TENTH" ? (fares * kPromoPercent + 50) / 100
-                                  : std::min(kPromoAmount, fares);
+void compare_offers(expected_tickets const& expected, std::span<held_ticket const> sold) {
+  demand(expected && expected->size() == sold.size(), "something is sold that is not on offer");
+  for (auto i = std::size_t{0}; i < sold.size(); ++i) {
+    auto const is = offer_text(sold[i]);
+    auto const should = offer_text(expected.value()[i]);
+    demand(is == should, "a ticket is {} instead of {}", is, should);
+  }
+}
+
+// A new ticket records today's discounts as far as its booking can reach them, and gets the
+// highest that it earns there.
+void check_discounts(price_list const& list,
+                     held_ticket const& t,
+                     std::span<held_ticket const> booking) {
+  auto const* const fare = list.find(t.offer->product.code);
+  auto const off = [&](int percent) {
+    auto const takes_it = !t.offer->pass && (fare == nullptr || fare->takes_discounts);
+    return takes_it ? full_fare(t) - full_fare(t) * (100 - percent) / 100 : 0;
+  };
+  auto people = std::set<document_hash>{};
+  for (auto const& each : booking) {
+    people.insert(each.document);
+    auto const size = static_cast<int>(people.size());
+    demand(discount_worth(t, discount_kind::group, size) == off(list.group_percent(size)),
+           "a ticket records another discount for a group of {}", size);
+  }
+  demand(std::ranges::count(booking, t.document, &held_ticket::document) == 1 ||
+             discount_worth(t, discount_kind::return_trip, 2) == off(list.return_percent),
+         "a ticket records another return discount");
+  auto const given = discounts_of(t) - kept_discount(t);
+  demand(given == earned_discount(list, t, booking), "a ticket has a discount of {} instead of {}",
+         given, earned_discount(list, t, booking));
+}
+
+cents promo_base(held_ticket const& t) {
+  return fare_paid(t) + promo_of(t) + kept_discount(t);
+}
+
+void check_new_order(price_list const& list,
+                     std::span<held_ticket const> sold,
+                     std::optional<promo_claim> const& claim) {
+  auto fares = cents{0};
+  auto given = cents{0};
+  for (auto const& t : sold) {
+    check_discounts(list, t, sold);
+    demand(kept_discount(t) == 0 &&
+               (t.offer->promo ? t.offer->promo->code : "") == (claim ? claim->code : ""),
+           "a new ticket has a discount that nobody claimed, or lacks its code");
+    fares += promo_base(t);
+    given += promo_of(t);
+  }
+  auto const code = claim ? promo_called(claim->code) : promo_plan{};
+  auto const due = std::min((fares * code.percent + 50) / 100 + code.amount, fares);
+  demand(given == due && fares >= code.minimum_total, "a code takes {} off {} instead of {}", given,
+         fares, due);
+  for (auto const& t : sold) {
+    // Less than a cent from its exact share.
+    demand(std::abs(promo_of(t) * fares - due * promo_base(t)) < std::max(fares, cents{1}),
+           "a ticket's share of a code is {} of {}", promo_of(t), due);
+  }
+}
+
+// The percentage of the new fare, or the old ticket's share of the amount.
+void check_promo_follows(held_ticket const& old, held_ticket const& fresh, cents fares_of_booking) {
+  auto const& had = old.offer->promo;
+  auto const& has = fresh.offer->promo;
+  demand(had ? has && has->code == had->code : !has, "a changed ticket has another promo code");
+  if (!had) return;
+  auto const& code = promo_called(had->code);
+  auto const base = promo_base(fresh);
+  if (code.percent > 0) {
+    // The rounding of the sale may follow the ticket.
+    demand(std::abs(promo_of(fresh) - (base * code.percent + 50) / 100) <= 1,
+           "a changed ticket has {} off its fare of {}", promo_of(fresh), base);
+    return;
+  }
+  auto const share = count(had->amount + had->unused);
+  auto const is_earned = fares_of_booking >= code.minimum_total;
+  demand(count(has->amount + has->unused) == share &&
+             promo_of(fresh) == (is_earned ? std::min(share, base) : 0),
+         "a changed ticket has {} off instead of its share of {}", promo_of(fresh), share);
 }
 
 // The checks of a command that was granted.
@@ -256,64 +381,72 @@ class granted_check {
   void operator()(auto const&) const {}
 
   void operator()(hold_seats const& asked) const {
-    auto const expected = calculator_.hold(asked);
-    auto const& sold = compare_offers(expected, true);
-    auto fares = cents{0};
-    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
-      auto const& own = expected.value()[i];
-      fares += undiscounted_fare(own) - discounts_of(own);
-      demand(
-          discounts_of(sold[i]) == discounts_of(own) && (asked.promo || sold[i].price == own.price),
-          "a ticket costs {} after a discount of {}, instead of {} after {}", count(sold[i].price),
-          discounts_of(sold[i]), count(own.price), discounts_of(own));
-    }
-    auto const total = sum_of(expected.value()) - promo_discount_on(fares, asked.promo);
-    demand(sum_of(sold) == total, "an order costs {} instead of {}", sum_of(sold), total);
+    compare_offers(calculator_.hold(asked), sold());
+    check_new_order(sales_.in_force(), sold(), asked.promo);
   }
 
   void operator()(change_extras const& asked) const {
-    compare_offers(calculator_.extras(asked), true);
+    compare_offers(calculator_.extras(asked), sold());
+    if (sales_.booking_of(asked.order).is_disrupted) return;
+    check_fees(fees_of_extras);
+    for (auto const& [t, other] : left_without_bicycle(sales_, asked, sold())) {
+      auto const is_connection =
+          t.departure.day == other.departure.day && t.departure.day > day_of(record_.at) &&
+          (std::to_underlying(t.departure.service) ^ std::to_underlying(other.departure.service)) ==
+              1 &&
+          (t.departure.service < other.departure.service ? t.to == other.from : other.to == t.from);
+      demand(asked.part_of_journey || !is_connection, "a bicycle is sold for half a journey");
+    }
   }
 
   void operator()(change_tickets const& asked) const {
-    auto const& booking = sales_.booking_of(asked.order);
-    if (booking.is_disrupted) {
+    auto const& change = find_event<order_reserved>(record_)->replaces.value();
+    auto const old = sales_.tickets_in(change.parts());
+    auto const is_disrupted = sales_.booking_of(asked.order).is_disrupted;
+    if (!is_disrupted) {
+      compare_offers(calculator{sales_, record_.at, asked.channel}.change(asked), sold());
+    }
+    if (is_seat_change(asked, old)) {
+      for (auto i = std::size_t{0}; i < old.size(); ++i) {
+        check_only_seat_changes(old[i], sold().at(i));
+      }
+      demand(change.fee + change.difference_fee == minor_units{}, "a change of seats has a fee");
       return;
     }
-    auto const expected = calculator_.change(asked);
-    auto const& sold = compare_offers(expected, false);
+    auto booking = sales_.position_of(asked.order).tickets;
+    for (auto i = std::size_t{0}; i < old.size(); ++i) {
+      std::ranges::replace(booking, old[i], sold().at(i));
+    }
     auto fares = cents{0};
-    auto promo = cents{0};
-    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
-      fares += undiscounted_fare(expected.value()[i]) - discounts_of(sold[i]);
-      promo += undiscounted_fare(expected.value()[i]) - undiscounted_fare(sold[i]);
+    for (auto const& t : booking) {
+      fares += full_fare(t) - earned_discount(sales_.in_force(), t, booking);
     }
-    auto const kept = kept_promo(asked, fares);
-    demand(promo == kept, "changed tickets are {} below their fares instead of {}", promo, kept);
-    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
-      auto const fare = undiscounted_fare(expected.value()[i]);
-      auto const off = fare - undiscounted_fare(sold[i]);
-      // Less than a cent from its exact share.
-      demand(std::abs(off * fares - promo * (fare - discounts_of(sold[i]))) <
-                 std::max(fares, cents{1}),
-             "a changed ticket is {} below its fare of {}", off, fare);
+    for (auto i = std::size_t{0}; i < old.size(); ++i) {
+      check_discounts(sales_.in_force(), sold()[i], booking);
+      check_promo_follows(old[i], sold()[i], fares);
     }
+    if (!is_disrupted) check_fees(fees_of_change);
   }
 
   void operator()(join_waitlist const& asked) const {
-    auto const& wish = asked.wishes.front();
-    auto const leg = leg_request{wish.departure, wish.from, wish.to, wish.place_class, {}};
-    auto fares = cents{0};
-    for (auto const& who : asked.passengers) {
-      auto const t = calculator_.ticket(who, leg, asked.product);
-      demand(t.has_value(), "somebody waits for a fare that is not on offer");
-      fares += count(t.value().price);
-    }
     auto const* const fare = sales_.in_force().find(asked.product);
     demand(fare == nullptr || !fare->capacity, "somebody waits for a fare with a contingent");
-    auto const deposit = count(find_event<order_waitlisted>(record_)->deposit);
-    demand(deposit == fares - promo_discount_on(fares, asked.promo),
-           "the deposit is {} for fares of {}", deposit, fares);
+    auto expected = calculator_.hold(hold_like(asked));
+    demand(expected.has_value(), "somebody waits for something that is not on offer");
+    auto const& joined = *find_event<order_waitlisted>(record_);
+    auto const& wish = joined.wishes.at(0);
+    auto stored = expected.value();
+    for (auto i = std::size_t{0}; i < stored.size(); ++i) {
+      stored[i].price = wish.prices.at(i);
+      stored[i].offer = wish.tickets.at(i).offer;
+      // A later version may give the fare a contingent.
+      auto& offer = expected.value()[i].offer.edit();
+      offer.is_outside_contingent = !offer.product.code.empty();
+    }
+    compare_offers(expected, stored);
+    check_new_order(sales_.in_force(), stored, asked.promo);
+    demand(count(joined.deposit) == sum_of(stored), "the deposit is {} for tickets of {}",
+           count(joined.deposit), sum_of(stored));
   }
 
   void operator()(order_card const& asked) const {
@@ -324,7 +457,8 @@ class granted_check {
                (card.rides == planned->rides && card.first_day == asked.first_day &&
                 card.last_day - card.first_day + 1 == planned->valid_days &&
                 card.refund_fee_percent == planned->refund_fee_percent &&
-                card.scope.classes.empty() != planned->is_second_class_only),
+                card.scope.classes.empty() != planned->is_second_class_only &&
+                card.scope.stations.empty() != planned->omits_last_station),
            "a pass has other terms");
   }
 
@@ -353,38 +487,30 @@ class granted_check {
   }
 
  private:
-  // The percentage of the new fares, or the old tickets' share of the amount.
-  cents kept_promo(change_tickets const& asked, cents fares) const {
-    auto const& old = sales_.order(asked.order);
-    if (!old.promo) return 0;
-    auto const paid = [](sold_ticket const& t) {
-      return undiscounted_fare(t.held) - discounts_of(t.held);
-    };
-    auto const is_free =
-        std::ranges::all_of(old.tickets, [&](auto const& t) { return paid(t) == 0; });
-    auto own = cents{0};
-    auto all = cents{0};
-    for (auto i = std::size_t{0}; i < old.tickets.size(); ++i) {
-      auto const weight = is_free ? count(old.tickets[i].held.public_price) : paid(old.tickets[i]);
-      all += weight;
-      own += std::ranges::count(asked.tickets, i) > 0 ? weight : 0;
-    }
-    auto const share = (count(old.promo->discount) * own + all / 2) / std::max(all, cents{1});
-    return share > 0 && old.promo->code == "TENTH"
-               ? promo_discount_on(fares, promo_claim{old.promo->code})
-               : std::min(share, fares);
+  std::vector<held_ticket> const& sold() const {
+    return find_event<order_reserved>(record_)->tickets;
   }
 
-  std::vector<held_ticket> const& compare_offers(expected_tickets const& expected,
-                                                 bool with_seat_fee) const {
-    auto const& sold = find_event<order_reserved>(record_)->tickets;
-    demand(expected && expected->size() == sold.size(), "something is sold that is not on offer");
-    for (auto i = std::size_t{0}; i < sold.size(); ++i) {
-      auto const is = offer_text(sold[i], with_seat_fee);
-      auto const should = offer_text(expected.value()[i], with_seat_fee);
-      demand(is == should, "a ticket is {} instead of {}", is, should);
+  // They are lower only where the change would cost more than its new tickets.
+  void check_fees(change_fees (*fees_of_ticket)(sold_ticket const&, held_ticket const&)) const {
+    auto const& change = find_event<order_reserved>(record_)->replaces.value();
+    auto const ids = ticket_ids_in(change.parts());
+    auto due = change_fees{};
+    for (auto i = std::size_t{0}; i < ids.size(); ++i) {
+      auto const own =
+          fees_of_ticket(sales_.order(ids[i].order).tickets.at(ids[i].index), sold().at(i));
+      due.fee += own.fee;
+      due.difference_fee += own.difference_fee;
     }
-    return sold;
+    auto const fee = count(change.fee - change.reclaimed);
+    auto const on_difference = count(change.difference_fee);
+    auto const cost =
+        sum_of(sold()) + fee + on_difference - sum_of(sales_.tickets_in(change.parts()));
+    auto const is_capped = !change.keeps_places && cost == price_alone(sales_.in_force(), sold());
+    demand(is_capped ? fee <= due.fee && on_difference <= due.difference_fee
+                     : fee == due.fee && on_difference == due.difference_fee,
+           "a change of {} costs {} and {} on the difference, instead of {} and {}", change.order,
+           fee, on_difference, due.fee, due.difference_fee);
   }
 
   void check_pass_refund(card_refunded const& e, bool is_waived) const {
@@ -416,6 +542,13 @@ class granted_check {
   calculator calculator_;
 };
 
+bool has_seats(model const& sales, hold_seats const& asked) {
+  auto const seated = std::ranges::count(asked.passengers, false, &passenger_ref::on_lap);
+  return std::ranges::all_of(asked.legs, [&](leg_request const& leg) {
+    return std::ssize(sales.free_seats(leg.departure, leg.place_class, leg.from, leg.to)) >= seated;
+  });
+}
+
 void check_refused_sale(model const& sales,
                         refusal_id code,
                         expected_tickets const& expected,
@@ -441,12 +574,7 @@ void check_refused(model const& sales, command_body const& body, refusal_id code
   auto const prices = calculator{sales, now};
   if (auto const* const hold = std::get_if<hold_seats>(&body)) {
     check_refused_sale(sales, code, prices.hold(*hold), {});
-    auto const seated = std::ranges::count(hold->passengers, false, &passenger_ref::on_lap);
-    auto const is_full = [&](leg_request const& leg) {
-      return std::ssize(sales.free_seats(leg.departure, leg.place_class, leg.from, leg.to)) <
-             seated;
-    };
-    demand(code != refusal_code::sold_out || std::ranges::any_of(hold->legs, is_full),
+    demand(code != refusal_code::sold_out || !has_seats(sales, *hold),
            "refused as sold_out while there are seats");
   } else if (auto const* const extras = std::get_if<change_extras>(&body)) {
     auto old = std::vector<held_ticket>{};
@@ -454,9 +582,23 @@ void check_refused(model const& sales, command_body const& body, refusal_id code
       old.push_back(sales.order(extras->order).tickets.at(each.ticket).held);
     }
     check_refused_sale(sales, code, prices.extras(*extras), old);
+    demand(code != refusal_code::extra_for_part_of_journey ||
+               (!extras->part_of_journey &&
+                !left_without_bicycle(sales, *extras, prices.extras(*extras).value()).empty()),
+           "an extra for a whole journey is refused as one for a part");
+  } else if (auto const* const join = std::get_if<join_waitlist>(&body)) {
+    auto const hold_instead = hold_like(*join);
+    auto const expected = prices.hold(hold_instead);
+    if (auto const* const fare = sales.in_force().find(join->product);
+        fare == nullptr || !fare->capacity) {
+      check_refused_sale(sales, code, expected, {});
+    }
+    demand(code != refusal_code::seats_available ||
+               (expected && sales.has_room(*expected) && has_seats(sales, hold_instead)),
+           "somebody may neither buy nor wait");
   } else if (auto const* const change = std::get_if<change_tickets>(&body);
              change != nullptr && !sales.booking_of(change->order).is_disrupted) {
-    check_refused_sale(sales, code, prices.change(*change),
+    check_refused_sale(sales, code, calculator{sales, now, change->channel}.change(*change),
                        sales.tickets_in({{change->order, ticket_mask(change->tickets)}}));
   } else if (auto const* const redeem = std::get_if<redeem_voucher>(&body)) {
     demand(code != refusal_code::unknown_voucher || sales.vouchers().at(redeem->voucher) == 0,

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <span>
-
 #include "sim/products/model.h"
 
 // The model's rules for refunds and changes of tickets that no disruption has touched.
@@ -22,9 +20,7 @@ change_fees fees_of_extras(sold_ticket const& old, held_ticket const& fresh);
 // A change of trains keeps the extras, and a change of extras keeps all else. Throws `wrong`.
 void check_extras_follow(held_ticket const& old, held_ticket const& fresh, bool keeps_places);
 
-bool is_same_way(held_ticket const& old, held_ticket const& fresh);
-
-// The least by which a booking's live tickets have more discount than they would get by themselves.
-cents unearned_discounts(price_list const& sold_from, std::span<sold_ticket const> live);
+// A change of seats keeps all but the seat and its fee. Throws `wrong`.
+void check_only_seat_changes(held_ticket const& old, held_ticket const& fresh);
 
 }  // namespace chepiao::sim::products

@@ -45,14 +45,6 @@ std::vector<funds> take_funds(std::vector<funds>& from, cents amount) {
   return out;
 }
 
-sold_ticket sold_from(price_list const& list, held_ticket const& t) {
-  auto const is_free = t.place == ticket_place::lap || t.offer->pass;
-  auto const segments = std::to_underlying(t.to) - std::to_underlying(t.from);
-  auto const fare =
-      is_free ? 0 : list.fare(t.offer->product.code, t.type, t.offer->passenger.code, segments);
-  return {.held = t, .sold_leg = t.leg, .fare = fare, .lowest_fare = fare};
-}
-
 }  // namespace
 
 cents sum_of(std::span<held_ticket const> tickets) {
@@ -71,21 +63,45 @@ cents discounts_of(held_ticket const& t) {
   return sum;
 }
 
-cents undiscounted_fare(held_ticket const& t) {
-  auto fare = count(t.price) + discounts_of(t);
+cents kept_discount(held_ticket const& t) {
+  return discount_worth(t, discount_kind::kept, 0);
+}
+
+cents promo_of(held_ticket const& t) {
+  return t.offer->promo ? count(t.offer->promo->amount) : 0;
+}
+
+cents fare_paid(held_ticket const& t) {
+  auto fare = count(t.price);
   for (auto const& unit : t.offer->extras) {
     fare -= count(unit.price);
   }
   return fare;
 }
 
+cents full_fare(held_ticket const& t) {
+  return fare_paid(t) + discounts_of(t) + promo_of(t);
+}
+
+std::pair<int, int> stations_of(held_ticket const& t) {
+  auto const station = [&](stop_index stop) {
+    auto const goes_out = std::to_underlying(t.departure.service) < kServices / 2;
+    return goes_out ? int{std::to_underlying(stop)} : kSegments - std::to_underlying(stop);
+  };
+  return {station(t.from), station(t.to)};
+}
+
 fee_terms fees_of(held_ticket const& t) {
-  return fees_of(t.offer->pass ? t.offer->pass->name.code : t.offer->product.code);
+  auto const is_all_by_pass = t.offer->pass && full_fare(t) == 0;
+  return fees_of(is_all_by_pass ? t.offer->pass->name.code : t.offer->product.code);
 }
 
 void model::fold(record const& r) {
   for (auto const& one : r.events) {
     std::visit([this](auto const& e) { this->on(e); }, one);
+  }
+  for (auto const& [booking, step] : std::exchange(steps_, {})) {
+    end_step(booking, step);
   }
   for (auto const id : std::exchange(touched_, {})) {
     check_booking(booking_of(id), std::ranges::any_of(r.events, [](event const& one) {
@@ -138,6 +154,19 @@ std::vector<held_ticket> model::tickets_in(ticket_set const& set) const {
   auto out = std::vector<held_ticket>{};
   for (auto const id : ticket_ids_in(set)) {
     out.push_back(order(id.order).tickets.at(id.index).held);
+  }
+  return out;
+}
+
+booking_position model::position_of(order_id id) const {
+  auto const& booking = booking_of(id);
+  auto out = booking_position{{}, booking.reclaimed, booking.uncollected};
+  for (auto const each : booking.orders) {
+    for (auto const& t : order(each).tickets) {
+      if (t.is_live && order(each).status == order_status::ticketed) {
+        out.tickets.push_back(t.held);
+      }
+    }
   }
   return out;
 }
@@ -211,9 +240,10 @@ void model::set_place(order_id id,
                       std::uint8_t ticket,
                       ticket_place place,
                       std::string const& label) {
-  auto& held = orders_.at(id).tickets.at(ticket).held;
-  held.place = place;
-  held.label = label;
+  auto& t = orders_.at(id).tickets.at(ticket);
+  t.held.place = place;
+  t.held.label = label;
+  t.is_freed |= place == ticket_place::none;
   edit_booking(id).is_disrupted |= place == ticket_place::none;
 }
 
@@ -221,13 +251,18 @@ void model::set_place(order_id id,
 
 void model::on(catalog_activated const& e) {
   serial_ = catalog::serial_of(e.digest);
+  for (auto& [id, booking] : bookings_) {
+    booking.priced_losses.clear();
+  }
 }
 
 void model::on(departure_cancelled const& e) {
-  for (auto const& [id, o] : orders_) {
-    edit_booking(id).is_disrupted |= std::ranges::any_of(o.tickets, [&](sold_ticket const& t) {
-      return t.is_live && t.held.departure == e.departure;
-    });
+  for (auto& [id, o] : orders_) {
+    for (auto& t : o.tickets) {
+      if (t.is_live && t.held.departure == e.departure) {
+        t.is_freed = edit_booking(id).is_disrupted = true;
+      }
+    }
   }
 }
 
@@ -247,44 +282,29 @@ void model::on(departure_revised const& e) {
 
 void model::on(order_affected const& e) {
   edit_booking(e.order).is_disrupted |= !e.fee_free.empty();
+  for (auto const index : e.fee_free) {
+    orders_.at(e.order).tickets.at(index).is_freed = true;
+  }
 }
 
 // --- orders
 
 sold_order& model::add_order(order_id id, order_id booking) {
-  bookings_.try_emplace(booking, sold_booking{.orders = {}, .serial = serial_})
-      .first->second.orders.push_back(id);
+  bookings_.try_emplace(booking, sold_booking{}).first->second.orders.push_back(id);
   return orders_[id] = sold_order{.booking = booking};
 }
 
 void model::inherit(sold_order& fresh, exchange const& change) {
   auto const ids = ticket_ids_in(change.parts());
-  auto const& booking = booking_of(change.order);
-  auto const& groups = lists_->at(booking.serial).group_percents;
-  auto const is_group =
-      !groups.empty() && std::cmp_greater_equal(ids.size(), groups.begin()->first);
-  auto expected = change_fees{};
   demand(ids.size() == fresh.tickets.size(), "a change of {} loses a passenger", change.order);
   for (auto i = std::size_t{0}; i < ids.size(); ++i) {
     auto const& old = order(ids[i].order).tickets.at(ids[i].index);
     auto& t = fresh.tickets[i];
     auto const fees =
         change.keeps_places ? fees_of_extras(old, t.held) : fees_of_change(old, t.held);
-    expected.fee += fees.fee;
-    expected.difference_fee += fees.difference_fee;
-    t.forfeit = booking.is_disrupted ? 0 : fees.forfeit;
-    t.sold_leg = old.sold_leg;
-    t.is_on_its_way = old.is_on_its_way && is_same_way(old.held, t.held);
-    t.is_with_group = old.is_with_group && (is_group || old.held.departure == t.held.departure);
-    t.fare = change.keeps_places ? old.fare : t.fare;
-    t.lowest_fare = std::min(t.fare, old.lowest_fare);
+    t.forfeit = booking_of(change.order).is_disrupted ? 0 : fees.forfeit;
     check_extras_follow(old.held, t.held, change.keeps_places);
   }
-  fresh.reclaimed = count(change.reclaimed);
-  demand(booking.is_disrupted || (count(change.fee - change.reclaimed) == expected.fee &&
-                                  count(change.difference_fee) == expected.difference_fee),
-         "a change of {} costs {} and {} on the difference, instead of {} and {}", change.order,
-         count(change.fee), count(change.difference_fee), expected.fee, expected.difference_fee);
 }
 
 void model::on(order_reserved const& e) {
@@ -292,12 +312,12 @@ void model::on(order_reserved const& e) {
   demand(has_room(e.tickets, replaced), "{} overuses a contingent, an extra or a pass", e.order);
   auto& o = add_order(e.order, e.replaces ? order(e.replaces->order).booking : e.order);
   for (auto const& t : e.tickets) {
-    o.tickets.push_back(sold_from(in_force(), t));
+    o.tickets.push_back({t});
   }
   o.replaces = e.replaces;
   o.price = sum_of(e.tickets);
-  o.promo = e.promo;
   if (e.replaces) {
+    begin_change(e.order, *e.replaces).is_priced = !e.replaces->keeps_places;
     inherit(o, *e.replaces);
     auto const fees = count(e.replaces->fee + e.replaces->difference_fee);
     o.price = std::max(o.price + fees - sum_of(replaced), cents{0});
@@ -308,28 +328,24 @@ void model::on(order_waitlisted const& e) {
   auto& o = add_order(e.order, e.order);
   o.status = order_status::init;
   o.price = count(e.deposit);
-  o.promo = e.promo;
+  o.wish = e.wishes.at(0);
 }
 
-// The scenario's requests have one wish, so the deposit is its price before the group discount.
+// The scenario's requests have one wish, so the deposit is its price.
 void model::on(order_granted const& e) {
   auto& o = orders_.at(e.order);
-  o.price -= count(e.returned);
-  demand(sum_of(e.tickets) == o.price, "{} gets seats at another price than it waited for",
-         e.order);
-  auto const* const fare = in_force().find(e.tickets.at(0).offer->product.code);
-  auto const percent = fare == nullptr || fare->takes_discounts
-                           ? in_force().group_percent(static_cast<int>(e.tickets.size()))
-                           : 0;
-  auto discounts = cents{0};
+  auto const& wish = o.wish.value();
+  demand(e.returned == minor_units{} &&
+             std::ranges::equal(e.tickets, wish.prices, {}, &held_ticket::price) &&
+             std::ranges::equal(e.tickets, wish.tickets, {}, &held_ticket::offer,
+                                &waiting_ticket::offer),
+         "{} gets other tickets than it waited for", e.order);
+  demand(has_room(e.tickets), "{} overuses a contingent, an extra or a pass", e.order);
   for (auto const& t : e.tickets) {
-    discounts += undiscounted_fare(t) - undiscounted_fare(t) * (100 - percent) / 100;
-    o.tickets.push_back(sold_from(lists_->at(booking_of(e.order).serial), t));
+    demand(!t.offer->pass || order(t.offer->pass->pass).status == order_status::ticketed,
+           "{} rides on a pass that was refunded", e.order);
+    o.tickets.push_back({t});
   }
-  demand(count(e.returned) == discounts, "{} gets a group discount of {} instead of {}", e.order,
-         count(e.returned), discounts);
-  pay_back(e.order, discounts);
-  edit_booking(e.order).serial = serial_;
   issue(e.order);
 }
 
@@ -356,6 +372,8 @@ void model::on(tickets_changed const& e) {
   auto& o = orders_.at(e.order);
   auto const& change = o.replaces.value();
   auto const fees = count(change.fee + change.difference_fee);
+  auto& step = begin_change(e.order, change);
+  step.is_priced &= e.cause != refund_cause::disruption;
   auto left_over = -fees;
   for (auto const& part : change.parts()) {
     auto const credit = sum_of(tickets_in({part}));
@@ -379,7 +397,8 @@ void model::on(tickets_changed const& e) {
   auto const given_back = std::ssize(ticket_ids_in(change.parts()));
   totals_["changed_tickets"] += change.keeps_places ? 0 : given_back;
   totals_["net_change_tickets"] += std::ssize(o.tickets) - given_back;
-  edit_booking(e.order).reclaimed += o.reclaimed;
+  edit_booking(e.order).reclaimed += count(change.reclaimed);
+  edit_booking(e.order).uncollected += count(change.uncollected);
   touched_.push_back(e.order);
 }
 
@@ -388,10 +407,13 @@ void model::on(tickets_refunded const& e) {
   auto worth = cents{0};
   auto fee = cents{0};
   for (auto const index : e.tickets) {
+    auto const is_asked = e.cause == refund_cause::asked;
+    begin_step(e.order, is_asked ? cause_of({e.order, index}) : step_cause::excused).is_priced =
+        true;
     auto& t = orders_.at(e.order).tickets.at(index);
     demand(std::exchange(t.is_live, false), "a ticket of {} is refunded twice", e.order);
     worth += count(t.held.price);
-    if (e.cause == refund_cause::asked && !booking.is_disrupted) {
+    if (is_asked && !booking.is_disrupted) {
       fee += refund_fee_of(t);
     }
   }
@@ -404,7 +426,7 @@ void model::on(tickets_refunded const& e) {
   totals_["refunded_tickets"] += std::ssize(e.tickets);
   booking.reclaimed += count(e.reclaimed);
   orders_.at(e.order).fees += count(e.fee - e.reclaimed);
-  booking.is_excused |= e.cause != refund_cause::asked || e.amount == minor_units{};
+  booking.uncollected += count(e.uncollected);
   touched_.push_back(e.order);
 }
 
@@ -593,30 +615,85 @@ void model::on(day_closed const& e) const {
          "a day closes without one of its ledger accounts");
 }
 
+// --- discounts
+
+// A disruption of one leg may free the passenger's others; sim/catalog checks those rights.
+step_cause model::cause_of(ticket_id id) const {
+  auto const& own = order(id.order).tickets.at(id.index);
+  if (own.is_freed) return step_cause::excused;
+  auto const frees_it = [&](sold_ticket const& t) {
+    return t.is_freed && t.held.document == own.held.document;
+  };
+  auto const has_such = [&](order_id each) {
+    return std::ranges::any_of(order(each).tickets, frees_it);
+  };
+  return std::ranges::any_of(booking_of(id.order).orders, has_such) ? step_cause::unknown
+                                                                    : step_cause::buyer;
+}
+
+model::open_step& model::begin_step(order_id id, step_cause cause) {
+  auto const first = open_step{position_of(id), booking_of(id).returned, cause};
+  auto& step = steps_.try_emplace(order(id).booking, first).first->second;
+  step.cause = step.cause == cause ? cause : step_cause::unknown;
+  return step;
+}
+
+model::open_step& model::begin_change(order_id id, exchange const& change) {
+  for (auto const old : ticket_ids_in(change.parts())) {
+    begin_step(id, cause_of(old)).change = id;
+  }
+  return steps_.at(order(id).booking);
+}
+
+void model::end_step(order_id id, open_step const& open) {
+  auto& booking = edit_booking(id);
+  auto step = priced_step{.before = open.before,
+                          .after = position_of(id),
+                          .cause = open.cause,
+                          .cost = open.returned_before - booking.returned};
+  auto const* const o = open.change ? &order(*open.change) : nullptr;
+  auto const is_pending = o != nullptr && o->is_unpaid();
+  if (o != nullptr) {
+    std::ranges::transform(o->tickets, std::back_inserter(step.fresh), &sold_ticket::held);
+    step.cost += o->price;
+  }
+  if (is_pending) {
+    auto const& change = o->replaces.value();
+    for (auto const& old : tickets_in(change.parts())) {
+      std::erase(step.after.tickets, old);
+    }
+    std::ranges::copy(step.fresh, std::back_inserter(step.after.tickets));
+    step.after.reclaimed += count(change.reclaimed);
+    step.after.uncollected += count(change.uncollected);
+  }
+  if (open.is_priced) {
+    check_discount_laws(in_force(), step);
+  }
+  auto const loss = shortfall_of(in_force(), step.after) - shortfall_of(in_force(), step.before);
+  if (is_pending) {
+    booking.priced_losses[*open.change] = loss;
+  } else if (open.cause != step_cause::buyer) {
+    booking.priced_losses.clear();
+  } else if (o != nullptr && booking.priced_losses.contains(*open.change)) {
+    demand(loss <= booking.priced_losses.at(*open.change) + rounding_of(step.after),
+           "{} loses discounts that were still earned when it was priced", *open.change);
+  }
+}
+
 void model::check_booking(sold_booking const& booking, bool is_after_refund) const {
   auto earned = cents{0};
-  auto live = std::vector<sold_ticket>{};
   for (auto const id : booking.orders) {
     earned += earned_by(order(id));
-    if (order(id).status == order_status::ticketed) {
-      std::ranges::copy_if(order(id).tickets, std::back_inserter(live), &sold_ticket::is_live);
-    }
   }
   demand(booking.paid - booking.returned >= earned, "the booking {} has made a profit of {}",
          booking.orders.front(), earned + booking.returned - booking.paid);
   auto discounts = cents{0};
-  for (auto const& t : live) {
-    discounts += discounts_of(t.held);
+  for (auto const& t : position_of(booking.orders.front()).tickets) {
+    discounts += full_fare(t) - fare_paid(t);
   }
   demand(!is_after_refund || booking.reclaimed <= discounts,
          "what is left of the booking {} is {} dearer than its full fares", booking.orders.front(),
          booking.reclaimed - discounts);
-  if (!booking.is_disrupted && !booking.is_excused) {
-    auto const unearned = unearned_discounts(lists_->at(booking.serial), live);
-    demand(booking.reclaimed >= unearned,
-           "what is left of the booking {} is {} cheaper than buying it alone",
-           booking.orders.front(), unearned - booking.reclaimed);
-  }
 }
 
 }  // namespace chepiao::sim::products

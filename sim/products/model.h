@@ -6,10 +6,12 @@
 #include <span>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sales/booking/money/ledger.h"
 #include "sales/event/record.h"
+#include "sim/products/discount_check.h"
 #include "sim/products/price_list.h"
 
 // What the journal says of products and money, folded by simple rules that share no code with the
@@ -20,13 +22,9 @@ namespace chepiao::sim::products {
 // A ticket, and what it has inherited from those that it replaces.
 struct sold_ticket {
   held_ticket held;
-  bool is_live = true;        // held, sold or travelled
-  cents forfeit = 0;          // what an earlier fare would have kept
-  int sold_leg = 0;           // in the booking's first order
-  bool is_on_its_way = true;  // false once it is changed to other stations
-  bool is_with_group = true;
-  cents fare = 0;         // by the price list, before discounts and promo codes
-  cents lowest_fare = 0;  // of itself and its predecessors
+  bool is_live = true;    // held, sold or travelled
+  cents forfeit = 0;      // what an earlier fare would have kept
+  bool is_freed = false;  // by a disruption
 };
 
 // Money that paid for an order and can still go back.
@@ -41,10 +39,9 @@ struct sold_order {
   std::vector<sold_ticket> tickets{};
   std::optional<exchange> replaces{};
   std::optional<card_terms> card{};
-  std::optional<promo_use> promo{};
+  std::optional<waiting_wish> wish{};
   cents price = 0;  // what is to be paid, vouchers included
   cents redeemed = 0;
-  cents reclaimed = 0;  // the part of a change's fee that is for lost discounts
   cents fees = 0;       // kept, without those for lost discounts
   cents card_used = 0;  // of a refunded pass
   voucher_id gift_voucher{};
@@ -61,13 +58,15 @@ struct sold_order {
 
 struct sold_booking {
   std::vector<order_id> orders;
-  std::size_t serial = 0;  // of the price list that it was bought from
   cents paid = 0;
   cents paid_in_sandbox = 0;  // and not returned
   cents returned = 0;         // as money or credit
   cents reclaimed = 0;
+  cents uncollected = 0;
   bool is_disrupted = false;  // so its fees may be lower; sim/catalog checks those rights
-  bool is_excused = false;    // a fee was waived, or a refund was too small to reclaim from
+  // Of a change that awaits payment, by order: what it adds to the booking's shortfall. Forgotten
+  // when the operator alters that.
+  std::map<order_id, cents> priced_losses{};
 };
 
 // Units in use: of a fare on a departure (segment 0), of an extra on a segment, or of a pass.
@@ -78,7 +77,11 @@ using figures = std::map<std::string, std::int64_t>;
 
 cents sum_of(std::span<held_ticket const>);
 cents discounts_of(held_ticket const&);
-cents undiscounted_fare(held_ticket const&);  // without extras; net of a promo code
+cents kept_discount(held_ticket const&);  // among those
+cents promo_of(held_ticket const&);
+cents fare_paid(held_ticket const&);  // without extras
+cents full_fare(held_ticket const&);  // before discounts and the promo code
+std::pair<int, int> stations_of(held_ticket const&);
 fee_terms fees_of(held_ticket const&);
 
 class model {
@@ -100,6 +103,8 @@ class model {
   // Whether limited products have room for the tickets, if `replaced` are given back.
   bool has_room(std::span<held_ticket const>, std::span<held_ticket const> replaced = {}) const;
   std::vector<held_ticket> tickets_in(ticket_set const&) const;
+  // The live tickets of the paid orders of this order's booking.
+  booking_position position_of(order_id) const;
   std::vector<held_ticket> rides_of(order_id pass) const;
   // The names of the seats that nobody has on the stretch.
   std::vector<std::string> free_seats(departure_id, place_class_id, stop_index, stop_index) const;
@@ -108,6 +113,15 @@ class model {
   void check_seats() const;
 
  private:
+  // What the current record does to one booking.
+  struct open_step {
+    booking_position before;
+    cents returned_before = 0;
+    step_cause cause{};
+    std::optional<order_id> change{};
+    bool is_priced = false;  // otherwise it is a move, or a change that was priced earlier
+  };
+
   void on(auto const&) {}
   void on(catalog_activated const&);
   void on(departure_cancelled const&);
@@ -147,13 +161,18 @@ class model {
   void add_refund(cents amount, cents fee);
   std::optional<int> capacity_of(std::string const& key) const;
   cents earned_by(sold_order const&) const;
+  step_cause cause_of(ticket_id) const;
+  open_step& begin_step(order_id, step_cause);
+  open_step& begin_change(order_id, exchange const&);
+  void end_step(order_id booking, open_step const&);
   void check_booking(sold_booking const&, bool is_after_refund) const;
 
   std::vector<price_list> const* lists_;
   std::size_t serial_ = 0;
   std::map<order_id, sold_order> orders_;
   std::map<order_id, sold_booking> bookings_;
-  std::vector<order_id> touched_;  // orders whose tickets the current record has ended
+  std::vector<order_id> touched_;        // orders whose tickets the current record has ended
+  std::map<order_id, open_step> steps_;  // by booking
   std::map<departure_id, std::string> restocked_;
   std::map<payment_id, payment_begun> payments_;
   std::map<voucher_id, cents> vouchers_;

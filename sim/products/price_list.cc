@@ -1,5 +1,6 @@
 #include "sim/products/price_list.h"
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <utility>
@@ -30,7 +31,8 @@ product_plan draw_product(std::string const& code, dice& random) {
     return {.percent = draw_int(random, 40, 95),
             .capacity = draw_capacity(random, code == "saver" ? 85 : 25),
             .days_ahead_min = random.percent(30) ? 1 : 0,
-            .takes_discounts = random.percent(70)};
+            .takes_discounts = random.percent(70),
+            .is_counter_only = code == "semi" && random.percent(25)};
   }
   if (code == "rides" || code == "period") {
     return {.kind = product_kind::pass,
@@ -38,7 +40,8 @@ product_plan draw_product(std::string const& code, dice& random) {
             .rides = code == "rides" ? draw_int(random, 1, 4) : 0,
             .valid_days = draw_int(random, 1, 4),
             .refund_fee_percent = 10 * draw_int(random, 0, 2),
-            .is_second_class_only = random.percent(40)};
+            .is_second_class_only = random.percent(40),
+            .omits_last_station = random.percent(40)};
   }
   if (code == kGiftCard) {
     return {.kind = product_kind::gift_card, .amount = draw_int(random, 500, 5000)};
@@ -131,7 +134,9 @@ product product_of(std::string const& code, product_plan const& planned) {
                      .percent = planned.percent,
                      .amount = minor_units{planned.amount},
                      .takes_discounts = planned.takes_discounts,
-                     .category = code == kSeatFee ? extra_category::seat_choice : extra_category{},
+                     .category = code == kSeatFee    ? extra_category::seat_choice
+                                 : code == "bicycle" ? extra_category::bicycle
+                                                     : extra_category{},
                      .per_ticket_max = static_cast<std::uint8_t>(planned.per_ticket_max),
                      .pass = {static_cast<std::uint16_t>(planned.rides), planned.valid_days,
                               static_cast<std::uint8_t>(planned.refund_fee_percent)}};
@@ -141,6 +146,12 @@ product product_of(std::string const& code, product_plan const& planned) {
   }
   if (planned.is_second_class_only) {
     out.conditions.rides.classes = {"second"};
+  }
+  if (planned.omits_last_station) {
+    out.conditions.rides.stations = {"S0", "S1", "S2"};
+  }
+  if (planned.is_counter_only) {
+    out.conditions.channels = {"counter"};
   }
   return out;
 }
@@ -162,6 +173,10 @@ product_book book_of(price_list const& list) {
 }
 
 }  // namespace
+
+promo_plan const& promo_called(std::string_view code) {
+  return *std::ranges::find(kPromos, code, &promo_plan::code);
+}
 
 product_plan const* price_list::find(std::string const& code) const {
   auto const found = products.find(code);

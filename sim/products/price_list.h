@@ -1,9 +1,11 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "platform/base/passenger_type.h"
@@ -20,10 +22,22 @@ using cents = std::int64_t;
 constexpr auto kServices = std::uint32_t{4};  // the first two go out, the others come back
 constexpr auto kSegments = std::uint16_t{3};
 constexpr auto kChildPercent = 50;
-constexpr auto kPromoPercent = 10;
-constexpr auto kPromoAmount = cents{700};
+constexpr auto kPassengersMax = 4;
 constexpr auto kSeatFee = "seat";
 constexpr auto kGiftCard = "gift";
+
+struct promo_plan {
+  char const* code = nullptr;
+  std::uint8_t percent = 0;
+  cents amount = 0;
+  cents minimum_total = 0;
+};
+constexpr auto kPromos = std::to_array<promo_plan>({
+    {.code = "TENTH", .percent = 10},
+    {.code = "FIXED", .amount = 700},
+    {.code = "LARGE", .amount = 900, .minimum_total = 3000},
+});
+promo_plan const& promo_called(std::string_view code);
 
 struct product_plan {
   product_kind kind{};
@@ -32,11 +46,13 @@ struct product_plan {
   std::optional<int> capacity{};
   int days_ahead_min = 0;
   bool takes_discounts = true;
+  bool is_counter_only = false;
   int per_ticket_max = 1;
   int rides = 0;  // this and the rest are of a pass
   int valid_days = 0;
   int refund_fee_percent = 0;
   bool is_second_class_only = false;
+  bool omits_last_station = false;
 };
 
 struct price_list {

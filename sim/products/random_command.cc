@@ -141,9 +141,19 @@ class command_source {
     return back;
   }
 
-  void maybe_name_seats(leg_request& leg, std::size_t seated) {
+  // On the next train, from where the leg ends.
+  leg_request onward_from(leg_request const& first) {
+    auto next = first;
+    next.departure.service = service_id{std::to_underlying(first.departure.service) + 1};
+    next.from = first.to;
+    next.to = stop_index{kSegments};
+    next.product = pick(kFares, random_);
+    return next;
+  }
+
+  void maybe_name_seats(leg_request& leg, std::size_t seated, std::uint64_t chance = 20) {
     auto const free = sales_.free_seats(leg.departure, leg.place_class, leg.from, leg.to);
-    if (random_.percent(20) && free.size() >= seated) {
+    if (random_.percent(chance) && free.size() >= seated) {
       for (auto const& label : std::span{free}.last(seated)) {
         leg.seats.push_back({sales_.coach_of(leg.departure, leg.place_class).number, label});
       }
@@ -175,14 +185,15 @@ class command_source {
 
   std::vector<passenger_ref> draw_party() {
     auto party = std::vector{draw_person(false)};
-    for (auto left = random_.percent(50) ? 0 : random_.between(1, 3); left > 0; --left) {
+    for (auto left = random_.percent(50) ? 0 : random_.between(1, kPassengersMax - 1); left > 0;
+         --left) {
       party.push_back(draw_person(true));
     }
     return party;
   }
 
   std::optional<promo_claim> draw_promo() {
-    return random_.percent(10) ? std::optional{promo_claim{random_.percent(50) ? "TENTH" : "FIXED"}}
+    return random_.percent(20) ? std::optional{promo_claim{pick(kPromos, random_).code}}
                                : std::nullopt;
   }
 
@@ -199,6 +210,20 @@ class command_source {
     }
   }
 
+  // Gives the party passes, laps and extras, and returns its description.
+  std::string equip(std::vector<passenger_ref>& party) {
+    maybe_use_pass(party.front());
+    party.back().on_lap = party.back().type == passenger_type::child && random_.percent(40);
+    auto text = std::string{};
+    for (auto& who : party) {
+      who.extras = draw_extras(18);
+      text += fmt::format("; {}{}{}{}", who.type == passenger_type::child ? "child" : "adult",
+                          who.on_lap ? " on a lap" : "", who.pass ? " with a pass" : "",
+                          extras_text(who.extras));
+    }
+    return text;
+  }
+
   maybe_command hold() {
     auto asked = hold_seats{.order = random_.next_order(),
                             .account = kBuyer,
@@ -206,24 +231,20 @@ class command_source {
                             .passengers = draw_party(),
                             .promo = draw_promo(),
                             .is_dry_run = true};
+    auto const first = asked.legs.front();
     if (random_.percent(35)) {
-      asked.legs.push_back(way_back(asked.legs.front()));
+      asked.legs.push_back(way_back(first));
+    } else if (std::to_underlying(first.departure.service) % 2 == 0 &&
+               first.to < stop_index{kSegments} && random_.percent(60)) {
+      asked.legs.push_back(onward_from(first));
     }
-    maybe_use_pass(asked.passengers.front());
-    auto& last = asked.passengers.back();
-    last.on_lap = last.type == passenger_type::child && random_.percent(40);
+    auto const party = equip(asked.passengers);
     auto text = fmt::format("hold {} {}", asked.order, asked.promo ? asked.promo->code : "");
     for (auto& leg : asked.legs) {
-      maybe_name_seats(leg, asked.passengers.size() - (last.on_lap ? 1 : 0));
+      maybe_name_seats(leg, asked.passengers.size() - (asked.passengers.back().on_lap ? 1 : 0));
       text += leg_text(leg);
     }
-    for (auto& who : asked.passengers) {
-      who.extras = draw_extras(18);
-      text += fmt::format("; {}{}{}{}", who.type == passenger_type::child ? "child" : "adult",
-                          who.on_lap ? " on a lap" : "", who.pass ? " with a pass" : "",
-                          extras_text(who.extras));
-    }
-    return drawn_command{std::move(asked), std::move(text)};
+    return drawn_command{std::move(asked), text + party};
   }
 
   maybe_command buy_card() {
@@ -237,11 +258,16 @@ class command_source {
   }
 
   maybe_command join() {
-    auto const party = draw_party();
+    auto party = draw_party();
+    auto const party_text = equip(party);
+    for (auto& who : party) {
+      for (auto& extra : who.extras) extra.legs = 1;
+    }
     for (auto tries = 0; tries < 8; ++tries) {
       auto const leg = draw_leg();
       if (sales_.free_seats(leg.departure, leg.place_class, leg.from, leg.to).size() <
-          party.size()) {
+              party.size() ||
+          random_.percent(3)) {
         auto const id = random_.next_order();
         return drawn_command{
             join_waitlist{.order = id,
@@ -251,7 +277,7 @@ class command_source {
                           .until = {.before = seconds{3600}},
                           .product = leg.product,
                           .promo = draw_promo()},
-            fmt::format("waitlist {} for {}{}", id, party.size(), leg_text(leg))};
+            fmt::format("waitlist {}{}{}", id, leg_text(leg), party_text)};
       }
     }
     return std::nullopt;
@@ -308,17 +334,23 @@ class command_source {
                                 .tickets = pick_tickets(sales_.order(*id), true),
                                 .new_order = random_.next_order(),
                                 .leg = draw_leg()};
-    if (auto const& old = sales_.order(*id).tickets[asked.tickets.front()].held;
-        random_.percent(75)) {
+    asked.channel = random_.percent(25) ? sales_channel::counter : sales_channel::web;
+    auto const& old = sales_.order(*id).tickets[asked.tickets.front()].held;
+    auto const wants_other_seats = random_.percent(12);
+    if (wants_other_seats) {
+      asked.leg = {old.departure, old.from, old.to, old.place_class, {}};
+    } else if (random_.percent(75)) {
       auto const sibling = static_cast<std::uint32_t>(random_.below(2));
       asked.leg.departure.service = service_id{std::to_underlying(old.departure.service) ^ sibling};
       asked.leg.departure.day = random_.percent(60) ? old.departure.day : asked.leg.departure.day;
       asked.leg.from = old.from;
       asked.leg.to = old.to;
     }
-    maybe_name_seats(asked.leg, asked.tickets.size());
-    return drawn_command{asked, fmt::format("change {} {} as {} to{}", *id, asked.tickets,
-                                            asked.new_order, leg_text(asked.leg))};
+    maybe_name_seats(asked.leg, asked.tickets.size(), wants_other_seats ? 90 : 20);
+    return drawn_command{
+        asked, fmt::format("change {} {} as {} to{}{}", *id, asked.tickets, asked.new_order,
+                           leg_text(asked.leg),
+                           asked.channel == sales_channel::counter ? " at the counter" : "")};
   }
 
   maybe_command change_of_extras() {
@@ -326,7 +358,9 @@ class command_source {
     if (!id) return std::nullopt;
     auto asked = change_extras{
         .order = *id, .account = kBuyer, .new_order = random_.next_order(), .tickets = {}};
-    auto text = fmt::format("extras of {} as {}", *id, asked.new_order);
+    asked.part_of_journey = random_.percent(30);
+    auto text = fmt::format("extras of {} as {}{}", *id, asked.new_order,
+                            asked.part_of_journey ? " for a part" : "");
     for (auto const index : pick_tickets(sales_.order(*id), false)) {
       asked.tickets.push_back({index, draw_extras(45)});
       text += fmt::format("; ticket {}{}", index, extras_text(asked.tickets.back().extras));

@@ -39,7 +39,7 @@ void add_ticket(figures& to, held_ticket const& t) {
   add_unit(offer.pass                   ? offer.pass->name.code + " pass_ride"
            : offer.product.code.empty() ? "standard fare"
                                         : offer.product.code + " fare",
-           undiscounted_fare(t) - discounts_of(t));
+           fare_paid(t));
   for (auto const& unit : offer.extras) {
     add_unit(unit.name.code + " extra", count(unit.price));
   }

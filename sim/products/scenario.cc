@@ -30,12 +30,19 @@ constexpr auto kOrderStoreEvery = std::uint64_t{3};  // seeds
 struct sight_of {
   std::string_view operator()(auto const&) const { return {}; }
   std::string_view operator()(order_reserved const& e) const {
+    if (e.replaces && e.replaces->reclaimed > minor_units{})
+      return "changes that reclaim a discount";
+    if (e.replaces && kept_discount(e.tickets.front()) > 0) return "changes with a kept discount";
+    if (auto const& t = e.tickets.front(); t.offer->pass && full_fare(t) > 0) {
+      return "rides partly on a pass";
+    }
     return !e.replaces ? "holds" : e.replaces->keeps_places ? "changes of extras" : "changes";
   }
   std::string_view operator()(tickets_changed const& e) const {
     return e.cause == refund_cause::disruption ? "orders moved" : "changes completed";
   }
   std::string_view operator()(tickets_refunded const& e) const {
+    if (e.uncollected > minor_units{}) return "refunds too small for a lost discount";
     return e.reclaimed > minor_units{} ? "refunds that reclaim a discount" : "other refunds";
   }
   std::string_view operator()(discount_returned const&) const { return "discounts returned"; }
@@ -59,9 +66,14 @@ class scenario {
     start();
     activate();
     auto const money = timetable{}.money;
-    ask({create_promo_code{"TENTH", {.percent_off = kPromoPercent, .money = money}}, ""});
-    ask({create_promo_code{"FIXED", {.amount_off = minor_units{kPromoAmount}, .money = money}},
-         ""});
+    for (auto const& each : kPromos) {
+      ask({create_promo_code{each.code,
+                             {.percent_off = each.percent,
+                              .amount_off = minor_units{each.amount},
+                              .money = money,
+                              .minimum_total = minor_units{each.minimum_total}}},
+           ""});
+    }
     server_->flush();
     if (seed % kOrderStoreEvery == 0) {
       store_.emplace(folder_.emplace().path());
