@@ -92,5 +92,10 @@ TEST(golden_journal, returned_discounts_decode_for_ever) {
   EXPECT_EQ(encode(test::discount_events()), golden("journal-v1-discounts"));
 }
 
+TEST(golden_journal, price_lists_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-price-lists")), test::price_list_events());
+  EXPECT_EQ(encode(test::price_list_events()), golden("journal-v1-price-lists"));
+}
+
 }  // namespace
 }  // namespace chepiao

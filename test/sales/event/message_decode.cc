@@ -107,6 +107,19 @@ coded_name take(wire::CodedName const& in) {
   return {in.code(), in.name_zh(), in.name_en()};
 }
 
+promo_share take(wire::PromoShare const& in) {
+  auto const day = [](bool present, wire::DayBound const& bound) {
+    return present ? std::optional{service_day{known(bound).day()}} : std::nullopt;
+  };
+  return {.code = known(in).code(),
+          .percent_off = narrow<std::uint8_t>(in.percent_off()),
+          .minimum_total = minor_units{in.minimum_total()},
+          .first_travel_day = day(in.has_first_travel_day(), in.first_travel_day()),
+          .last_travel_day = day(in.has_last_travel_day(), in.last_travel_day()),
+          .amount = minor_units{in.amount()},
+          .unused = minor_units{in.unused()}};
+}
+
 shared_offer take(wire::TicketOffer const& in) {
   known(in);
   auto out = ticket_offer{.passenger = take(in.passenger()),
@@ -120,7 +133,7 @@ shared_offer take(wire::TicketOffer const& in) {
                           minor_units{unit.price()}});
   }
   for (auto const& each : in.discounts()) {
-    out.discounts.push_back({take_enum(known(each).kind(), discount_kind::group),
+    out.discounts.push_back({take_enum(known(each).kind(), discount_kind::kept),
                              minor_units{each.amount()}, narrow<std::uint16_t>(each.bundle()),
                              narrow<std::uint8_t>(each.part()),
                              narrow<std::uint8_t>(each.parts_min()), minor_units{each.unused()}});
@@ -129,7 +142,19 @@ shared_offer take(wire::TicketOffer const& in) {
     out.pass = pass_use{take(use.has_pass(), use.pass()), take(use.name()), minor_units{use.fare()},
                         take_flag(use.takes_ride()), take_flag(use.test())};
   }
+  if (in.has_promo()) {
+    out.promo = take(in.promo());
+  }
   return shared_offer{out};
+}
+
+std::vector<waiting_ticket> take(
+    google::protobuf::RepeatedPtrField<wire::WaitingTicket> const& in) {
+  auto out = std::vector<waiting_ticket>{};
+  for (auto const& each : in) {
+    out.push_back({narrow_id<rule_set_id>(known(each).rules()), take(each.offer())});
+  }
+  return out;
 }
 
 card_terms take(wire::CardTerms const& in) {
@@ -320,7 +345,8 @@ order_reserved take(wire::OrderReserved const& in) {
                             .others = take(old.others()),
                             .rebooks = take(old.rebooks()),
                             .keeps_places = take_flag(old.keeps_places()),
-                            .reclaimed = minor_units{old.reclaimed()}};
+                            .reclaimed = minor_units{old.reclaimed()},
+                            .uncollected = minor_units{old.uncollected()}};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
   if (in.has_promo()) {
@@ -386,6 +412,7 @@ waiting_wish take(wire::WaitingWish const& in) {
       .berths = {},
       .leg = take_leg(in.has_leg(), in.leg()),
       .discount = minor_units{in.discount()},
+      .tickets = take(in.tickets()),
   };
   for (auto const& price : in.prices()) {
     out.prices.push_back(minor_units{known(price).minor()});
@@ -396,6 +423,7 @@ waiting_wish take(wire::WaitingWish const& in) {
             "event: an enumerator that this release does not know");
     part.level = static_cast<berth_level>(berth.level());
     part.public_price = minor_units{berth.public_price()};
+    part.tickets = take(berth.tickets());
     for (auto const& price : berth.prices()) {
       part.prices.push_back(minor_units{known(price).minor()});
     }
@@ -420,7 +448,8 @@ order_waitlisted take(wire::OrderWaitlisted const& in) {
     out.passengers.push_back({.passenger = passenger_id{who.passenger()},
                               .document = document_hash{who.document()},
                               .type = from_wire(who.type(), passenger_type::disabled),
-                              .offer = take(who.offer())});
+                              .offer = take(who.offer()),
+                              .on_lap = take_flag(who.on_lap())});
   }
   if (in.has_promo()) {
     out.promo = promo_use{known(in.promo()).code(), minor_units{in.promo().discount()}};
@@ -805,6 +834,7 @@ tickets_refunded take(wire::TicketsRefunded const& in) {
       .reason = from_wire_or_first(in.reason(), waiver_reason::other),
       .voucher = voucher_id{in.voucher()},
       .reclaimed = minor_units{in.reclaimed()},
+      .uncollected = minor_units{in.uncollected()},
   };
 }
 

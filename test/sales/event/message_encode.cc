@@ -75,6 +75,29 @@ void put(wire::TicketOffer* out, ticket_offer const& in) {
     to->set_takes_ride(in.pass->takes_ride ? 1 : 0);
     to->set_test(in.pass->is_test ? 1 : 0);
   }
+  if (in.promo) {
+    auto* const to = out->mutable_promo();
+    to->set_code(in.promo->code);
+    to->set_percent_off(in.promo->percent_off);
+    to->set_minimum_total(count(in.promo->minimum_total));
+    if (auto const day = in.promo->first_travel_day) {
+      to->mutable_first_travel_day()->set_day(day->days);
+    }
+    if (auto const day = in.promo->last_travel_day) {
+      to->mutable_last_travel_day()->set_day(day->days);
+    }
+    to->set_amount(count(in.promo->amount));
+    to->set_unused(count(in.promo->unused));
+  }
+}
+
+void put(google::protobuf::RepeatedPtrField<wire::WaitingTicket>* out,
+         std::vector<waiting_ticket> const& in) {
+  for (auto const& ticket : in) {
+    auto* const to = out->Add();
+    to->set_rules(std::to_underlying(ticket.rules));
+    if (!ticket.offer.empty()) put(to->mutable_offer(), *ticket.offer);
+  }
 }
 
 void put(wire::CardTerms* out, card_terms const& in) {
@@ -220,7 +243,9 @@ void put(wire::WaitingWish* out, waiting_wish const& in) {
     for (auto const price : berth.prices) {
       part->add_prices()->set_minor(count(price));
     }
+    put(part->mutable_tickets(), berth.tickets);
   }
+  put(out->mutable_tickets(), in.tickets);
   if (in.leg) {
     put(out->mutable_leg(), *in.leg);
   }
@@ -354,6 +379,7 @@ struct put_event {
       old->set_fee(count(in.replaces->fee));
       old->set_difference_fee(count(in.replaces->difference_fee));
       old->set_reclaimed(count(in.replaces->reclaimed));
+      old->set_uncollected(count(in.replaces->uncollected));
       old->set_keeps_places(in.replaces->keeps_places ? 1 : 0);
       put(old->mutable_others(), in.replaces->others);
       put(old->mutable_rebooks(), in.replaces->rebooks);
@@ -424,6 +450,7 @@ struct put_event {
     to->set_reason(static_cast<wire::WaiverReason>(in.reason));
     to->set_voucher(std::to_underlying(in.voucher));
     to->set_reclaimed(count(in.reclaimed));
+    to->set_uncollected(count(in.uncollected));
   }
   void operator()(tickets_changed const& in) const {
     auto* const to = out->mutable_tickets_changed();
@@ -452,6 +479,7 @@ struct put_event {
       part->set_document(std::to_underlying(who.document));
       part->set_type(to_wire<wire::PassengerType>(who.type));
       if (!who.offer.empty()) put(part->mutable_offer(), *who.offer);
+      part->set_on_lap(who.on_lap ? 1 : 0);
     }
     for (auto const& wish : in.wishes) {
       put(to->add_wishes(), wish);

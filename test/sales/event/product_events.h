@@ -81,6 +81,35 @@ inline std::vector<record> discount_events() {
   return out;
 }
 
+// Promo shares, kept and uncollected discounts, and the waitlist's tickets.
+inline std::vector<record> price_list_events() {
+  auto const euro = currency{{'E', 'U', 'R'}};
+  auto ticket = held_ticket{};
+  ticket.offer.edit().discounts = {{.kind = discount_kind::kept, .amount = minor_units{5}}};
+  ticket.offer.edit().promo = {
+      "TEN",          10, minor_units{900}, service_day{11}, service_day{12}, minor_units{13},
+      minor_units{14}};
+  auto const prices = std::vector{minor_units{20}, minor_units{}};
+  auto const waiting = std::vector<waiting_ticket>{{rule_set_id{3}, ticket.offer}, {}};
+  auto out = product_events();
+  out.front().events = {
+      order_reserved{
+          .order = {3, 4},
+          .money = euro,
+          .tickets = {ticket},
+          .replaces = exchange{.order = {5, 6}, .tickets = {0}, .uncollected = minor_units{7}}},
+      tickets_refunded{.order = {3, 4}, .tickets = {0}, .uncollected = minor_units{-7}},
+      order_waitlisted{
+          .order = {7, 8},
+          .money = euro,
+          .passengers = {{}, {.type = passenger_type::child, .on_lap = true}},
+          .wishes = {{.departure = {service_id{3}, service_day{4}},
+                      .prices = prices,
+                      .berths = {{berth_level::upper, minor_units{20}, prices, waiting}},
+                      .tickets = waiting}}}};
+  return out;
+}
+
 inline std::vector<record> counter_events() {
   auto out = product_events();
   out.front().events = {payment_begun{.payment = {1, 2},

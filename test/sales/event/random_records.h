@@ -410,7 +410,8 @@ class random_events {
         return all[chance_.below(all.size())];
       }
       case 47:
-        return discount_events().front().events[chance_.below(2)];
+        return chance_.below(3) == 0 ? discount_events().front().events[chance_.below(2)]
+                                     : price_list_events().front().events[chance_.below(3)];
       case 48:
         return check_in_undone{departure(), order(), static_cast<std::uint8_t>(number()),
                                account_id{number()}};
