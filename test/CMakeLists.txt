@@ -36,7 +36,7 @@ set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARD
 chepiao_shared_program(platform platform/base platform/cluster platform/db platform/http_client platform/http_proxy
   platform/i18n platform/ip platform/journal platform/render platform/runtime platform/text)
 chepiao_shared_program(catalog catalog/export catalog/fare)
-chepiao_shared_program(sales_rules sales/booking sales/event sales/inventory sales/quota)
+chepiao_shared_program(sales_rules sales/booking sales/event sales/inventory sales/offer sales/quota)
 chepiao_shared_program(sales_writer sales/orders sales/pipeline sales/read_model sales/verify)
 chepiao_shared_program(notify notify/outbox notify/push)
 chepiao_shared_program(identity identity/abuse identity/accounts identity/audit_log identity/oidc)
