@@ -51,7 +51,7 @@ TEST_F(passes, are_only_for_their_holder_route_and_days) {
   ASSERT_EQ(ask(pass_order("two")), "ok");
   EXPECT_EQ(ask(ride(1, leg(0, 0, 1))), "unknown_pass");  // not paid yet
   ASSERT_EQ(pay(kPass), "ok");
-  EXPECT_EQ(ask(ride(1, leg(0, 0, 2))), "pass_not_valid");
+  EXPECT_EQ(ask(ride(1, leg(0, 1, 2))), "pass_not_valid");
   EXPECT_EQ(ask(ride(1, leg(0, 0, 1), 4)), "pass_not_valid");
   auto other = ride(1, leg(0, 0, 1));
   other.passengers[0].passenger = passenger_id{9};
@@ -64,7 +64,7 @@ TEST_F(passes, pay_for_no_other_route_after_a_delay) {
   buy(ride(1, leg(0, 0, 1)));
   ASSERT_EQ(ask(delay_departure{leg(0, 0, 1).departure, {{.stop = {}, .delay = 2h}}}), "ok");
   ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
-  EXPECT_EQ(count(order(2).due), 2'000);
+  EXPECT_EQ(count(order(2).due), 1'000);  // from B to C
 }
 
 TEST_F(passes, do_not_reserve_two_seats_at_once) {

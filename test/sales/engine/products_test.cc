@@ -283,10 +283,11 @@ TEST_F(bundle_discounts, reach_a_group_on_the_waitlist) {
                         .wishes = {{.departure = leg(1, 0, 2).departure, .to = stop_index{2}}},
                         .passengers = hold_of(2, {}, 4).passengers}),
       "ok");
+  EXPECT_EQ(count(order(2).due), 6'400);
   ASSERT_EQ(pay(2), "ok");
   refund(1);
   EXPECT_EQ(count(order(2).total), 6'400);
-  EXPECT_EQ(count(order(2).returned), 1'600);
+  EXPECT_EQ(count(order(2).returned), 0);
 }
 
 TEST_F(bundle_discounts, are_not_paid_back_after_a_disruption) {
