@@ -117,7 +117,7 @@ class extras_planner {
                                    .standard = {.public_price = ticket.public_price}};
     for (auto const& request : requests) {
       auto const is_it = [&](sold_extra const& unit) { return unit.name.code == request.code; };
-      for (auto i = 0; i < request.quantity; ++i) {
+      for (auto i = 0; (request.legs >> ticket.leg & 1U) != 0 && i < request.quantity; ++i) {
         auto const& has = ticket.offer->extras;
         if (auto const unit = std::ranges::find_if(owned, is_it); unit != owned.end()) {
           if (unit->is_seat_fee()) continue;

@@ -111,9 +111,9 @@ bool is_to_be_had(point_of_sale const& at, checked_wish const& checked, std::siz
 result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked, instant now) {
   auto const& limits = s.rules.limits.waitlist;
   TRY(check_travellers(asked, limits));
-  TRY(check_wishes(asked.wishes, limits));
   auto const at = point_of_sale{s.rules, {kWaitlistChannel, now}};
   auto const members = TRY(identify_party(b, s.rules, asked.passengers, at.channel));
+  TRY(check_wishes(asked.wishes, limits));
   auto const* const fare = find_fare(*s.rules.products, asked.product);
   if (fare == nullptr) return refuse(refusal_code::unknown_product, "product");
   // Nobody knows whether a contingent will have room when seats come back.

@@ -15,8 +15,10 @@ instant moved_cut_off(waitlist_limits const& limits,
                       instant boarded,
                       instant boards,
                       instant now) {
-  auto const latest = std::min(closes_at, boards - limits.cut_offs.front());
   auto const before = boarded - closes_at;
+  // A request for a late train may end later than any cut-off before the scheduled time.
+  auto const latest =
+      std::min(closes_at, boards - std::min<milliseconds>(before, limits.cut_offs.front()));
   auto const is_relative = std::ranges::find(limits.cut_offs, before) != limits.cut_offs.end();
   return is_relative && boards - before > now ? boards - before : latest;
 }
