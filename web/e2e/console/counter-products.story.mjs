@@ -20,7 +20,7 @@ export default async function ({ open, step, t, language }) {
   const shownCode = () => page.locator('[data-voucher-code]').innerText()
   const nextSale = () => enter(clerk, clerk.button(t('c.counter.nextSale')))
   let drawer = 5_000
-  let saver, pass, ride, code
+  let saver, pass, ride, code, resident
 
   async function choose(value, keys = []) {
     await page.locator('[type=radio][value]:focus').waitFor()
@@ -178,9 +178,25 @@ export default async function ({ open, step, t, language }) {
     await choose('resident')
     await enter(clerk, name(), 'Di Xu')
     await enter(clerk, number())
-    const { tickets, total } = await orderOf(await takeCash(clerk))
+    resident = await takeCash(clerk)
+    const { tickets, total } = await orderOf(resident)
     assert.equal(tickets[0].product.code, 'resident')
     drawer += total.amount
+  })
+
+  await step('moves that ticket to another seat for the seat fee', async () => {
+    await nextSale()
+    await find(resident)
+    await clerk.button(t('ticket.changeSeat')).waitFor()
+    await clerk.inspect('booking')
+    await clerk.button(t('ticket.changeSeat')).click()
+    await page.locator('[data-seat]:not([aria-disabled=true])').last().click()
+    assert.equal(minorUnits(await shownAmount(clerk, 'quote')), 250)
+    await clerk.inspect('seat')
+    await clerk.button(t('c.counter.confirmChange')).click()
+    await enter(clerk, clerk.field(t('c.counter.tendered')))
+    drawer += 250
+    await enter(clerk, clerk.button(t('c.counter.done')))
   })
 
   await step('closes the shift with the right cash', async () => {

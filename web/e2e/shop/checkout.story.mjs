@@ -57,7 +57,7 @@ export default async function ({ open, step, server, t, language }) {
     await visible(summary.getByRole('listitem').filter({ hasText: t('passenger.types.child') }).getByText('2B'))
     held = await orderPlacedBy('booking.hold')
     assert.deepEqual(held.tickets.map(({ passenger, place }) => `${passenger.type} ${place}`), ['adult seat', 'child seat', 'child lap'])
-    assert(resultTile.replaceAll(',', '').split(/\s/).includes(`¥${held.total.amount / 100}`), resultTile)
+    assert.equal(Number(/¥([\d.]+)/.exec(resultTile.replaceAll(',', ''))[1]), held.total.amount / 100, resultTile)
   })
 
   await step('after Back, the same form resumes the hold', async () => {

@@ -167,7 +167,7 @@ export default async function ({ open, step, server, t }) {
   }
 
   await step('a party is refused before anybody types a name, and then pays the total of its search', async () => {
-    await (await signInToApi(server.url, 'owner')).api('POST', '/admin/promo-codes', { code: 'FAMILY', percent_off: 20 })
+    await gate('POST', '/admin/promo-codes', { code: 'FAMILY', percent_off: 20 })
     await startSearch('Nuremberg', 'Vienna', { childAges: [8] })
     await field(t('search.withChanges')).check()
     await page.getByRole('group', { name: t('party.otherTypes') }).getByLabel(buyer.language === 'zh' ? '长者' : 'Senior').selectOption('1')

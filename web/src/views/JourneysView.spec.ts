@@ -110,6 +110,15 @@ it('shows what the server says that a family pays, and offers no class without a
   expect(view.get('[data-date="2027-01-06"]').text()).toContain('¥8')
 })
 
+it('says that a promo code may be why a class cannot be chosen', async () => {
+  sessionStorage.setItem('chepiao.form.1.search.privateParty', JSON.stringify({ promoCode: 'SPRING' }))
+  onTestFinished(() => sessionStorage.clear())
+  vi.spyOn(api, 'describeParty').mockResolvedValue({ party: 'coded', passengers: [{ type: 'adult', on_lap: false }] })
+  vi.spyOn(api, 'direct').mockResolvedValue(withSeats(20))
+  expect((await openResults()).view.text()).toContain('search without it')
+  expect(vi.mocked(api.describeParty).mock.lastCall?.[0].promo_code).toBe('SPRING')
+})
+
 it('says why the party of an address cannot be sold, and searches nothing', async () => {
   vi.spyOn(api, 'describeParty').mockRejectedValue(new ApiError({ code: 'invalid_field', status: 422, text: { zh: '原因', en: 'Not sold' }, field: 'passengers[1].type' }))
   const direct = vi.spyOn(api, 'direct')

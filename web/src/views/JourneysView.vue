@@ -3,6 +3,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue'
 import AlertList from '@/features/journey/AlertList.vue'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import type { Party } from '@/features/journey/legOffers'
+import { hasRefusal } from '@/features/journey/partyTotals'
 import ChosenOutward from '@/features/search/ChosenOutward.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import { seatsOf } from '@/features/search/party'
@@ -94,6 +95,7 @@ watch(
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
+      <UiNotice v-if="(party.passId || party.promoCode) && results.journeys.some((journey) => hasRefusal(journey, party))">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
       <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList
         v-else

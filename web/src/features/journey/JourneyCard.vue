@@ -14,7 +14,7 @@ import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
 import { isSold, type Party } from './legOffers'
 import LegState from './LegState.vue'
-import { isPriced, refusedClasses } from './partyTotals'
+import { hasRefusal, refusedClasses } from './partyTotals'
 import StopList from './StopList.vue'
 
 // `date` is the day searched. A search by arrival, or a delay past midnight, also finds trains of earlier days.
@@ -65,7 +65,7 @@ const soldOutClasses = computed(() => {
       </p>
       <div v-else-if="journey.legs.length > 1" class="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-3">
         <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" />
-        <CheapestTile :cheapest="journey.cheapest" :has-totals="party.hasTotals" :refused="isPriced(journey, party) && !journey.cheapest?.total" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
+        <CheapestTile :cheapest="journey.cheapest" :has-totals="party.hasTotals" :refused="hasRefusal(journey, party)" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
       </div>
       <div v-else class="flex flex-wrap gap-1 sm:gap-2">
         <ClassTile

@@ -8,7 +8,11 @@ export const totalsOf = (offer: ClassOffer): Money[] =>
   (hasFareChoice(offer) ? offer.products! : [offer]).flatMap(({ total }) => total ?? []).sort((a, b) => a.amount - b.amount)
 
 // A journey that was not on sale at the time of the search has no totals, but can be chosen once it is.
-export const isPriced = ({ legs }: Journey, { hasTotals = false }: Pick<Party, 'hasTotals'>): boolean => hasTotals && !legs.some(({ on_sale_at }) => on_sale_at)
+const isPriced = ({ legs }: Journey, { hasTotals = false }: Pick<Party, 'hasTotals'>): boolean => hasTotals && !legs.some(({ on_sale_at }) => on_sale_at)
+
+// Whether any of a journey's choices has seats but no total.
+export const hasRefusal = (journey: Journey, party: Party): boolean =>
+  journey.legs.length === 1 ? refusedClasses(journey, party).length > 0 : isPriced(journey, party) && Boolean(journey.cheapest) && !journey.cheapest?.total
 
 // The classes of a direct journey that had the seats, but would be refused to this party. Without seats, it can still stand or wait.
 export const refusedClasses = (journey: Journey, party: Pick<Party, 'hasTotals' | 'passengers'>): string[] =>

@@ -55,6 +55,8 @@ it('has the party checked, with each extra and the pass at a passenger who may h
 it.each([
   ['passengers', /^The reason$/],
   ['passengers[1].type', /^Senior.*The reason$/],
+  ['passengers[0].extras', /^Bicycle.*The reason$/],
+  ['passengers[1].extras', /^The reason$/],
   ['passengers[1].extras[1].code', /^Wheelchair place.*The reason$/],
   ['passengers[1].pass_id', /^Pass.*The reason$/],
   ['passengers[2].age', /^Age of child 1.*The reason$/],

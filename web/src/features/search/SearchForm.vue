@@ -101,7 +101,7 @@ async function submit(): Promise<void> {
           type="button"
           :aria-expanded="partyOpen"
           :aria-label="`${$t('search.passengers')} ${partyLabel}`"
-          class="control flex w-auto! min-w-36 items-center justify-between gap-2 text-start xl:min-h-13!"
+          class="control flex w-auto! min-w-36 items-center justify-between gap-2 py-1! text-start xl:min-h-13!"
           @click="partyOpen = !partyOpen"
         >
           {{ partyLabel }}

@@ -25,12 +25,14 @@ export function membersOf(party: SearchParty, products: readonly Product[]): Mem
 
 export function refusedField({ field = '' }: Problem, party: SearchParty, products: readonly Product[]): PartyField {
   if (field === 'promo_code') return 'promo'
-  const [, position, part, extra = 0] = /^passengers\[(\d+)\]\.?(\w*)(?:\[(\d+)\])?/.exec(field) ?? []
+  const [, position, part, extra] = /^passengers\[(\d+)\]\.?(\w*)(?:\[(\d+)\])?/.exec(field) ?? []
   if (!position) return 'party'
   if (part === 'pass_id') return 'pass'
   const index = Number(position)
   if (part === 'extras') {
-    const code = membersOf(party, products)[index]?.extras?.[Number(extra)]?.code
+    // The server may name only the list, which says which extra it is if there is one.
+    const extras = membersOf(party, products)[index]?.extras ?? []
+    const code = extra || extras.length === 1 ? extras[Number(extra ?? 0)]?.code : undefined
     return code ? `extra ${code}` : 'party'
   }
   if (index >= seatsOf(party)) return 'infants'

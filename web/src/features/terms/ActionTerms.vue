@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { TicketAction, TicketActions } from '@/api/types'
-import type { ActionKind } from '@/features/itinerary/openTickets'
+import { isOffered, type ActionKind } from '@/features/itinerary/openTickets'
 import { listText, money } from '@/i18n/format'
 import { reasonText } from '@/i18n/serverTexts'
 import UiChevron from '@/ui/UiChevron.vue'
@@ -15,7 +15,9 @@ const { actions, kinds = ['refund', 'change'] } = defineProps<{ actions: TicketA
 const { t } = useI18n()
 const topics = useTermsText(() => actions.terms)
 
-function textOf({ refusal, allowed, to_return: toReturn, fee, until }: TicketAction): string {
+function textOf(action: TicketAction): string {
+  const { refusal, allowed, to_return: toReturn, fee, until } = action
+  if (!allowed && isOffered(action)) return t('terms.withChildren')
   if (!allowed) return refusal ? reasonText({ zh: refusal.detail_zh, en: refusal.detail }, refusal.code) : t('terms.notAllowed')
   return [
     toReturn && t('terms.amountBack', { amount: money(toReturn) }),

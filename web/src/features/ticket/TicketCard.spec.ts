@@ -49,6 +49,10 @@ it('shows the cost and deadline of an action, and the reason of a refusal once',
   expect(rows.map((each) => each.text())).toEqual(['Seat choice, Change', 'Changed once already', 'Refund', expect.stringMatching(/^¥500 back · ¥53 fee · Before .*30.* 06:15$/)])
 })
 
+it('says that a child’s companion is refunded with the child', () => {
+  expect(card({}, { refund: refusedAction('', 'child_alone') }).get('dd').text()).toBe('Only together with the children’s tickets')
+})
+
 it('names a pass beside the fare for the rest of the ride, and a discount of any kind', () => {
   const names = (name_en: string) => ({ code: name_en, name: '', name_en })
   const discounts = [{ kind: 'kept', amount: yuan(5) }, { kind: 'loyalty', amount: yuan(2) }]
