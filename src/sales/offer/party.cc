@@ -105,7 +105,10 @@ std::string type_for_age(tariff const& prices, sale_limits const& limits, int ag
       best = each;
     }
   }
-  return best.name.code;
+  auto const* const child = find_category(prices, "child");
+  // Nobody pays as an adult for being younger than the child fare begins.
+  auto const is_too_young = child != nullptr && age < child->age_min.value_or(0);
+  return is_too_young && best.name.code == "adult" ? "child" : best.name.code;
 }
 
 bool is_sold_to(product const& what, sales_channel channel, passenger_ref const& who) {

@@ -150,6 +150,7 @@ result<std::shared_ptr<checked_party const>> checked_party::of(selling_rules con
   out->description_ = std::move(description);
   for (auto& each : out->description_.members) {
     auto const index = out->members_.size();
+    auto const checks_age = each.age && (!each.type.empty() || each.on_lap);
     if (each.type.empty()) {
       each.type = each.on_lap ? "child"
                   : each.age  ? type_for_age(rules.prices, rules.limits, *each.age)
@@ -161,7 +162,7 @@ result<std::shared_ptr<checked_party const>> checked_party::of(selling_rules con
                                                  .on_lap = each.on_lap,
                                                  .category = built_in ? std::string{} : each.type,
                                                  .extras = each.extras});
-    auto const fits = each.age
+    auto const fits = checks_age
                           ? check_age(rules.prices, rules.limits, each.type, each.on_lap, *each.age)
                           : result<void>{};
     if (!fits) return refuse(fits.error().code, passenger_field(index, fits.error().field.c_str()));

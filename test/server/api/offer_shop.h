@@ -27,7 +27,7 @@ change = { times = "once", tiers = [{ base = "old", percent = 50 }] }
 )",
                                      "rules.toml");
     out.prices.categories = {
-        {.name = {"child", "儿童", "Child"}, .age_max = 15, .needs_companion = true},
+        {.name = {"child", "儿童", "Child"}, .age_min = 4, .age_max = 15, .needs_companion = true},
         {.name = {"senior", "老年", "Senior"}, .percent = 70, .age_min = 65}};
     out.products = product_book::parse(R"(product = [
   { code = "flex", default = true },

@@ -53,6 +53,10 @@ TEST_F(party_search, a_total_has_types_discounts_and_extras) {
             total);
 }
 
+TEST_F(party_search, a_toddler_with_a_seat_pays_the_child_fare) {
+  EXPECT_EQ(described({object{}, object{{"age", 2}}}), "adult,child");
+}
+
 TEST_F(party_search, a_journey_with_a_change_has_the_total_of_its_order) {
   auto const found = get("journeys" + query("adult.bike,adult", "Cton") + "&changes=1");
   auto legs = std::vector{ride("G1"), ride("G11")};
@@ -61,6 +65,13 @@ TEST_F(party_search, a_journey_with_a_change_has_the_total_of_its_order) {
   for (auto& leg : legs) leg["product"] = "saver";
   EXPECT_EQ(at(found, "/journeys/0/cheapest/total/amount"),
             quoted_total(legs, {person(with_extra("bike")), person()}));
+}
+
+TEST_F(party_search, a_dearer_fare_is_the_cheapest_if_only_it_reaches_a_codes_minimum) {
+  staff_post("promo-codes", {{"code", "HALF"}, {"percent_off", 50}, {"minimum_total", 1500}});
+  auto const wish = query(described({object{}}, "HALF"), "Cton") + "&changes=1";
+  EXPECT_EQ(at(get("journeys" + wish), "/journeys/0/cheapest/total/amount"), "1000");
+  EXPECT_EQ(at(get("lowest-fares" + wish), "/days/0/total/amount"), "1000");
 }
 
 TEST_F(party_search, a_train_without_room_for_an_extra_is_not_available) {
@@ -156,6 +167,30 @@ TEST_F(party_search, a_watch_job_buys_a_late_train_with_a_pass_and_a_lap_infant)
   auto const order = get("orders/" + at(get("watch-jobs"), "/watch_jobs/0/order_id"));
   EXPECT_EQ(at(order, "/total/amount"), "0");
   EXPECT_EQ(each_of(order, "/tickets", "/place"), "seat lap");
+}
+
+TEST_F(party_search, a_full_contingent_does_not_stop_a_watch_job_with_a_pass) {
+  auto holder = person();
+  holder["pass_id"] = at(buy_pass(holder), "/order_id");
+  auto saver = ride("G1");
+  saver["product"] = "saver";
+  book({saver}, {person(), person()});
+  post("watch-jobs", {{"dates", list{"2026-11-23"}},
+                      {"ways", list{object{{"from", "Aton"}, {"to", "Bton"}}}},
+                      {"classes", list{"second"}},
+                      {"services", list{"G1"}},
+                      {"product", "saver"},
+                      {"passengers", list{holder}}});
+  while (at(get("watch-jobs"), "/watch_jobs/0/status") == "WATCHING") world.look_around();
+  EXPECT_EQ(at(get("watch-jobs"), "/watch_jobs/0/status"), "ORDERED");
+}
+
+TEST_F(party_search, a_delay_does_not_pay_for_extras_beyond_the_destination) {
+  auto const order = book({ride("G1")}, {person(with_extra("bike"))});
+  delay("G1", 180);
+  auto const quote = post(booking_path(order) + "/change-quotes",
+                          change_of(tickets_of(order), {ride("G2"), ride("G13")}));
+  EXPECT_EQ(at(quote, "/to_pay/amount"), "1300");
 }
 
 }  // namespace
