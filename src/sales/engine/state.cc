@@ -10,6 +10,7 @@
 #include "sales/booking/money/closing.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/orders/find_stops.h"
+#include "sales/booking/state/recorded_route.h"
 #include "sales/booking/waitlist/outlook.h"
 
 namespace chepiao {
@@ -24,6 +25,18 @@ std::shared_ptr<free_counts const> counts_off_sale(service const& train, service
   counts->set_status(std::make_shared<departure_status const>(
       departure_status{.delays_s = {}, .platforms = {}, .sales_closed = true}));
   return counts;
+}
+
+// Once a version has been followed, only a train that had set out can have other times or numbers.
+bool is_left_behind(catalog_state const& followed,
+                    shared_catalog const& in_force,
+                    service const& train,
+                    departure_row const& row) {
+  auto const* const run = recorded_route(row);
+  return run != nullptr && in_force != nullptr && in_force->version == followed.version &&
+         !followed.is_following &&
+         (run->numbers != train.numbers ||
+          !std::ranges::equal(run->stops, train.calls, has_times_of));
 }
 
 }  // namespace
@@ -189,15 +202,18 @@ void engine::state::apply(departure_described const& e, instant at) {
 // Departures that were left alone may differ from the timetable now, or agree with it again.
 void engine::state::apply(catalog_followed const& e, instant at) {
   book.apply(e, at);
-  auto ids = std::vector<departure_id>{unpublished.begin(), unpublished.end()};
   out_of_step.reset();
-  if (auto const done = std::exchange(agenda, std::nullopt)) {
-    for (auto const& each : done->changed) {
-      ids.push_back(each.run_by.value_or(each.id));
-    }
-    std::ranges::sort(ids);
-    out_of_step = ids;
+  auto const done = std::exchange(agenda, std::nullopt);
+  if (!done) {  // another engine has decided which departures follow
+    if (published != nullptr) publish_all();
+    return;
   }
+  auto ids = std::vector<departure_id>{unpublished.begin(), unpublished.end()};
+  for (auto const& each : done->changed) {
+    ids.push_back(each.run_by.value_or(each.id));
+  }
+  std::ranges::sort(ids);
+  out_of_step = ids;
   for (auto const id : ids) {
     if (auto const* const row = book.find(id); row != nullptr && row->stock) {
       publish(*row);
@@ -269,14 +285,16 @@ void engine::state::publish(departure_row const& row) {
   auto const* const train = rules().schedule.find(row.id.service);
   // Readers never ask for a service beyond the timetable, and the table grows up to the id.
   auto const is_listed = std::to_underlying(row.id.service) < rules().schedule.services.size();
-  if (is_listed &&
-      (train == nullptr || row.is_cancelled() || is_as_opened(rules().schedule, *train, row))) {
+  auto const is_behind =
+      train != nullptr && is_left_behind(book.catalog(), in_force->catalog, *train, row);
+  if (is_listed && (train == nullptr || row.is_cancelled() ||
+                    (!is_behind && is_as_opened(rules().schedule, *train, row)))) {
     published->publish(row.id, row.stock->counts());
     unpublished.erase(row.id);
     return;
   }
   unpublished.insert(row.id);
-  if (train != nullptr && row.route.run && row.live_tickets > 0) {  // it runs as it was sold
+  if (is_behind || (train != nullptr && row.route.run && row.live_tickets > 0)) {  // runs as sold
     published->publish(row.id, counts_off_sale(*train, row.id.day));
   } else {
     published->withdraw(row.id);

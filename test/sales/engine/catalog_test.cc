@@ -391,6 +391,17 @@ TEST_F(catalog_change, a_train_that_keeps_its_old_stops_shows_no_free_seats) {
   EXPECT_EQ(d.seats.find({kMorning, kToday})->status(), nullptr);
 }
 
+TEST_F(catalog_change, a_train_that_keeps_its_old_times_shows_no_free_seats) {
+  auto const sold = buy(1, {leg_of(kMorning, 0, 2)});
+  d.clock.advance(sold.routes[0].sold.from.at + 10min - d.clock.now());
+  activate({shifted(kMorning, 45min)});
+  EXPECT_EQ(d.seats.find({kMorning, kToday})->free({}, stop_index{1}, stop_index{2}).value_or(0),
+            0);
+
+  activate({});
+  EXPECT_EQ(free_seats({kMorning, kToday}, 1, 2), kSeats - 1);
+}
+
 TEST_F(catalog_change, following_resumes_from_a_snapshot) {
   buy(1, {leg_of(kMorning, 0, 3, kDay), leg_of(kMorning, 0, 3, kDay + 1)});
   auto const next = version({shifted(kMorning, 1h)});
