@@ -61,6 +61,12 @@ class change_pricer {
     return (leg * people()) + passenger;
   }
 
+  bool is_owed_to(std::size_t passenger) const {
+    auto const& old = change_.old[passenger];
+    return old.who.on_lap == change_.party[passenger].on_lap &&
+           is_route_owed(at_, old, plan_.places);
+  }
+
   // A lost ride went back to its pass, which may have been refunded as unused since.
   minor_units fares_of_ended_pass(replaced_legs const& old) const {
     return sum_of(ticket_ids_in(old.lost), [&](ticket_id id) {
@@ -72,8 +78,7 @@ class change_pricer {
   result<void> charge_fares(std::size_t passenger) {
     auto const& old = change_.old[passenger];
     auto const& had = book_.offer(book_.ticket(old.legs.front().tickets.front()))->product.code;
-    auto const is_owed =
-        old.who.on_lap == change_.party[passenger].on_lap && is_route_owed(at_, old, plan_.places);
+    auto const is_owed = is_owed_to(passenger);
     auto fares = minor_units{};
     auto names_other_fare = false;  // an upgrade is the passenger's choice
     for (auto leg = std::size_t{0}; leg < change_.legs.size(); ++leg) {
@@ -100,10 +105,11 @@ class change_pricer {
     auto const& old = change_.old[passenger];
     auto const& products = products_[passenger];
     auto const& without = change_.request.without_extras;
+    auto const is_owed = is_owed_to(passenger);
     auto own = std::vector<held_ticket>{};
     for (auto leg = std::size_t{0}; leg < change_.legs.size(); ++leg) {
       own.push_back(plan_.cost.tickets[position(passenger, leg)]);
-      TRY(products.complete(change_.legs[leg], without, prices_[position(passenger, leg)],
+      TRY(products.complete(change_.legs[leg], without, is_owed, prices_[position(passenger, leg)],
                             own.back()));
     }
     // An owed route costs no more than the old one, whatever discount it has lost.

@@ -84,6 +84,7 @@ result<void> changed_products::charge(leg_request const& request,
 // A unit keeps what was paid for it on the old leg with the same number, if that had one.
 result<void> changed_products::add_extra(sold_extra const& old,
                                          std::size_t nth,
+                                         bool is_route_owed,
                                          ticket_price const& ride,
                                          held_ticket& ticket) const {
   auto const* const extra = at_.rules.products->find(old.name.code, product_kind::extra);
@@ -95,8 +96,8 @@ result<void> changed_products::add_extra(sold_extra const& old,
   auto unit = old;
   if (ticket.leg >= old_.legs.size() ||
       units_of(old_offer(ticket.leg).extras, old.name.code) <= nth) {
-    unit.price = is_owed() ? minor_units{} : today;
-  } else if (extra != nullptr && extra->percent > 0 && !is_owed() &&
+    unit.price = is_route_owed ? minor_units{} : today;
+  } else if (extra != nullptr && extra->percent > 0 && !is_route_owed &&
              ticket.public_price > old_ticket(ticket.leg).public_price()) {
     // Otherwise a share of the fare could be bought for a short ride, and taken on a long one.
     unit.price = std::max(old.price, today);
@@ -107,9 +108,10 @@ result<void> changed_products::add_extra(sold_extra const& old,
 
 result<void> changed_products::complete(leg_request const& request,
                                         std::span<std::string const> without,
+                                        bool is_route_owed,
                                         ticket_price const& ride,
                                         held_ticket& t) const {
-  if (t.offer->pass) t.offer.edit().pass->takes_ride = !is_owed() || t.leg < old_.legs.size();
+  if (t.offer->pass) t.offer.edit().pass->takes_ride = !is_route_owed || t.leg < old_.legs.size();
   if (!t.offer->product.code.empty() && owed_fare(request, t.leg) != nullptr) {
     t.offer.edit().is_outside_contingent = true;
   }
@@ -121,7 +123,7 @@ result<void> changed_products::complete(leg_request const& request,
       auto const comes_along =
           !units[k].is_seat_fee() && std::ranges::count(without, units[k].name.code) == 0;
       if (comes_along && units_of(t.offer->extras, units[k].name.code) == nth) {
-        TRY(add_extra(units[k], nth, ride, t));
+        TRY(add_extra(units[k], nth, is_route_owed, ride, t));
       }
     }
   }

@@ -27,9 +27,11 @@ class changed_products {
                       ticket_price&) const;
 
   // Completes a ticket whose price is recorded. It gets the extras that any old leg had, except
-  // those `without`. Refusal: product_not_offered.
+  // those `without`. Further legs take no ride and no more for extras if `is_route_owed`.
+  // Refusal: product_not_offered.
   result<void> complete(leg_request const&,
                         std::span<std::string const> without,
+                        bool is_route_owed,
                         ticket_price const&,
                         held_ticket&) const;
 
@@ -48,6 +50,7 @@ class changed_products {
   product const* owed_fare(leg_request const&, std::size_t leg) const;  // may be null
   result<void> add_extra(sold_extra const& old,
                          std::size_t nth,
+                         bool is_route_owed,
                          ticket_price const&,
                          held_ticket&) const;
 
