@@ -50,12 +50,12 @@ class leg_room {
   bool sells(std::span<passenger_ref const> people) const {
     auto const has_extras = [](passenger_ref const& who) { return !who.extras.empty(); };
     if (wish_.product.empty() && std::ranges::none_of(people, has_extras)) return true;
-    auto members = std::vector<passenger_ref>{people.begin(), people.end()};
-    for (auto& who : members) {
-      who.pass.reset();
-      resolve_type(by_.places.rules.prices, who);
-    }
     auto const leg = published_leg(run_, way_, counts_, *of_);
+    if (!has_room_for_extras(by_.places.rules, leg, people)) return false;
+    auto members = std::vector<passenger_ref>{people.begin(), people.end()};
+    // A pass that pays for the whole ride needs no fare, so a full contingent does not stop it.
+    std::erase_if(members, [](passenger_ref const& who) { return who.pass.has_value(); });
+    for (auto& who : members) resolve_type(by_.places.rules.prices, who);
     auto const tickets = standard_tickets(by_.places, {&leg, 1}, members);
     return fare_ != nullptr && tickets && party_total(by_.places, {members}, {&fare_, 1}, *tickets);
   }
