@@ -62,6 +62,21 @@ void choose_for_party(leg_offer& leg) {
   }
 }
 
+// The legs' cheapest fares need not be the cheapest together: a dearer one may reach the minimum of
+// a promo code.
+void choose_through_fare(journey_offer& journey, class_offer const& through) {
+  for (auto const& each : through.fares) {
+    if (!each.total || (journey.total && *journey.total <= *each.total)) continue;
+    journey.total = each.total;
+    for (auto& leg : journey.legs) {
+      auto const own =
+          std::ranges::find(leg.classes, through.place_class, &class_offer::place_class);
+      leg.cheapest = static_cast<std::size_t>(own - leg.classes.begin());
+      leg.cheapest_fare = each.fare;
+    }
+  }
+}
+
 }  // namespace
 
 void add_party_totals(point_of_sale const& at,
@@ -103,6 +118,7 @@ void add_party_totals(point_of_sale const& at,
   for (auto& each : journey.through_classes) {
     for (auto i = std::size_t{0}; i < legs.size(); ++i) legs[i] = leg_in(i, each.place_class);
     add_class_totals(at, people, legs, each);
+    choose_through_fare(journey, each);
   }
 }
 

@@ -70,8 +70,9 @@ TEST_F(party_search, a_journey_with_a_change_has_the_total_of_its_order) {
 TEST_F(party_search, a_dearer_fare_is_the_cheapest_if_only_it_reaches_a_codes_minimum) {
   staff_post("promo-codes", {{"code", "HALF"}, {"percent_off", 50}, {"minimum_total", 1500}});
   auto const wish = query(described({object{}}, "HALF"), "Cton") + "&changes=1";
-  EXPECT_EQ(at(get("journeys" + wish), "/journeys/0/cheapest/total/amount"), "1000");
-  EXPECT_EQ(at(get("lowest-fares" + wish), "/days/0/total/amount"), "1000");
+  // Half of two savers in first class. Those in second class cost 12.00.
+  EXPECT_EQ(at(get("journeys" + wish), "/journeys/0/cheapest/total/amount"), "960");
+  EXPECT_EQ(at(get("lowest-fares" + wish), "/days/0/total/amount"), "960");
 }
 
 TEST_F(party_search, a_train_without_room_for_an_extra_is_not_available) {
