@@ -167,7 +167,8 @@ export class World {
   async settle(everywhere) {
     const runs = new Set([...this.touched.keys()].flatMap((booking) => booking.tickets.map(runOf)))
     for (const booking of this.bookings.values()) {
-      if (booking.isWaiting && (everywhere || runs.has(runOf(booking.wish)))) await this.read(booking)
+      const isOnWaitlist = booking.via === 'waitlist' && (booking.isWaiting || booking.unpaidOrder)
+      if (isOnWaitlist && (everywhere || runs.has(runOf(booking.wish)))) await this.read(booking)
     }
     const jobs = [...this.watchJobs].filter((job) => everywhere || runs.has(runOf(job.fields.wish)))
     await until('the watch jobs to order what the shop sells', async () => {
