@@ -64,6 +64,8 @@ const liveTickets = (booking, step) => booking.select(step).filter((ticket) => t
 
 /** The routes of the journey's day that have room for its party and to which it can be changed as a whole. */
 async function possibleRoutes({ tally, call, leg }, journey, path, user) {
+  // Changes can turn a journey into a loop, for which there is no route to search.
+  if (journey.from.code === journey.to.code) return []
   const party = partyOf(journey.tickets)
   const isUsable = (ride) => tally.isOnSale(ride) && tally.hasSeats(ride, party) && tally.hasExtras(ride, party)
     && !journey.rides.some((booked) => runOf(booked) === runOf(ride))
