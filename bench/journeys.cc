@@ -169,10 +169,11 @@ figures planned_journeys(std::filesystem::path const& data, journeys_run const& 
   auto const began = std::chrono::steady_clock::now();
   auto const plan = planner{t};
   auto const made = std::chrono::steady_clock::now();
-  auto const filter =
-      leg_filter{api::bookable_legs{.on_sale = {.schedule = t, .last_day = date + kDaysAfter},
-                                    .prices = *for_sale->prices,
-                                    .seats = sold.seats}};
+  auto rules = selling_rules{.schedule = t, .prices = *for_sale->prices, .limits = {}};
+  rules.limits.presale_days = kAsked + kDaysAfter + 1;
+  auto const places = live_places{rules, {sales_channel::web, system_clock{}.now()}};
+  auto const start = sale_start{t, rules.limits, places.now};
+  auto const filter = leg_filter{api::bookable_legs{places, start, sold.seats}};
   auto const any = any_stations(t, wish.questions);
   auto const busy = busy_stations(t, wish.questions);
   auto const cities = whole_cities(t, busy);

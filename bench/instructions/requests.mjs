@@ -43,5 +43,6 @@ export function fixedRequests(client, token) {
     'cached results page': wholeLine,
     // A repeated parameter changes nothing but the cache key.
     'new results page with changes': () => page('from=L0S2&to=L0S12', `&changes=2&channel=web&channel=${++searches}`),
+    'the same for a family of four': () => page('from=L0S2&to=L0S12', `&changes=2&party=adult,adult,:7,:10&channel=web&channel=${++searches}`),
   }
 }

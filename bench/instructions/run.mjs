@@ -7,6 +7,7 @@ import { callgrind, countIn, startCounting } from './callgrind.mjs'
 import { fixedRequests, shape } from './requests.mjs'
 
 const RISE_MAX = 0.05
+const FAMILY_RATIO_MAX = 1.3
 const ROUNDS = 4
 const REPEATS = 10
 // The work between a request and its response; none calls another. Waiting and background work depend on the clock.
@@ -62,5 +63,8 @@ for (const [name, count] of Object.entries(counts)) {
   failed += isKept ? 0 : 1
   console.log(`${isKept ? 'ok  ' : 'FAIL'} ${name}: ${count} instructions, ${ratio.toFixed(3)} of the recorded count`)
 }
-console.log(`${Object.keys(counts).length - failed} passed, ${failed} failed`)
+const forFamily = counts['the same for a family of four'] / counts['new results page with changes']
+failed += forFamily <= FAMILY_RATIO_MAX ? 0 : 1
+console.log(`${forFamily <= FAMILY_RATIO_MAX ? 'ok  ' : 'FAIL'} a family takes ${forFamily.toFixed(3)} of what one adult does`)
+console.log(`${Object.keys(counts).length + 1 - failed} passed, ${failed} failed`)
 process.exit(failed > 0 ? 1 : 0)

@@ -41,7 +41,7 @@ struct journey_pricer {
   availability const& seats;
   std::uint16_t passengers = 1;
   bool with_child_prices = false;
-  buying_party const* people = nullptr;
+  std::optional<party_totals> totals{};
   std::vector<fare_offer> on_sale{};  // kept only for its memory
 
   journey_offer operator()(planned_journey way) {
@@ -56,8 +56,8 @@ struct journey_pricer {
         keep_common(made.through_classes, leg.classes, &class_offer::place_class, add_leg_to_class);
       }
     }
-    if (people != nullptr) add_party_totals(places, seats, *people, made);
-    if (people == nullptr || made.total) made.price = made.child_price = minor_units{};
+    if (totals) totals->add_to(made);
+    if (!totals || made.total) made.price = made.child_price = minor_units{};
     for (auto const& leg : made.legs) {
       auto const* const fare = leg.cheapest ? &leg.cheapest_offer() : nullptr;
       made.price = fare != nullptr ? sum(made.price, fare->price) : std::nullopt;
@@ -160,7 +160,8 @@ std::vector<journey_offer> offers_of(live_places const& places,
                                      std::uint16_t passengers,
                                      bool with_child_prices,
                                      buying_party const* people) {
-  auto price = journey_pricer{places, fares, seats, passengers, with_child_prices, people};
+  auto price = journey_pricer{places, fares, seats, passengers, with_child_prices};
+  if (people != nullptr) price.totals.emplace(places, seats, *people);
   auto out = std::vector<journey_offer>{};
   out.reserve(ways.size());
   for (auto& way : ways) {

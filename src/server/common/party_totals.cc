@@ -13,28 +13,7 @@ namespace {
 using offered_legs = boost::container::small_vector<offered_leg, 3>;
 using chosen_fares = boost::container::small_vector<product const*, 3>;
 
-// A standing place costs as much as a seat.
-bool has_places(class_offer const& offer, buying_party const& people) {
-  return std::cmp_greater_equal(offer.available + offer.standing.value_or(0),
-                                seats_needed(people.members));
-}
-
-// For the same class and fare on all legs.
-void add_class_totals(point_of_sale const& at,
-                      buying_party const& people,
-                      std::span<offered_leg const> legs,
-                      class_offer& offer) {
-  if (!has_places(offer, people)) return;
-  auto const tickets = standard_tickets(at, legs, people.members);
-  if (!tickets) return;
-  for (auto& each : offer.fares) {
-    if (auto const total =
-            party_total(at, people, chosen_fares(legs.size(), each.fare), *tickets)) {
-      each.total = *total;
-    }
-    if (each.fare == &at.rules.products->default_fare()) offer.total = each.total;
-  }
-}
+constexpr auto kKnownTotalsMax = std::size_t{32};
 
 // The party for one of several legs.
 std::vector<passenger_ref> members_on(point_of_sale const& at,
@@ -79,24 +58,88 @@ void choose_through_fare(journey_offer& journey, class_offer const& through) {
 
 }  // namespace
 
-void add_party_totals(point_of_sale const& at,
-                      availability const& seats,
-                      buying_party const& people,
-                      journey_offer& journey) {
+party_totals::party_totals(point_of_sale const& at,
+                           availability const& seats,
+                           buying_party const& people)
+    : at_{at}, seats_{seats}, people_{people} {
+  for (auto const& who : people.members) {
+    is_plain_ = is_plain_ && who.extras.empty() && !who.pass;
+    auto const is_same_type = [&](passenger_ref const* other) {
+      return other->type == who.type && other->category == who.category;
+    };
+    auto const is_adult = who.type == passenger_type::adult && who.category.empty();
+    if (!is_adult && !who.on_lap && std::ranges::none_of(other_types_, is_same_type)) {
+      other_types_.push_back(&who);
+    }
+  }
+}
+
+std::optional<minor_units> party_totals::total_of(buying_party const& people,
+                                                  std::span<offered_leg const> legs,
+                                                  product const* fare) const {
+  auto tickets = standard_tickets(at_, legs, people.members);
+  if (!tickets) return std::nullopt;
+  auto const total = party_total(at_, people, chosen_fares(legs.size(), fare), *std::move(tickets));
+  return total ? std::optional{*total} : std::nullopt;
+}
+
+std::optional<party_totals::ride_fares> party_totals::fares_on(
+    buying_party const& people, std::span<offered_leg const> legs) const {
+  if (!is_plain_ || legs.size() > 1) return std::nullopt;
+  auto const& leg = legs.front();
+  auto out = ride_fares{.has_promo = people.promo != nullptr,
+                        .day = leg.travel_day,
+                        .stations = {leg.scheduled.from, leg.scheduled.to},
+                        .place_class = leg.place_class};
+  for (auto const* const who : other_types_) {
+    auto const fare = standard_fare(at_, leg, leg.stops, *who);
+    if (!fare) return std::nullopt;
+    out.other_types.push_back(fare->to_pay);
+  }
+  return out;
+}
+
+// For the same class and fare on all legs. A standing place costs as much as a seat.
+void party_totals::add_to_class(buying_party const& people,
+                                std::span<offered_leg const> legs,
+                                class_offer& offer) {
+  if (std::cmp_less(offer.available + offer.standing.value_or(0), seats_needed(people.members))) {
+    return;
+  }
+  auto ride = fares_on(people, legs);
+  for (auto& each : offer.fares) {
+    if (!ride || each.left) {
+      each.total = total_of(people, legs, each.fare);
+    } else {
+      ride->fare = each.fare;
+      ride->adult_price = each.price;
+      auto const known =
+          std::ranges::find_if(known_, [&](auto const& one) { return one.first == *ride; });
+      each.total = known != known_.end() ? known->second : total_of(people, legs, each.fare);
+      if (known == known_.end() && known_.size() < kKnownTotalsMax)
+        known_.emplace_back(*ride, each.total);
+    }
+    if (each.fare == &at_.rules.products->default_fare()) offer.total = each.total;
+  }
+}
+
+void party_totals::add_to(journey_offer& journey) {
   auto const leg_in = [&](std::size_t i, place_class_id place_class) {
     auto const& leg = journey.legs[i];
-    return published_leg(*leg.run, journey.way.legs[i], seats.find(journey.way.legs[i].departure),
+    return published_leg(*leg.run, journey.way.legs[i], seats_.find(journey.way.legs[i].departure),
                          *leg.coaches->find(place_class));
   };
   auto const is_direct = journey.legs.size() == 1;
   for (auto i = std::size_t{0}; i < journey.legs.size(); ++i) {
     auto& leg = journey.legs[i];
-    for (auto& each : leg.status.is_sold() ? std::span{leg.classes} : std::span<class_offer>{}) {
-      auto const ride = leg_in(i, each.place_class);
+    auto const* const counts = seats_.find(journey.way.legs[i].departure);
+    auto const live = published_leg(*leg.run, journey.way.legs[i], counts);
+    for (auto n = std::size_t{0}; leg.status.is_sold() && n < leg.classes.size(); ++n) {
+      auto const ride = in_class(live, leg.coaches->classes[n], counts);
       if (is_direct) {
-        add_class_totals(at, people, {&ride, 1}, each);
+        add_to_class(people_, {&ride, 1}, leg.classes[n]);
       } else {
-        add_class_totals(at, {members_on(at, people, ride), people.passes}, {&ride, 1}, each);
+        add_to_class({members_on(at_, people_, ride), people_.passes}, {&ride, 1}, leg.classes[n]);
       }
     }
     choose_for_party(leg);
@@ -112,12 +155,12 @@ void add_party_totals(point_of_sale const& at,
     legs.push_back(leg_in(legs.size(), leg.classes[leg.cheapest.value()].place_class));
     fares.push_back(leg.cheapest_fare);
   }
-  if (auto const tickets = standard_tickets(at, legs, people.members)) {
-    if (auto const total = party_total(at, people, fares, *tickets)) journey.total = *total;
+  if (auto const tickets = standard_tickets(at_, legs, people_.members)) {
+    if (auto const total = party_total(at_, people_, fares, *tickets)) journey.total = *total;
   }
   for (auto& each : journey.through_classes) {
     for (auto i = std::size_t{0}; i < legs.size(); ++i) legs[i] = leg_in(i, each.place_class);
-    add_class_totals(at, people, legs, each);
+    add_to_class(people_, legs, each);
     choose_through_fare(journey, each);
   }
 }
