@@ -15,6 +15,7 @@ namespace {
 struct discount_candidate {
   point_of_sale const& at;
   std::span<ticket_price const> booking;
+  std::size_t party_size = 0;
   trip const& own_trip;
   ticket_price const& ticket;
 };
@@ -23,7 +24,8 @@ struct discount_candidate {
 using discount_steps = boost::container::small_vector<group_discount, 2>;
 
 // One kind of discount. A ticket records the steps at its sale, and the parts are counted again
-// whenever its booking changes.
+// whenever its booking changes. Of a leg it may use the day, stations and class: searches price
+// only one of the trains that agree in those.
 struct discount_rule {
   discount_kind kind{};
   // From today's price list. Steps that the booking can never reach are left out.
@@ -48,7 +50,7 @@ std::size_t directions_travelled(discount_candidate const& c) {
 discount_steps group_steps(discount_candidate const& c) {
   auto out = discount_steps{};
   for (auto const& step : c.at.rules.products->groups) {
-    if (std::cmp_less_equal(step.passengers_min, c.own_trip.party_size)) out.push_back(step);
+    if (std::cmp_less_equal(step.passengers_min, c.party_size)) out.push_back(step);
   }
   return out;
 }
@@ -128,7 +130,9 @@ void rebase_steps(ticket_price& ticket, minor_units old_base) {
 
 }  // namespace
 
-void earn_discounts(point_of_sale const& at, std::span<ticket_price> booking) {
+void earn_discounts(point_of_sale const& at,
+                    std::span<ticket_price> booking,
+                    std::size_t party_size) {
   for (auto const& own_trip : trips_of(at.rules.schedule, booking)) {
     auto bases = boost::container::small_vector<minor_units, 4>{};
     for (auto* const ticket : own_trip.tickets) {
@@ -138,7 +142,7 @@ void earn_discounts(point_of_sale const& at, std::span<ticket_price> booking) {
     earn_transfer_fares(at, own_trip);
     for (auto i = std::size_t{0}; i < bases.size(); ++i) {
       auto& ticket = *own_trip.tickets[i];
-      auto const candidate = discount_candidate{at, booking, own_trip, ticket};
+      auto const candidate = discount_candidate{at, booking, party_size, own_trip, ticket};
       if (ticket.is_sold) {
         rebase_steps(ticket, bases[i]);
       } else if (ticket.takes_discounts) {

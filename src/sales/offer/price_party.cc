@@ -107,7 +107,7 @@ result<void> price_party(point_of_sale const& at,
                          std::span<product const* const> fares,
                          std::span<ticket_price> tickets) {
   TRY(charge_fares(at, all, fares, tickets));
-  earn_discounts(at, tickets);
+  earn_discounts(at, tickets, all.members.size());
   if (all.promo != nullptr) TRY(apply_promo(*all.promo, tickets));
   for (auto& ticket : tickets) {
     if (auto const charged = charge_extras(at, ticket); !charged) {
@@ -120,8 +120,9 @@ result<void> price_party(point_of_sale const& at,
 
 void price_booking(point_of_sale const& at,
                    std::span<ticket_price> tickets,
+                   std::size_t party_size,
                    std::span<ticket_price const> replaced) {
-  earn_discounts(at, tickets);
+  earn_discounts(at, tickets, party_size);
   earn_promo(tickets, replaced);
   check_invariants(tickets);
 }

@@ -92,7 +92,6 @@ boost::container::small_vector<trip, 4> trips_of(timetable const& schedule,
     if (std::ranges::find(own.legs, ticket.leg) == own.legs.end()) own.legs.push_back(ticket.leg);
   }
   for (auto& each : out) {
-    each.party_size = out.size();
     if (each.legs.size() == 1) continue;
     std::ranges::stable_sort(each.legs, {},
                              [](offered_leg const* leg) { return leg->scheduled.departs; });

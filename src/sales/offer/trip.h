@@ -11,7 +11,6 @@ struct trip {
   boost::container::small_vector<ticket_price*, 2> tickets{};
   boost::container::small_vector<offered_leg const*, 2> legs{};  // in order of travel
   std::size_t first_leg_back = 0;                                // 0: it is no round trip
-  std::size_t party_size = 0;                                    // of the whole booking
 
   bool is_way_back(offered_leg const*) const;
 };

@@ -88,6 +88,17 @@ TEST_F(ticket_actions_api, a_change_at_the_counter_keeps_a_counter_fare) {
   EXPECT_EQ(at(routes, "/alternatives/0/to_pay/amount"), "0");
 }
 
+TEST_F(ticket_actions_api, a_group_that_rebooks_in_parts_earns_its_discount_again) {
+  auto const order = buy({ride("G1")}, 4);
+  cancel("G1");
+  auto rest = tickets_of(order);
+  auto const last = list{rest.back()};
+  rest.pop_back();
+  // Too late for a free route, so the three pay their fares.
+  EXPECT_EQ(at(change(order, change_of(rest, {ride("G2", 10)})), "/total/amount"), "3000");
+  EXPECT_EQ(at(change(order, change_of(last, {ride("G2", 10)})), "/total/amount"), "0");
+}
+
 // G11 and G12 both follow G1, and the planner prefers the first.
 TEST_F(ticket_actions_api, a_wheelchair_user_is_offered_the_route_that_has_room) {
   auto const order = book({ride("G2"), ride("G13")}, {person(with_extra("wheelchair"))});
