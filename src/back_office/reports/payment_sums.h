@@ -35,8 +35,8 @@ CREATE TABLE report_reversals (
 )sql";
 
 // The part of the fold for provider payments: their daily sums, those that came too late for their
-// order, and reversals. It mirrors sales/booking/state/apply_money.cc. None changes revenue. A payment
-// stays here when it leaves the engine.
+// order, and reversals. It mirrors sales/booking/state/apply_money.cc. None changes revenue. A
+// payment stays here when it leaves the engine.
 class payment_sums {
  public:
   payment_sums(sql::connection&, day_sums&);

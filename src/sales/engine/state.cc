@@ -34,7 +34,7 @@ bool is_left_behind(catalog_state const& followed,
                     departure_row const& row) {
   auto const* const run = recorded_route(row);
   return run != nullptr && in_force != nullptr && in_force->version == followed.version &&
-         !followed.is_following &&
+         followed.version != catalog_version{} && !followed.is_following &&
          (run->numbers != train.numbers ||
           !std::ranges::equal(run->stops, train.calls, has_times_of));
 }

@@ -139,7 +139,13 @@ TEST(text_catalogs, have_exactly_the_keys_that_the_server_uses) {
     stems.insert(key_parts{key}.stem);
     parts.insert(key.substr(0, key.find('.') + 1));
   }
-  auto const used = keys_in_sources(parts);
+  auto used = keys_in_sources(parts);
+  // Completed by a kind of discount. The tests of sales/offer ask for each.
+  auto const discounts = std::string{"ticket.discount."};
+  ASSERT_EQ(used.erase(discounts), 1U);
+  for (auto const& key : stems) {
+    if (key.starts_with(discounts)) used.insert(key);
+  }
   for (auto const& key : used) {
     EXPECT_TRUE(stems.contains(key)) << key << " is in no catalog";
   }

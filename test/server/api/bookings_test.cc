@@ -34,7 +34,10 @@ TEST_F(bookings, keep_their_reference_through_changes_restarts_and_time) {
   EXPECT_EQ(get("bookings/" + at(second, "/order_id")), booking);
   world.advance(std::chrono::days{20});
   buyer = world.sign_in("buyer");
-  EXPECT_EQ(get(booking_path(second)), booking);
+  auto later = get(booking_path(second));
+  EXPECT_EQ(each_of(later, "/actions", "/refund/allowed"), "false false");
+  later.at("actions") = booking.at("actions");
+  EXPECT_EQ(later, booking);
   EXPECT_EQ(
       refusal_of("POST", booking_path(first) + "/refunds", {{"ticket_ids", tickets_of(second)}}),
       "not_refundable");

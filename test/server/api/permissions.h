@@ -67,6 +67,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"GET", "/api/v1/ticket-keys", access::everybody},
     {"GET", "/api/v1/journeys", access::everybody},
     {"GET", "/api/v1/lowest-fares", access::everybody},
+    {"POST", "/api/v1/parties", access::everybody, 200, R"({"passengers":[{}]})"},
     {"GET", "/api/v1/alerts", access::everybody},
     {"GET", "/api/v1/gtfs.zip", access::everybody},
     {"GET", "/api/v1/gtfs-rt/trip-updates", access::everybody},
