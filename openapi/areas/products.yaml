@@ -313,7 +313,8 @@ schemas:
     properties:
       kind:
         type: string
-        description: "`transfer`, `return`, `group`, or `kept` for what a change has not taken back of an earlier discount. More may be added."
+        enum: [transfer, return, group, kept]
+        description: "`kept` is what a change has not taken back of an earlier discount. More may be added."
       amount: {$ref: Money}
 
   TicketPass:

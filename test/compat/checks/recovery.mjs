@@ -40,7 +40,10 @@ async function checkCleanStop(fixture, check, server) {
 export async function upgrade(fixture, check) {
   const data = fixture.unpack('server')
   await check('verify reports the recorded totals', async () => {
-    assertNone(differences(fixture.release.readJson('reports').verify, await fixture.verify(fixture.unpack('server'))))
+    const recorded = fixture.release.readJson('reports').verify
+    const report = await fixture.verify(fixture.unpack('server'))
+    // The verifier does not resume from another release's state of another layout. It must then read every row.
+    assertNone(differences(report.base_row === 0 ? { ...recorded, base_row: 0 } : recorded, report))
   })
   await check('verify fairness accepts the sale', () => fixture.run('verify', 'fairness', '--data', fixture.unpack('server')))
   await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))

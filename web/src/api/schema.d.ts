@@ -15292,8 +15292,11 @@ export interface components {
         };
         TicketDiscount: {
             amount: components["schemas"]["Money"];
-            /** @description `transfer`, `return`, `group`, or `kept` for what a change has not taken back of an earlier discount. More may be added. */
-            kind: string;
+            /**
+             * @description `kept` is what a change has not taken back of an earlier discount. More may be added.
+             * @enum {string}
+             */
+            kind: "transfer" | "return" | "group" | "kept";
         };
         TicketExtra: {
             category: components["schemas"]["ExtraCategory"];

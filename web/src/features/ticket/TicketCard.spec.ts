@@ -55,7 +55,7 @@ it('says that a child’s companion is refunded with the child', () => {
 
 it('names a pass beside the fare for the rest of the ride, and a discount of any kind', () => {
   const names = (name_en: string) => ({ code: name_en, name: '', name_en })
-  const discounts = [{ kind: 'kept', amount: yuan(5) }, { kind: 'loyalty', amount: yuan(2) }]
+  const discounts = [{ kind: 'kept' as const, amount: yuan(5) }, { kind: 'loyalty' as never, amount: yuan(2) }]
   const lines = card({ pass: { ...names('Ten trips'), pass_id: 'p' }, product: names('Flex'), discounts }).findAll('li')
   expect(lines.map((line) => line.text())).toEqual(['Ten trips', 'Flex', 'Discount kept from earlier tickets · −¥5', 'Discount · −¥2'])
 })
