@@ -191,8 +191,9 @@ class random_steps : public test::booking_test, public testing::WithParamInterfa
     auto out = std::vector<live_ticket>{};
     auto const booking = sales.machine.find_booking(id(1), sales.clock.now()).value();
     for (auto const& each : booking.orders) {
-      for (auto i = std::uint8_t{0}; i < each.tickets.size(); ++i) {
-        if ((each.refunded >> i & 1U) == 0) out.push_back({{each.order, i}, each.tickets[i]});
+      for (auto i = std::size_t{0}; i < each.tickets.size(); ++i) {
+        if ((each.refunded >> i & 1U) != 0) continue;
+        out.push_back({{each.order, static_cast<std::uint8_t>(i)}, each.tickets[i]});
       }
     }
     return out;
@@ -212,7 +213,7 @@ class random_steps : public test::booking_test, public testing::WithParamInterfa
       };
       auto percent = std::ranges::any_of(all, is_other_way) ? 90 : 100;
       if (!own.is_flex() || std::ranges::count_if(all, is_companion) >= 4) percent = 80;
-      sum += own.segments() * 10 * percent;
+      sum += std::int64_t{10} * own.segments() * percent;
     }
     return sum < count(code.minimum_total) ? sum : sum * (100 - code.percent_off) / 100;
   }
