@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/fare/after_sale_periods.h"
+#include "catalog/fare/refusals.h"
 #include "catalog/fare/type_code.h"
 #include "sales/booking/after_sale/booking_prices.h"
 #include "sales/booking/after_sale/change_fee.h"
@@ -10,6 +11,7 @@
 #include "sales/booking/after_sale/ticket_terms.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/journey_rights.h"
+#include "sales/booking/disruptions/lost_tickets.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/command/expected_times.h"
 #include "sales/command/product_refusals.h"
