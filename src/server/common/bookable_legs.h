@@ -10,6 +10,7 @@
 #include "sales/availability/live_places.h"
 #include "sales/inventory/availability.h"
 #include "sales/offer/sale_start.h"
+#include "sales/command/command.h"
 
 namespace chepiao::api {
 

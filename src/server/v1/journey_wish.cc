@@ -115,8 +115,8 @@ result<journey_wish> read_wish(public_context const& c, instant now) {
   out.passengers = static_cast<std::uint16_t>(
       TRY(query_number(c.request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
   if (auto const party = c.request.query_value("party")) {
-    out.party = TRY(checked_party::of(c.version.rules, out.channel,
-                                      TRY(parse_party(*party, c.catalog.products))));
+    auto const described = TRY(parse_party(*party, c.catalog.products));
+    out.party = TRY(checked_party::of(c.version.rules, out.channel, described));
     out.passengers = static_cast<std::uint16_t>(seats_needed(out.party->buying().members));
   }
   out.depart_after = TRY(query_time_of_day(c.request, "depart_after"));

@@ -7,6 +7,7 @@
 #include "server/v1/endpoints.h"
 #include "server/v1/promo_claim.h"
 #include "server/v1/promo_guesses.h"
+#include "platform/base/await_result.h"
 
 // The check of a party before anybody has typed a name.
 
