@@ -1,4 +1,4 @@
-// The whole-product walk. See docs/internals/testing.md.
+// The whole-product walk. See README.md.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
