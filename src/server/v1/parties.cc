@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "platform/base/await_result.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
 #include "server/common/party_text.h"
@@ -7,7 +8,6 @@
 #include "server/v1/endpoints.h"
 #include "server/v1/promo_claim.h"
 #include "server/v1/promo_guesses.h"
-#include "platform/base/await_result.h"
 
 // The check of a party before anybody has typed a name.
 
