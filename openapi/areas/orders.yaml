@@ -396,7 +396,7 @@ schemas:
       tickets: {type: array, items: {$ref: QuoteLine}, description: Empty for the refund of a card.}
       promo_code: {type: string, description: The promo code whose discount a change keeps.}
       discount: {$ref: Money, description: That discount. The new prices are after it.}
-      lost_discount: {$ref: Money, description: "The part of `fee`, if any, that pays back a return, group or transfer discount on the tickets that stay."}
+      lost_discount: {$ref: Money, description: "The part of `fee`, if any, that pays back a return, group, transfer or promo discount on the tickets that stay."}
       returned_discount: {$ref: Money, description: "The part of `to_return`, if any, that an earlier refund or change had charged as `lost_discount` for these tickets."}
       used: {$ref: Money, description: "Of a pass: the part of its price that was used, and is not given back."}
       refunded_to: {type: array, items: {$ref: RefundShare}, description: "Where `to_return` would go. Only for staff, if it is known and is not credit."}

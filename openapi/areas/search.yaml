@@ -872,6 +872,7 @@ schemas:
       cancellations_per_day: {type: integer, description: "After cancelling so many unpaid orders, an account cannot buy until the next day. 0: no limit.", minimum: 0}
       passengers_max: {type: integer, description: Passengers in one order., minimum: 1}
       legs_max: {type: integer, description: Legs in one order., minimum: 1}
+      tickets_max: {type: integer, description: "Tickets in one order, one for each passenger and leg.", minimum: 1}
       child_age_limit: {type: integer, description: "Child tickets are for those under this age, on the day of the last leg.", minimum: 1}
       lap_age_limit: {type: integer, description: "Children under this age may travel free on a lap, one for each adult.", minimum: 1}
       children_need_adult: {type: boolean, description: Children cannot travel alone.}

@@ -9,6 +9,7 @@
 #include "sales/inventory/party.h"
 #include "sales/offer/discounts.h"
 #include "sales/offer/fares.h"
+#include "sales/offer/order_size.h"
 #include "sales/offer/product_uses.h"
 #include "sales/offer/promo.h"
 
@@ -163,6 +164,7 @@ result<minor_units> party_total(point_of_sale const& at,
                                 buying_party const& all,
                                 std::span<product const* const> fares,
                                 ticket_prices tickets) {
+  if (tickets.size() > kOrderTicketsMax) return refuse(refusal_code::too_many_tickets, "legs");
   auto const each = std::span{tickets.data(), tickets.size()};
   TRY(price_party(at, all, fares, each));
   TRY(check_room(each));

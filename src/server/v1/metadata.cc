@@ -21,6 +21,7 @@
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
 #include "retail/payment/payment_counter.h"
+#include "sales/offer/order_size.h"
 #include "server/common/fare_offers.h"
 #include "server/common/payment_names.h"
 #include "server/endpoint/endpoint_table.h"
@@ -123,6 +124,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .cancellations_per_day = limits.cancellations_per_day_max,
       .passengers_max = limits.passengers_per_order_max,
       .legs_max = limits.legs_per_order_max,
+      .tickets_max = kOrderTicketsMax,
       .child_age_limit = limits.child_age_limit,
       .lap_age_limit = limits.lap_age_limit,
       .children_need_adult = limits.children == sale_limits::child_rule::accompanied,

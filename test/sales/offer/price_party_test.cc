@@ -50,6 +50,14 @@ TEST_F(party_prices, charge_nothing_on_a_lap) {
   EXPECT_EQ(total("plus"), "2500");
 }
 
+TEST_F(party_prices, have_no_total_beyond_the_size_of_an_order) {
+  legs.push_back(leg(1, 0, 2));
+  members.resize(32);
+  EXPECT_EQ(total("local", sales_channel::counter), "44800");
+  members.resize(33);
+  EXPECT_EQ(total("local", sales_channel::counter), "too_many_tickets legs");
+}
+
 TEST_F(party_prices, have_a_fare_only_in_its_channel) {
   EXPECT_EQ(total("local"), "product_not_offered legs[0].product");
   EXPECT_EQ(total("local", sales_channel::counter), "1000");

@@ -14145,7 +14145,7 @@ export interface components {
             /** @description That discount. The new prices are after it. */
             discount?: components["schemas"]["Money"];
             fee: components["schemas"]["Money"];
-            /** @description The part of `fee`, if any, that pays back a return, group or transfer discount on the tickets that stay. */
+            /** @description The part of `fee`, if any, that pays back a return, group, transfer or promo discount on the tickets that stay. */
             lost_discount?: components["schemas"]["Money"];
             order_id: string;
             /** @description The promo code whose discount a change keeps. */
@@ -14725,6 +14725,8 @@ export interface components {
             } | null;
             /** @description Tickets can be had without money: the sandbox is on, or a payment provider has test keys. */
             test_mode?: boolean;
+            /** @description Tickets in one order, one for each passenger and leg. */
+            tickets_max?: number;
             /** @description Name of the timetable in use. */
             timetable_name: string;
             /**

@@ -19,6 +19,7 @@
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/orders/own_order.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/order_size.h"
 #include "sales/offer/passenger_rules.h"
 #include "sales/offer/sale_terms.h"
 
@@ -123,7 +124,7 @@ class change_planner {
     if (std::cmp_greater(legs_.size(), sale_.rules.limits.legs_per_order_max)) {
       return refuse(refusal_code::invalid_field, "legs");
     }
-    if (legs_.size() * party_.size() > book::kTicketsPerOrderMax) {
+    if (legs_.size() * party_.size() > kOrderTicketsMax) {
       return refuse(refusal_code::too_many_tickets, "legs");
     }
     for (auto const& leg : legs_) {

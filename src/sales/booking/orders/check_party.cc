@@ -10,6 +10,7 @@
 #include "sales/command/product_refusals.h"
 #include "sales/inventory/relay.h"
 #include "sales/offer/passenger_rules.h"
+#include "sales/offer/order_size.h"
 
 namespace chepiao {
 namespace {
@@ -25,6 +26,8 @@ result<void> check_documents(std::span<passenger_ref const> all) {
   return {};
 }
 
+static_assert(kOrderTicketsMax <= book::kTicketsPerOrderMax);
+
 result<void> check_legs_asked(hold_seats const& asked, sale_limits const& limits) {
   auto const legs = asked.legs.size();
   if (legs == 0 || std::cmp_greater(legs, limits.legs_per_order_max)) {
@@ -38,7 +41,7 @@ result<void> check_legs_asked(hold_seats const& asked, sale_limits const& limits
     }
     parts += most;
   }
-  if (asked.passengers.size() * parts > book::kTicketsPerOrderMax) {
+  if (asked.passengers.size() * parts > kOrderTicketsMax) {
     // A small party gets here only by changing seats, which earlier releases refused this way.
     auto const is_group = asked.passengers.size() > kTogetherMax;
     return refuse(is_group ? refusal_code::too_many_tickets : refusal_code::invalid_field, "legs");
