@@ -95,7 +95,11 @@ watch(
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
-      <UiNotice v-if="(party.passId || party.promoCode) && results.journeys.some((journey) => hasRefusal(journey, party))">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
+      <UiNotice v-if="party.promoCode && trip.inbound">{{ $t('promo.inReturnSearch') }}</UiNotice>
+      <template v-if="results.journeys.some((journey) => hasRefusal(journey, party))">
+        <UiNotice v-if="trip.party.extras?.length">{{ $t('journey.extrasRefused') }}</UiNotice>
+        <UiNotice v-if="party.passId || (party.promoCode && !trip.inbound)">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
+      </template>
       <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList
         v-else

@@ -46,6 +46,7 @@ it('counts the fares of a group, and its lines add up to the quote', () => {
   const price = mount(BookingPrice, { props: { ...props, passengers: tickets.map(() => adult), quote: { total: yuan(528), tickets } } })
   expect(price.findAll('li').map((line) => line.text())).toEqual(['6 × Adult · Flex¥600', '2 × Bicycle¥18'])
   expect(price.text()).toContain('Group discount−¥90Total¥528')
+  expect(price.text()).toContain('the others may lose their discount')
 })
 
 it('keeps the amounts of the lines with a promo code', () => {

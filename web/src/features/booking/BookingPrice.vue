@@ -57,6 +57,7 @@ function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex:
 const trains = computed(() =>
   legs.map((each, index) => ({ heading: [each.leg.service, each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
 )
+const canLoseDiscount = computed(() => quote && quote.tickets.length > 1 && (quote.promo_code || quote.tickets.some(({ discounts }) => discounts?.length)))
 const total = computed(() => {
   const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))
   if (quote || !prices[0] || prices.includes(undefined)) return quote?.total
@@ -87,6 +88,7 @@ const total = computed(() => {
       <span class="text-muted">{{ $t(quote ? 'booking.total' : deposit ? 'waitlist.deposit' : 'booking.subtotal') }}</span>
       <span class="text-3xl font-semibold">{{ money(total) }}</span>
     </p>
+    <p v-if="canLoseDiscount" class="text-sm text-muted">{{ pt('discountsDepend') }}</p>
     <p v-if="!quote" class="text-sm text-muted">{{ $t('booking.priceNote') }}</p>
   </div>
 </template>

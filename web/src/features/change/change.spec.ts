@@ -58,7 +58,7 @@ it('moves a ticket to another seat by a change to its own leg', async () => {
 
 it('says that a change gives back a discount', async () => {
   vi.mocked(api.changeQuote).mockResolvedValue({ ...quote, returned_discount: yuan(5) })
-  expect((await review(sampleBooking())).text()).toContain('includes ¥5 of discount')
+  expect((await review(sampleBooking())).text()).toContain('earlier refund or change: ¥5')
 })
 
 it('claims no limit on changes that the rules may not have', async () => {

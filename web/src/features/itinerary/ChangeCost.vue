@@ -2,9 +2,10 @@
 // The prices, fees and kept discount of a quoted change.
 import { computed } from 'vue'
 import type { Money, Quote } from '@/api/types'
-import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
 import ChangeBalance from './ChangeBalance.vue'
+import DiscountChanges from './DiscountChanges.vue'
+import { ownFee } from './ownFee'
 
 const { quote } = defineProps<{ quote: Quote }>()
 
@@ -15,7 +16,7 @@ const sum = (part: 'price' | 'new_price' | 'fee' | 'difference_fee'): Money => (
 const lines = computed(() => ({
   oldPrice: sum('price'),
   newPrice: sum('new_price'),
-  fee: sum('fee'),
+  fee: ownFee(sum('fee'), quote),
   ...(sum('difference_fee').amount > 0 && { difference: sum('difference_fee') }),
 }))
 </script>
@@ -28,8 +29,7 @@ const lines = computed(() => ({
         <dd>{{ money(amount) }}</dd>
       </div>
     </dl>
-    <p v-if="quote.lost_discount?.amount" class="text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
-    <p v-if="quote.returned_discount?.amount" class="text-sm text-muted">{{ pt('refund.returnedDiscount', { amount: money(quote.returned_discount) }) }}</p>
+    <div class="empty:hidden"><DiscountChanges :quote="quote" /></div>
     <p v-if="quote.discount?.amount" class="text-sm wrap-anywhere text-rail-deep">
       {{ $t('change.keptDiscount', { code: quote.promo_code, amount: money(quote.discount) }) }}
     </p>

@@ -8,12 +8,14 @@ import type { Money } from '@/api/types'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
+import { useAfterPress } from './useAfterPress'
 
 const { problem, discount } = defineProps<{ problem?: string; discount?: Money; note?: string }>()
 const code = defineModel<string>({ required: true })
 
 const { t, te } = useI18n()
 const input = useTemplateRef<HTMLInputElement>('input')
+const afterPress = useAfterPress()
 const opened = ref(code.value !== '')
 const typed = ref(code.value)
 watch(code, (now) => {
@@ -76,7 +78,7 @@ function remove(): void {
             :aria-describedby="describedBy"
             :aria-invalid="invalid"
             class="control min-w-0 flex-1 uppercase"
-            @change="apply"
+            @change="afterPress(apply)"
             @keydown.enter.prevent="applyAgain"
           />
           <UiButton @click="applyAgain">{{ t('promo.apply') }}</UiButton>

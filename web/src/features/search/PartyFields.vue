@@ -15,7 +15,7 @@ import { adultsMin, countOf, lapsOf, noAge, oldestChild, seatsOf, sellsChildTick
 import { refusedField, type PartyField } from './partyMembers'
 import PassSelect from './PassSelect.vue'
 
-const { settings, kinds, problem } = defineProps<{ settings: Settings; submitted: boolean; kinds?: readonly string[]; problem?: Problem }>()
+const { settings, kinds, problem } = defineProps<{ settings: Settings; submitted: boolean; kinds?: readonly string[]; problem?: Problem; isReturn?: boolean }>()
 const party = defineModel<SearchParty>({ required: true })
 
 const catalog = useProductStore()
@@ -99,7 +99,7 @@ const setAge = (index: number, age: number): void => set({ childAges: party.valu
     <PromoCodeField
       :model-value="party.promoCode ?? ''"
       :problem="refused === 'promo' ? problem?.code : undefined"
-      :note="$t('promo.inSearch')"
+      :note="$t(isReturn ? 'promo.inReturnSearch' : 'promo.inSearch')"
       @update:model-value="set({ promoCode: $event })"
     />
   </div>

@@ -9,7 +9,8 @@ import { useSettingsStore } from '@/stores/settings'
 import { sampleCatalog, sampleProduct } from '@/test-samples'
 import { oneAdult, type SearchParty } from './party'
 import SearchForm from './SearchForm.vue'
-import { wholeDay } from './trip'
+import { wholeDay, type When } from './trip'
+import WhenFields from './WhenFields.vue'
 
 const family: SearchParty = {
   adults: 1, others: ['senior'], childAges: [7], infants: 1, extras: ['bicycle', 'bicycle', 'wheelchair'], pass: { id: 'p', holderType: 'senior' }, promoCode: 'SPRING',
@@ -27,9 +28,9 @@ beforeEach(() => {
   vi.spyOn(api, 'describeParty').mockResolvedValue({ party: 'text', passengers: [] })
 })
 
-async function submit(party: SearchParty) {
+async function submit(party: SearchParty, inbound?: When) {
   const [from, to] = ['A', 'B'].map((code) => ({ code }) as Station)
-  const trip = { from: 'A', to: 'B', outward: wholeDay('2026-12-31'), party, changes: false }
+  const trip = { from: 'A', to: 'B', outward: wholeDay('2026-12-31'), inbound, party, changes: false }
   const form = mount(SearchForm, { props: { initial: { trip, from: from!, to: to! } }, attachTo: document.body, global: { stubs: { StationFields: true, WhenFields: true } } })
   await form.trigger('submit')
   await flushPromises()
@@ -50,6 +51,25 @@ it('has the party checked, with each extra and the pass at a passenger who may h
   })
   expect(form.text()).toContain('1 adult, 1 child, 1 infant · Senior · 2 × Bicycle · Wheelchair place · Pass · Promo code')
   expect(form.emitted('search')).toHaveLength(1)
+})
+
+it('checks the code of a return, and prices each direction without it', async () => {
+  vi.mocked(api.describeParty).mockImplementation(async ({ promo_code }) => ({ party: promo_code ? 'with code' : 'without', passengers: [] }))
+  const party = { ...oneAdult(), promoCode: 'FIVE' }
+  const parties = async (inbound?: When) => (await submit(party, inbound)).findAllComponents(WhenFields).map((each) => each.props('query')?.party)
+  expect(await parties(wholeDay('2027-01-02'))).toEqual(['without', 'without'])
+  expect(vi.mocked(api.describeParty).mock.calls[0]?.[0].promo_code).toBe('FIVE')
+  expect(await parties()).toEqual(['with code'])
+})
+
+it('refuses a return with more tickets than an order has, but not one way', async () => {
+  Object.assign(useSettingsStore().settings!, { passengers_max: 50, tickets_max: 64 })
+  const [group, back] = [{ ...oneAdult(), adults: 33 }, wholeDay('2027-01-02')]
+  const form = await submit(group, back)
+  expect(form.emitted('search')).toBeUndefined()
+  expect(document.activeElement?.textContent).toContain('book each direction on its own')
+  expect((await submit(group)).emitted('search')).toHaveLength(1)
+  expect((await submit({ ...group, adults: 32 }, back)).emitted('search')).toHaveLength(1)
 })
 
 it.each([

@@ -7,7 +7,7 @@ import { useSettingsStore } from '@/stores/settings'
 import { tabRef } from '@/stores/tabState'
 import UiButton from '@/ui/UiButton.vue'
 import UiChevron from '@/ui/UiChevron.vue'
-import { noAge, oneAdult } from './party'
+import { legsMaxOf, noAge, oneAdult } from './party'
 import PartyFields from './PartyFields.vue'
 import { usePrivatePartyStore } from './privatePartyStore'
 import { rememberSearch } from './recent'
@@ -39,7 +39,7 @@ const outwardInput = field('outward', initial?.trip.outward ?? wholeDay(''))
 const inboundInput = field('inbound', initial?.trip.inbound ?? wholeDay(''))
 const party = field('party', initial?.trip.party ?? oneAdult())
 const changes = field('changes', initial?.trip.changes ?? false)
-const { checked, problem, check } = useCheckedParty(() => party.value)
+const { checked, problem, check } = useCheckedParty(() => party.value, () => tripType.value === 'return')
 const partyOpen = ref(false)
 const submitted = ref(false)
 const partyLabel = computed(() => partyText(party.value).join(' · '))
@@ -49,7 +49,7 @@ const refusal = computed(() => (problem.value?.field ? problem.value : undefined
 watch(refusal, (now) => now && (partyOpen.value = true))
 
 const tripTypes = computed(() => (['single', 'return'] as const).map((value) => ({ value, text: t(`search.tripTypes.${value}`) })))
-const legsMax = computed(() => store.settings?.legs_max ?? 2)
+const legsMax = computed(() => (store.settings ? legsMaxOf(party.value, store.settings) : 2))
 const outward = computed<When>(() => ({ ...outwardInput.value, date: store.clampDate(outwardInput.value.date) }))
 const inbound = computed<When | undefined>(() => {
   if (tripType.value === 'single') return undefined
@@ -77,7 +77,7 @@ async function submit(): Promise<void> {
 
 <template>
   <form ref="form" role="search" class="space-y-3 sm:space-y-4" novalidate @submit.prevent="submit">
-    <SegmentedChoice v-if="legsMax > 1" v-model="tripType" :label="$t('search.tripType')" :options="tripTypes" class="sm:w-56" />
+    <SegmentedChoice v-if="store.settings?.legs_max !== 1" v-model="tripType" :label="$t('search.tripType')" :options="tripTypes" class="sm:w-56" />
     <StationFields v-model:from="from" v-model:to="to" :submitted="submitted" @accept="outwardFields?.focus()" />
     <div class="grid items-start gap-x-15 gap-y-3 md:grid-cols-2">
       <WhenFields
@@ -107,7 +107,7 @@ async function submit(): Promise<void> {
           {{ partyLabel }}
           <UiChevron :up="partyOpen" />
         </button>
-        <PartyFields v-if="partyOpen && store.settings" v-model="party" :settings="store.settings" :submitted="submitted" :kinds="checked?.kinds" :problem="refusal" class="w-full" />
+        <PartyFields v-if="partyOpen && store.settings" v-model="party" :settings="store.settings" :submitted="submitted" :kinds="checked?.kinds" :problem="refusal" :is-return="Boolean(inbound)" class="w-full" />
         <label class="flex min-h-11 cursor-pointer items-center gap-2 whitespace-nowrap">
           <input v-model="changes" type="checkbox" class="size-6 accent-rail" />
           {{ $t('search.withChanges') }}

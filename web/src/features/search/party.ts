@@ -23,6 +23,10 @@ export const oneAdult = (): SearchParty => ({ adults: 1, childAges: [], infants:
 export const lapsOf = ({ adults, others = [] }: SearchParty): number => adults + others.length
 export const seatsOf = (party: SearchParty): number => lapsOf(party) + party.childAges.length
 
+// How many legs one order of this party can have.
+export const legsMaxOf = (party: SearchParty, { legs_max, tickets_max = Infinity }: Settings): number =>
+  Math.min(legs_max, Math.floor(tickets_max / (seatsOf(party) + party.infants)))
+
 export const countOf = (codes: readonly string[] = [], code: string): number => codes.filter((each) => each === code).length
 export const withCount = (codes: readonly string[] = [], code: string, count: number): string[] => [...codes.filter((each) => each !== code), ...Array<string>(count).fill(code)].sort()
 

@@ -5,6 +5,7 @@ import { journeyKey } from '@/features/journey/journeyFilter'
 import { dayOf } from '@/i18n/format'
 import { useDraftStore, type Chosen } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
+import { legsMaxOf } from './party'
 import { usePrivatePartyStore } from './privatePartyStore'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, type Trip, type When } from './trip'
 import { useCheckedParty } from './useCheckedParty'
@@ -52,16 +53,16 @@ export function useTripSearch(): TripSearch {
     if (route.name !== 'journeys') return previous
     return trip.value?.inbound && draft.chosen && journeyKey(draft.chosen.journey) === route.query['outward'] ? draft.chosen : undefined
   })
-  const party = useCheckedParty(() => trip.value?.party)
+  const party = useCheckedParty(() => trip.value?.party, () => trip.value?.inbound !== undefined)
   const firstDate = computed(() => (outward.value ? store.clampDate(arrivalDay(outward.value.journey)) : (store.settings?.first_date ?? '')))
   const when = computed(() => (outward.value ? trip.value?.inbound : trip.value?.outward))
   const query = computed<JourneyQuery | undefined>(() => {
     if (!trip.value || !store.settings || !party.checked.value) return undefined
     const { text } = party.checked.value
-    const { legs_max } = store.settings
-    if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legs_max, text)
+    const legsMax = legsMaxOf(trip.value.party, store.settings)
+    if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legsMax, text)
     const { journey } = outward.value
-    return { ...inboundQuery(trip.value, trip.value.inbound, legs_max - journey.legs.length, text), not_before: justAfterArrival(journey) }
+    return { ...inboundQuery(trip.value, trip.value.inbound, legsMax - journey.legs.length, text), not_before: justAfterArrival(journey) }
   })
 
   async function navigate(change: Partial<Trip>, more: LocationQueryRaw): Promise<void> {

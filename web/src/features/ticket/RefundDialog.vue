@@ -3,6 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import DiscountChanges from '@/features/itinerary/DiscountChanges.vue'
+import { ownFee } from '@/features/itinerary/ownFee'
 import { useOrderActions } from '@/features/order/useOrderActions'
 import { productText as pt } from '@/features/product/productText'
 import CreditChoice from '@/features/voucher/CreditChoice.vue'
@@ -41,13 +43,12 @@ async function confirm(): Promise<void> {
 <template>
   <UiDialog :heading="$t('ticket.refundHeading')" @close="$emit('close')">
     <p class="mb-3 text-muted">{{ $t('ticket.refundText') }}</p>
-    <TicketChoice v-model="chosen" :tickets="tickets" />
+    <TicketChoice v-model="chosen" :tickets="tickets" class="-mx-1 max-h-[40dvh] overflow-y-auto px-1" />
     <div v-if="quote && chosen.length && !noQuote" class="my-4" :class="{ 'opacity-50': asking }" aria-live="polite">
-      <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(quote.fee) }) }}</p>
-      <p v-if="quote.lost_discount?.amount" class="mb-1 text-sm text-muted">{{ pt('refund.lostDiscount', { amount: money(quote.lost_discount) }) }}</p>
+      <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(ownFee(quote.fee, quote)) }) }}</p>
       <p v-if="forfeited && quote.fee.amount >= forfeited" class="mb-1 text-sm text-muted">{{ pt('refund.forfeited', { amount: money({ ...quote.fee, amount: forfeited }) }) }}</p>
+      <DiscountChanges :quote="quote" />
       <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
-      <p v-if="quote.returned_discount" class="text-sm text-muted">{{ pt('refund.returnedDiscount', { amount: money(quote.returned_discount) }) }}</p>
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
       <p v-if="paidByVoucher && !asCredit && quote.to_return.amount" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
     </div>

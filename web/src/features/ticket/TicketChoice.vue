@@ -1,12 +1,16 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Ticket } from '@/api/types'
-import { money } from '@/i18n/format'
+import { dayOf, dayText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { usePlaceText } from './placeText'
 
-defineProps<{ tickets: readonly Ticket[] }>()
+const { tickets } = defineProps<{ tickets: readonly Ticket[] }>()
 const chosen = defineModel<string[]>({ required: true })
 
 const placeText = usePlaceText()
+const rideText = ({ from, to, departs_at }: Ticket): string => `${placeName(from)} → ${placeName(to)} · ${dayText(dayOf(departs_at))}`
+const hasSeveralRides = computed(() => new Set(tickets.map(rideText)).size > 1)
 </script>
 
 <template>
@@ -16,6 +20,7 @@ const placeText = usePlaceText()
         <input v-model="chosen" type="checkbox" :value="ticket.ticket_id" class="size-5 shrink-0 accent-rail" />
         <span class="min-w-0 grow">
           <span class="font-medium">{{ ticket.passenger.name }}</span>
+          <span v-if="hasSeveralRides" class="block text-sm text-muted">{{ rideText(ticket) }}</span>
           <span class="block text-sm text-muted">{{ ticket.service }} · {{ placeText(ticket) }}</span>
         </span>
         <span class="font-medium">{{ money(ticket.price) }}</span>
