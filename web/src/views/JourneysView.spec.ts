@@ -22,6 +22,7 @@ function withSeats(available: number) {
 async function openResults(alerts = Promise.resolve<Alert[]>([]), date = '2026-12-31', party = {}) {
   setActivePinia(createPinia())
   useSettingsStore().settings = { today: '2026-12-30', first_date: '2026-12-30', last_date: '2027-01-13', passengers_max: 5, legs_max: 4 } as Settings
+  vi.spyOn(window, 'scrollTo').mockReturnValue()
   vi.spyOn(api, 'lowestFares').mockResolvedValue([])
   vi.spyOn(api, 'alerts').mockReturnValue(alerts)
   vi.spyOn(api, 'stations').mockImplementation(async (q) => ({

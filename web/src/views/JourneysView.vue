@@ -35,6 +35,8 @@ const { results, problem, load } = useJourneyResults(
 async function submit(next: Trip): Promise<void> {
   const before = JSON.stringify(query.value)
   await search(next)
+  // The form was taller than the summary that replaces it.
+  window.scrollTo({ top: 0, behavior: 'instant' })
   if (JSON.stringify(query.value) !== before) return
   refreshes.value += 1
   await (partyProblem.value ? check() : load())

@@ -8,6 +8,7 @@ import { fareOf } from '@/features/journey/legOffers'
 import { kindOf } from '@/features/passenger/passengerKind'
 import { typeOffer } from '@/features/passenger/passengerRules'
 import { hasOwnTypes, typeName } from '@/features/passenger/passengerTypes'
+import DiscountWarning from '@/features/product/DiscountWarning.vue'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
@@ -57,7 +58,6 @@ function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex:
 const trains = computed(() =>
   legs.map((each, index) => ({ heading: [each.leg.service, each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
 )
-const canLoseDiscount = computed(() => quote && quote.tickets.length > 1 && (quote.promo_code || quote.tickets.some(({ discounts }) => discounts?.length)))
 const total = computed(() => {
   const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))
   if (quote || !prices[0] || prices.includes(undefined)) return quote?.total
@@ -88,7 +88,7 @@ const total = computed(() => {
       <span class="text-muted">{{ $t(quote ? 'booking.total' : deposit ? 'waitlist.deposit' : 'booking.subtotal') }}</span>
       <span class="text-3xl font-semibold">{{ money(total) }}</span>
     </p>
-    <p v-if="canLoseDiscount" class="text-sm text-muted">{{ pt('discountsDepend') }}</p>
+    <DiscountWarning v-if="quote" :order="quote" />
     <p v-if="!quote" class="text-sm text-muted">{{ $t('booking.priceNote') }}</p>
   </div>
 </template>

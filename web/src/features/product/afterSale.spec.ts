@@ -107,6 +107,12 @@ it('can go back to a refund of money when there is no quote for a voucher', asyn
 const saver = { code: 'saver', name: '', name_en: 'Saver' }
 const termsOf = (order: Order) => mount(OrderTerms, { props: { order }, global: { stubs: { LegTerms: true } } }).findAllComponents(LegTerms).map((each) => each.props())
 
+it('warns on the payment page that a part of the booking may lose its discount', () => {
+  const textOf = (more: object) => mount(OrderTerms, { props: { order: sampleOrder({ tickets: [sampleTicket(1, more), sampleTicket(2, more)] }) }, global: { stubs: { LegTerms: true } } }).text()
+  expect(textOf({ discounts: [{ kind: 'group', amount: yuan(5) }] })).toContain('the others may lose their discount')
+  expect(textOf({})).not.toContain('discount')
+})
+
 it('shows a waitlist order the terms of its fare', () => {
   const { departure_id, from, to } = sampleLeg()
   const order = sampleOrder({ tickets: [], waits_for: { wishes: [{ departure_id, from, to }], product: saver } as Order['waits_for'] })

@@ -2,6 +2,7 @@
 // The terms of an unpaid order. Not for a change: its tickets carry restrictions from those they replace.
 import { computed } from 'vue'
 import type { Order } from '@/api/types'
+import DiscountWarning from '@/features/product/DiscountWarning.vue'
 import TermsSection from './TermsSection.vue'
 import { byProduct, hasTerms } from './useTicketTerms'
 
@@ -16,5 +17,7 @@ const legs = computed(() => {
 </script>
 
 <template>
-  <TermsSection v-if="!order.replaces && legs.length" :legs="legs" :waitlist="!!options" />
+  <TermsSection v-if="!order.replaces && legs.length" :legs="legs" :waitlist="!!options">
+    <DiscountWarning :order="order" class="mt-3" />
+  </TermsSection>
 </template>

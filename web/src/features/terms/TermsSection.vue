@@ -31,5 +31,6 @@ function title(leg: DatedLeg): string {
     <div class="divide-y divide-line">
       <LegTerms v-for="[key, leg] in trains" :key="key" :leg="leg" :title="trains.size > 1 ? title(leg) : undefined" class="py-3 last:pb-0" />
     </div>
+    <slot />
   </section>
 </template>

@@ -16,7 +16,7 @@ const hasSeveralRides = computed(() => new Set(tickets.map(rideText)).size > 1)
 <template>
   <ul class="divide-y divide-line">
     <li v-for="ticket in tickets" :key="ticket.ticket_id">
-      <label class="flex min-h-14 cursor-pointer items-center gap-3">
+      <label class="flex min-h-14 cursor-pointer items-center gap-3 py-1">
         <input v-model="chosen" type="checkbox" :value="ticket.ticket_id" class="size-5 shrink-0 accent-rail" />
         <span class="min-w-0 grow">
           <span class="font-medium">{{ ticket.passenger.name }}</span>
