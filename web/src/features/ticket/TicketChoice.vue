@@ -9,7 +9,7 @@ const { tickets } = defineProps<{ tickets: readonly Ticket[] }>()
 const chosen = defineModel<string[]>({ required: true })
 
 const placeText = usePlaceText()
-const rideText = ({ from, to, departs_at }: Ticket): string => `${placeName(from)} → ${placeName(to)} · ${dayText(dayOf(departs_at))}`
+const rideText = ({ from, to, departs_at }: Ticket): string => [`${placeName(from)} → ${placeName(to)}`, departs_at && dayText(dayOf(departs_at))].filter(Boolean).join(' · ')
 const hasSeveralRides = computed(() => new Set(tickets.map(rideText)).size > 1)
 </script>
 
