@@ -11,7 +11,7 @@ mkdir -p "$bin"
 release=$(debian_release /etc/os-release)
 if [[ $release != 12 ]]; then
   rm -f "$bin/node" # only Debian 12 has that version
-elif ! command -v node >/dev/null || { is_installed libnode108 && is_installed nodejs; }; then
+elif ! command -v node >/dev/null || [[ $(installed_packages) == *" libnode108 "*" nodejs "* ]]; then
   # ./dev installs it if there is none.
   ln -sf /usr/bin/node "$bin/node"
 else

@@ -25,8 +25,8 @@ lines_of() { # SECTION RELEASE
     on' packages.txt
 }
 
-is_installed() { # PACKAGE
-  [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]
+installed_packages() {
+  dpkg-query -W -f='${db:Status-Status} ${Package}\n' | awk '$1 == "installed" { printf " %s ", $2 }'
 }
 
 as_root() {
@@ -88,15 +88,16 @@ unpack_package() { # PACKAGE [VERSION]
 }
 
 install_packages() { # SECTION...
-  local missing=() to_unpack=() section first second name release
+  local missing=() to_unpack=() section first second name release installed
   release=$(debian_release /etc/os-release) || exit 1
+  installed=$(installed_packages)
   for section in "$@"; do
     while read -r first second; do
       name=${second:-$first}
       if [[ $first == unpack: ]]; then
         [[ -d build/unpacked/$name ]] || to_unpack+=("$name")
       elif [[ $first != *'?' ]] || ! command -v "${first%'?'}" >/dev/null; then
-        is_installed "$name" || missing+=("$name")
+        [[ $installed == *" $name "* ]] || missing+=("$name")
       fi
     done < <(lines_of "$section" "$release")
   done
