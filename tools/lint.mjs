@@ -63,8 +63,8 @@ if (options.list) {
     report(`${tool}, ${changed} changed and ${sampled} other units of ${units.length}`, isClean)
   }
   const graph = new IncludeGraph(root)
-  await checkSlowly('gcc', gccUnits(compilations('release'), graph), 3)
+  await checkSlowly('gcc', gccUnits(compilations('release'), graph), 2)
   // cmake/pch has no code of its own: it lists headers that no one target sees, and instantiates library templates.
-  await checkSlowly('clang-tidy', clangTidyUnits(cpp.filter((file) => !file.startsWith('cmake/pch/')), compilations('dev'), graph), 2)
+  await checkSlowly('clang-tidy', clangTidyUnits(cpp.filter((file) => !file.startsWith('cmake/pch/')), compilations('dev'), graph), 1)
   tally.finish()
 }
