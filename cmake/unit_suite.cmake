@@ -38,19 +38,16 @@ function(chepiao_compile_unit_program target domain)
 endfunction()
 
 # chepiao_unit_suite(NAME SOURCES file... LINKS target... [INPUTS folder...] [SHARDS n] [SLOW filter]
-# [LONG filter] [DOMAIN domain] [TIER tier]): a suite in the program NAME_test, with "_" for "/", or in a shared one.
+# [LONG filter] [DOMAIN domain]): a suite in the program NAME_test, with "_" for "/", or in a shared one.
 #
 # SHARDS runs it as the suites NAME/1 to NAME/n, side by side. The tests that match SLOW are the suite
 # NAME/slow, in the ci tier, or with a sanitizer in the full one. Those that match LONG are NAME/long, in the
-# full tier. DOMAIN picks another precompiled header than that of the domain in NAME. TIER is `quick` by default.
+# full tier. DOMAIN picks another precompiled header than that of the domain in NAME.
 function(chepiao_unit_suite name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "DOMAIN;LONG;SHARDS;SLOW;TIER" "SOURCES;LINKS;INPUTS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "DOMAIN;LONG;SHARDS;SLOW" "SOURCES;LINKS;INPUTS")
   chepiao_unit_command(${name})
   if(NOT arg_DOMAIN)
     get_filename_component(arg_DOMAIN ${name} DIRECTORY)
-  endif()
-  if(NOT arg_TIER)
-    set(arg_TIER quick)
   endif()
   if(NOT TARGET ${target})
     add_executable(${target})
@@ -76,13 +73,14 @@ function(chepiao_unit_suite name)
   if(arg_SLOW OR arg_LONG)
     list(APPEND run --gtest_filter=-${arg_SLOW}:${arg_LONG})
   endif()
+  chepiao_tier_of(${name})
   if(NOT arg_SHARDS)
-    chepiao_suite(${name} TIER ${arg_TIER} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 14 COMMAND ${run})
+    chepiao_suite(${name} TIER ${tier} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 14 COMMAND ${run})
     return()
   endif()
   foreach(shard RANGE 1 ${arg_SHARDS})
     math(EXPR index "${shard} - 1")
-    chepiao_suite(${name}/${shard} TIER ${arg_TIER} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 40
+    chepiao_suite(${name}/${shard} TIER ${tier} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 40
                   COMMAND env GTEST_TOTAL_SHARDS=${arg_SHARDS} GTEST_SHARD_INDEX=${index} ${run})
   endforeach()
 endfunction()

@@ -73,8 +73,8 @@ if(NOT CHEPIAO_TSAN)
   chepiao_unit_command(identity/oidc)
   add_dependencies(${target} provider_packages)
   file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
-  chepiao_unit_suite(tools/load TIER ci SOURCES ${sources} LINKS load)
-  chepiao_unit_suite(tools/history TIER ci SOURCES history/history_test.cc LINKS history)
+  chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
+  chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)
 endif()
 
 # The sanitizer presets run the GoogleTest programs and the fuzz targets only.

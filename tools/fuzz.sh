@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The targets of test/fuzz, ASan and UBSan on.
-#   tools/fuzz.sh --short [TARGET...]   as built by the preset asan: a fixed number of runs of every target, ends with
+# Runs the targets of test/fuzz.
+#   tools/fuzz.sh --short BUILD [TARGET...]   as built in that folder: a fixed number of runs of every target, ends with
 #                                       "N passed, M failed"
 #   tools/fuzz.sh [--minutes M] [TARGET...]   with libFuzzer, as built by the preset fuzz: each that long (default 1);
 #                                       new inputs stay in build/fuzz/corpus
@@ -27,7 +27,7 @@ declare -A words=([header_gate]=http [http_session]=http [api_request]=json [jso
 short= minutes=1 targets=()
 while (($#)); do
   case $1 in
-    --short) short=1; shift ;;
+    --short) short=$2; shift 2 ;;
     --minutes) minutes=$2; shift 2 ;;
     *) targets+=("$1"); shift ;;
   esac
@@ -40,7 +40,7 @@ export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 short_run() { # TARGET
   local options=(--runs "${runs[$1]}" --longest "${longest[$1]:-1500}" --finding "$findings/$1")
   [[ -n ${words[$1]:-} ]] && options+=(--words "test/fuzz/${words[$1]}.dict")
-  build/asan/fuzz_"$1" "${options[@]}" "test/fuzz/corpus/$1"
+  "$short/fuzz_$1" "${options[@]}" "test/fuzz/corpus/$1"
 }
 
 long_run() { # TARGET

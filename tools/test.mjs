@@ -58,6 +58,7 @@ function runSuites(preset, chosen) {
 }
 
 const install = (command) => execFileSync('bash', ['-ec', `source tools/packages.sh; ${command}`], { cwd: root, stdio: 'inherit' })
+const needsMorePackages = ({ name, tier, unit }) => tier !== 'quick' && (!unit || name.startsWith('postgres/'))
 
 if (options.full) install('install_packages gcc') // to configure the release build
 const plan = Object.entries(tiersByPreset(options, words)).map(([preset, tiers]) => [preset, choose(listSuites(preset), tiers, words, options)])
@@ -66,7 +67,8 @@ for (const [preset, chosen] of plan) {
   if (options.list) {
     for (const { name, tier } of chosen) console.log(`${tier.padEnd(9)}${preset.padEnd(8)}${name}`)
   } else if (chosen.length > 0) {
-    if (!options.build && chosen.some((suite) => suite.tier !== 'quick')) install('install_ci_packages')
+    const needy = options.build ? [] : chosen.filter(needsMorePackages)
+    if (needy.length > 0) install(`install_ci_packages ${needy.every(({ tier }) => tier === 'ci') ? '' : 'extended'}`)
     runSuites(preset, chosen)
   }
 }

@@ -82,13 +82,14 @@ await runCases({
   'the tiers leave no suite out, and run none twice on one build'() {
     assert.deepEqual(planOf({}), ['dev drill/kill'])
     assert.deepEqual(planOf({ ci: true }), ['dev drill/disk'])
-    assert.deepEqual(planOf({ extended: true }), ['dev drill/kafka'])
-    assert.deepEqual(planOf({ ci: true, extended: true }), ['dev drill/disk', 'dev drill/kafka'])
+    assert.deepEqual(planOf({ extended: true }), ['dev drill/kafka', 'asan drill/kafka'])
+    assert.deepEqual(planOf({ ci: true, extended: true }), ['dev drill/disk', 'dev drill/kafka', 'asan drill/kafka'])
     assert.deepEqual(planOf({ sanitizers: true }), ['asan drill/disk', 'tsan drill/disk'])
-    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'dev drill/kafka', 'asan drill/disk', 'asan drill/long', 'tsan drill/disk', 'tsan drill/long', 'release drill/long'])
+    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'dev drill/kafka', 'asan drill/disk', 'asan drill/kafka', 'asan drill/long', 'tsan drill/disk', 'tsan drill/long', 'release drill/long'])
   },
   'a name reaches past the quick tier, but only a whole name reaches a long suite'() {
     assert.deepEqual(planOf({}, 'drill'), ['dev drill/kill', 'dev drill/disk', 'dev drill/kafka'])
+    assert.deepEqual(planOf({ sanitizers: true }, 'kafka'), ['asan drill/kafka'])
     assert.deepEqual(planOf({}, 'drill/long'), ['dev drill/long'])
   },
   'the excerpt of a failed suite ends with the cause'() {

@@ -1,5 +1,5 @@
 # Fuzz targets, each a program of its own: for libFuzzer in the preset `fuzz` (./dev fuzz), for a short
-# run in the preset `asan`.
+# run in the others.
 if(CHEPIAO_FUZZ)
   add_library(fuzz_entry OBJECT entry.cc)
   target_link_options(fuzz_entry INTERFACE -fsanitize=fuzzer)
@@ -16,8 +16,12 @@ add_custom_target(chepiao_fuzz)
 function(chepiao_fuzz name domain)
   chepiao_program(fuzz_${name} DOMAIN ${domain} SOURCES ${name}.cc ${ARGN} LINKS fuzz_entry domain_${domain} Boost::json)
   add_dependencies(chepiao_fuzz fuzz_${name})
+  set(suite fuzz/${name} PROGRAMS fuzz_${name} COMMAND bash tools/fuzz.sh --short "${PROJECT_BINARY_DIR}" ${name})
   if(CHEPIAO_SANITIZE)
-    chepiao_suite(fuzz/${name} PROGRAMS fuzz_${name} COMMAND bash tools/fuzz.sh --short ${name})
+    chepiao_tier_of(${domain})
+    chepiao_suite(${suite} TIER ${tier})
+  elseif(CHEPIAO_QUICK AND NOT sanitized AND NOT domain IN_LIST asan_domains)
+    chepiao_suite(${suite}) # so that CI runs every target
   endif()
 endfunction()
 

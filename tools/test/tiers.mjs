@@ -6,10 +6,11 @@ import { answersTo } from './suites.mjs'
 
 /** @param {Options} options @param {string[]} words @returns {Record<string, string[]>} the tiers to run on each preset */
 export function tiersByPreset({ ci, extended, sanitizers, full }, words) {
-  if (full) return { dev: ['quick', 'ci', 'extended'], asan: ['ci', 'full'], tsan: ['ci', 'full'], release: ['full'] }
-  const dev = [ci && 'ci', extended && 'extended'].filter(Boolean)
-  if (dev.length > 0 || sanitizers) return { ...(dev.length > 0 && { dev }), ...(sanitizers && { asan: ['ci'], tsan: ['ci'] }) }
-  return { dev: words.length > 0 ? ['quick', 'ci', 'extended'] : ['quick'] }
+  if (full) return { dev: ['quick', 'ci', 'extended'], asan: ['ci', 'extended', 'full'], tsan: ['ci', 'full'], release: ['full'] }
+  if (!ci && !extended && !sanitizers) return { dev: words.length > 0 ? ['quick', 'ci', 'extended'] : ['quick'] }
+  const wanted = { dev: { ci, extended }, asan: { ci: sanitizers, extended: extended || (sanitizers && words.length > 0) }, tsan: { ci: sanitizers } }
+  const chosen = Object.entries(wanted).map(([preset, tiers]) => [preset, Object.keys(tiers).filter((tier) => tiers[tier])])
+  return Object.fromEntries(chosen.filter(([, tiers]) => tiers.length > 0))
 }
 
 /**
