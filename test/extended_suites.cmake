@@ -2,13 +2,16 @@
 # test the same rules. Stories are also backed by web/components and by the stories `journey` and `pages`.
 set(extended_suites
   # More samples, or larger ones.
-  "sim/seeds-251                    sim/seeds-1"
+  "sim/seeds-101                    sim/seeds-1"
   "sim/agency-seeds-6               sim/agency-seeds"
   "catalog/timetable/slow           catalog/timetable"
+  "retail/payment/slow              retail/payment walk"
+  "drill/agency-deaths              sim/agency-seeds drill/agency-tasks"
   "sales/inventory/slow             sales/inventory"
   "sales/pipeline/slow              sales/pipeline sim/seeds-1"
   "agency-console/pages/other-variants agency-console/pages"
   "console/pages/other-variants     console/pages"
+  "shop/pages/other-variants        shop/pages shop/journey shop/checkout"
 
   # The same tests on the other database.
   "postgres/agency/tasks            agency/tasks postgres/drill-agency-tasks"
@@ -26,6 +29,7 @@ set(extended_suites
   "cluster/fitness                  drill/cluster platform/cluster"
   "cluster/takeover                 drill/cluster cluster/leadership"
   "stripe-mock                      retail/payment"
+  "web/wechat-pay                   retail/payment server/api"
 
   # Stories.
   "agency-console/administration    drill/agency-alerts drill/agency-users"
@@ -48,8 +52,10 @@ set(extended_suites
   "console/counter-products         server/api"
   "console/counter-tenders          server/api"
   "console/customers                drill/customers"
+  "console/departures               drill/departures walk"
   "console/empty                    drill/first-run"
-  "console/gate-pass                console/gate drill/products"
+  "console/gate                     console/driver server/api"
+  "console/gate-pass                console/driver drill/products"
   "console/live                     drill/go-live"
   "console/opening-day              console/journey drill/go-live"
   "console/orders                   drill/order-search"
@@ -63,6 +69,7 @@ set(extended_suites
   "console/staff                    server/api"
   "console/wording                  server/api"
   "shop/account                     identity/accounts"
+  "shop/booking                     shop/checkout shop/keyboard server/api"
   "shop/branding                    back_office/shop"
   "shop/guest                       drill/guest-checkout shop/checkout"
   "shop/languages                   drill/languages"

@@ -4,8 +4,8 @@ function(chepiao_seeds first last tier)
   chepiao_suite(sim/seeds-${first} TIER ${tier} PROGRAMS chepiao_sim SECONDS 70
                 COMMAND $<TARGET_FILE:chepiao_sim> --seeds ${first}..${last})
 endfunction()
-chepiao_seeds(1 250 ci)
-chepiao_seeds(251 500 ci)
+chepiao_seeds(1 100 ci)
+chepiao_seeds(101 500 ci)
 chepiao_seeds(501 1000 full)
 foreach(first RANGE 1001 9001 1000)
   math(EXPR last "${first} + 999")
@@ -13,7 +13,8 @@ foreach(first RANGE 1001 9001 1000)
 endforeach()
 chepiao_suite(sim/journeys PROGRAMS chepiao_sim SECONDS 20 COMMAND $<TARGET_FILE:chepiao_sim> --scenario journeys --seeds 1..20)
 chepiao_suite(sim/stories PROGRAMS chepiao_sim COMMAND $<TARGET_FILE:chepiao_sim> --story test/seeds)
-chepiao_suite(sim/checks PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
+# It tests the simulator, not the product.
+chepiao_suite(sim/checks TIER extended PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
 chepiao_suite(sim/mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --check)
 chepiao_suite(sim/agency-seeds PROGRAMS chepiao_agency_sim SECONDS 20
               COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 1..5)
@@ -108,7 +109,8 @@ chepiao_suite(web/components INPUTS web locales SECONDS 150
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 
-chepiao_suite(bench/instructions PROGRAMS chepiao INPUTS bench/instructions SECONDS 60 COMMAND node bench/instructions/run.mjs)
+chepiao_suite(bench/instructions TIER extended PROGRAMS chepiao INPUTS bench/instructions SECONDS 60
+              COMMAND node bench/instructions/run.mjs)
 
 chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
 chepiao_suite(tools/contract INPUTS src COMMAND node test/dev/contract.mjs)

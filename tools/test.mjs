@@ -68,7 +68,7 @@ for (const [preset, chosen] of plan) {
     for (const { name, tier } of chosen) console.log(`${tier.padEnd(9)}${preset.padEnd(8)}${name}`)
   } else if (chosen.length > 0) {
     const needy = options.build ? [] : chosen.filter(needsMorePackages)
-    if (needy.length > 0) install(`install_ci_packages ${needy.every(({ tier }) => tier === 'ci') ? '' : 'extended'}`)
+    if (needy.length > 0) install(`install_ci_packages ${needy.every(({ tier }) => tier === 'ci') ? '' : 'extended instructions'}`)
     runSuites(preset, chosen)
   }
 }

@@ -1,7 +1,7 @@
 // The time that each tier's suites may take, and the suites that use most of it.
 
 /** Minutes on two cores, without the build, by preset and tier. */
-const budgets = { 'dev quick': 3, 'dev ci': 19, 'dev extended': 20, 'asan ci': 2, 'asan extended': 6, 'tsan ci': 1 }
+const budgets = { 'dev quick': 3, 'dev ci': 19, 'dev extended': 24, 'asan ci': 3, 'asan extended': 6, 'tsan ci': 1 }
 /** Some machines are 1.6 times slower, so only a larger excess shows that the suites have grown. */
 const tolerance = 2
 
