@@ -59,6 +59,12 @@ export const exemptions = [
       || Math.max(...booking.tickets.map((ticket) => tally.held(ticket).filter((other) => other.isOwed).length)),
   },
   {
+    rule: 'A free new route uses no more rides of a pass than the old one.',
+    checks: ['a pass gives no more than its rides'],
+    margin: ({ booking, received, settlement }, world) => world.ticketsOnPass(booking.tickets.findLast((ticket) => ticket.pass).pass)
+      .filter((ticket) => ticket.isOwed || (settlement?.hasRight && received.includes(ticket))).length,
+  },
+  {
     rule: 'A driver sells until an hour after the time at the stop.',
     checks: ['only a coach that runs and has not left is sold'],
     margin: ({ booking: { via, wish } }, { tally }) => via === 'driver' && tally.runs(wish) && tally.timeLeft(wish) > -hour,

@@ -26,7 +26,7 @@ function lacksExtras({ tally }, { rides, party, given, kind, extras }) {
 
 function lacksRides(world, { party, buyer, rides }) {
   const passId = party.find((person) => person.pass)?.pass ?? world.passes.get(buyer).reference
-  return world.ridesTaken(passId) + Math.max(1, rides.length) > pass.product.rides
+  return world.ticketsOnPass(passId).length + Math.max(1, rides.length) > pass.product.rides
 }
 
 const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition.rate)

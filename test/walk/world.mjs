@@ -106,8 +106,8 @@ export class World {
     return [...this.bookings.values()].filter((booking) => booking.unpaidOrder || booking.isWaiting || booking.tickets.some(isAhead))
   }
 
-  ridesTaken(passId) {
-    return [...this.bookings.values()].flatMap(({ tickets }) => tickets.filter((ticket) => ticket.pass === passId && isHeld(ticket))).length
+  ticketsOnPass(passId) {
+    return [...this.bookings.values()].flatMap(({ tickets }) => tickets.filter((ticket) => ticket.pass === passId && isHeld(ticket)))
   }
 
   /** It joins `bookings` when it is first read. */

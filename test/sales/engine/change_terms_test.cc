@@ -122,6 +122,17 @@ TEST_F(owed_routes, cost_one_of_a_group_nothing_and_the_others_neither) {
   EXPECT_EQ(refunded(3, {1}), 1'600);
 }
 
+TEST_F(owed_routes, take_no_further_ride_from_a_pass_however_often_they_are_owed) {
+  buy(with_pass("two", hold_of(3, {leg(3, 0, 1)})));
+  delay_by_70_minutes(leg(3, 0, 1));
+  EXPECT_EQ(cost_of(change_of(3, {0}, 4, {leg(4, 0, 1), leg(5, 0, 1)})), 0);
+  EXPECT_EQ(order(kPass).card.value().rides_used, 1U);
+  delay_by_70_minutes(leg(4, 0, 1));
+  auto const next_day = std::vector{days_later(1, leg(4, 0, 1)), days_later(1, leg(5, 0, 1))};
+  EXPECT_EQ(cost_of(change_of(4, {0, 1}, 5, next_day)), 0);
+  EXPECT_EQ(order(kPass).card.value().rides_used, 1U);
+}
+
 class journey_extras : public test::booking_test {
  protected:
   journey_extras() { buy(hold_of(1, {leg(0, 0, 1), leg(1, 1, 2)})); }

@@ -111,7 +111,10 @@ result<void> changed_products::complete(leg_request const& request,
                                         bool is_route_owed,
                                         ticket_price const& ride,
                                         held_ticket& t) const {
-  if (t.offer->pass) t.offer.edit().pass->takes_ride = !is_route_owed || t.leg < old_.legs.size();
+  if (t.offer->pass && is_route_owed) {
+    auto const& old = old_offer(t.leg).pass;
+    t.offer.edit().pass->takes_ride = t.leg < old_.legs.size() && old && old->takes_ride;
+  }
   if (!t.offer->product.code.empty() && owed_fare(request, t.leg) != nullptr) {
     t.offer.edit().is_outside_contingent = true;
   }
