@@ -111,9 +111,10 @@ async function wireOffer(world, { buyer, rides: [ride] }) {
   return { accept }
 }
 
-async function driverOffer(world, { rides: [ride], party, promo }) {
+async function driverOffer(world, { buyer, rides: [ride], party, promo }) {
   const path = `admin/driver/departures/${world.departureId(ride)}`
-  const passengers = party.map(({ type, extras, lap }) => ({ type, extras, on_lap: lap || undefined }))
+  const passengers = party.map(({ type, extras, lap, hasPass }) =>
+    ({ type, extras, on_lap: lap || undefined, pass: hasPass ? world.passes.get(buyer).view.reference : undefined }))
   const body = { from: ride.from, to: ride.to, class: seatClass, product: ride.fare, promo_code: promo, passengers }
   const total = (await world.call('boss', 'POST', `${path}/quotes`, body)).total.amount
   return { total, paysBy: 'counter', accept: () => postOnce(world, 'boss', `${path}/sales`, { ride: body, total, tender: 'cash' }) }
@@ -132,7 +133,7 @@ export const channels = {
   grpc: { sells: everything, offer: quoting(overGrpc), post: overGrpc },
   waitlist: { sells: oneCoach, offer: waitlistOffer },
   watch: { sells: oneCoach },
-  driver: { sells: ['fares', 'types', 'lap', 'extras', 'promo'], offer: driverOffer, isCounter: true },
+  driver: { sells: oneCoach, offer: driverOffer, isCounter: true },
   host: { sells: [], offer: hostOffer },
   12306: { sells: [], offer: wireOffer, largestParty: 1 },
 }

@@ -10,29 +10,30 @@ import { shrink } from './shrink.mjs'
 import { Stage } from './stage.mjs'
 import { randomSteps, scriptedSteps, walk } from './walk.mjs'
 
-const usage = 'usage: ./dev walk [--seed N | --seeds A..B] [--steps N] [--jobs N] [--script FILE] [--keep-going] [--out DIR]'
+const usage = 'usage: ./dev walk [--seed N | --seeds A..B] [--steps N] [--jobs N] [--script FILE] [--keep-going] [--replays N] [--out DIR]'
 
 function readOptions() {
   const text = { type: 'string' }
   try {
-    const { values } = parseArgs({ options: { seed: text, seeds: text, steps: text, jobs: text, script: text, out: text, 'keep-going': { type: 'boolean' } } })
+    const { values } = parseArgs({ options: { seed: text, seeds: text, steps: text, jobs: text, script: text, out: text, replays: text, 'keep-going': { type: 'boolean' } } })
     const [first, last = first] = (values.seeds ?? values.seed ?? '1').split('..').map(Number)
-    const [steps, jobs] = [values.steps ?? 1000, values.jobs ?? 1].map(Number)
-    const counts = [first, last - first + 1, steps, jobs]
-    if (!counts.every((count) => Number.isInteger(count) && count > 0)) throw new Error('seeds, steps and jobs are positive whole numbers')
+    const [steps, jobs, replays] = [values.steps ?? 1000, values.jobs ?? 1, values.replays ?? 100].map(Number)
+    const counts = [first, last - first + 1, steps, jobs, replays]
+    if (!counts.every((count) => Number.isInteger(count) && count > 0)) throw new Error('seeds, steps, jobs and replays are positive whole numbers')
     const script = values.script && readFileSync(values.script, 'utf8').split('\n').filter((line) => line.startsWith('{')).map((line) => JSON.parse(line))
     const out = values.out ?? fileURLToPath(new URL('../../build/walk', import.meta.url))
-    return { first, last: script ? first : last, steps, jobs, script, out, keepGoing: values['keep-going'] }
+    return { first, last: script ? first : last, steps, jobs, replays, script, out, keepGoing: values['keep-going'] }
   } catch (error) {
     console.error(`${error.message}\n${usage}`)
     return process.exit(2)
   }
 }
 
-async function report(stage, failure, seed, { script, out }) {
-  const small = script ? failure : await shrink(stage, failure)
+async function report(stage, failure, seed, { script, out, replays }) {
+  console.log(`FAILED ${script ? 'script' : `seed ${seed}`}, step ${failure.script.at(-1).n}: ${failure.kind}`)
+  const small = script ? failure : await shrink(stage, failure, replays)
   const lines = [`# ${small.kind}`, ...small.text.split('\n').map((line) => `# ${line}`), ...small.script.map((step) => JSON.stringify(step))]
-  console.log(`FAILED ${script ? 'script' : `seed ${seed}`}, step ${failure.script.at(-1).n}\n${lines.map((line) => `  ${line}`).join('\n')}`)
+  console.log(lines.map((line) => `  ${line}`).join('\n'))
   if (script) return
   const file = join(out, `seed-${seed}-step-${failure.script.at(-1).n}.jsonl`)
   mkdirSync(out, { recursive: true })

@@ -11,7 +11,7 @@ function* simpler(step) {
   if (step.party?.includes('.')) yield { ...step, party: step.party.replace(/\.\w+/g, '') }
 }
 
-export async function shrink(stage, failure, replaysMax = 100) {
+export async function shrink(stage, failure, replaysMax) {
   let best = failure
   let replays = 0
   async function keepIfItFails(script) {

@@ -9,7 +9,7 @@ import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, wheelc
 function planPurchase(world, random, via, route) {
   if (!route) return undefined
   const { isCounter, largestParty, sells } = channels[via]
-  const isGuest = via === 'shop' && random.chance(0.06)
+  const isGuest = via === 'shop' && random.chance(0.12)
   const buyer = { host: office, 12306: customers[0] }[via] ?? (isGuest ? `guest${world.stepNumber}` : random.pick(customers))
   const fare = someFare(random, isCounter)
   return {
