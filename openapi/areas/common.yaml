@@ -488,6 +488,7 @@ schemas:
             too_many_extras,
             extras_unchanged,
             extra_for_part_of_journey,
+            seat_kept_for_extra,
             unknown_pass,
             pass_not_valid,
             pass_used_up,

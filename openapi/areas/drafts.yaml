@@ -1213,6 +1213,7 @@ schemas:
       discounts: {type: boolean}
       category: {type: string, enum: [other, luggage, bicycle, pet, wheelchair, seat_choice]}
       per_ticket_max: {type: integer}
+      seats: {type: array, items: {type: string}}
       rides: {type: integer}
       valid_days: {type: integer}
       refund_fee_percent: {type: integer}

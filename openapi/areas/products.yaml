@@ -244,6 +244,7 @@ schemas:
       limited: {type: boolean, description: "Of a fare or an extra: it has a capacity."}
       category: {$ref: ExtraCategory}
       per_ticket_max: {type: integer, description: Of an extra.}
+      has_seats: {type: boolean, description: Of an extra. Certain seats are kept for its holders.}
       travel_from: {type: string, format: date, description: "The first day of travel, if it is limited. Of a pass: the earliest first day."}
       travel_until: {type: string, format: date, description: Likewise the last.}
       rides: {type: [integer, "null"], description: "Of a pass, like the next two. Null: any number."}

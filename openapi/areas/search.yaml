@@ -103,6 +103,14 @@ operations:
           or a promo code. A party that cannot be sold is refused as there."
         schema: {type: string, maxLength: 4096}
         example: adult,adult,child:7
+      - &outward
+        name: outward
+        in: query
+        required: false
+        description: "With `party`, in a search for the way back: the `legs` of the outward journey as in an order, in JSON, with `departure_id`,
+          `from`, `to`, `class` and optionally `product`. The totals of a journey are then those of one order for both, with the return
+          discount and the promo code. Only journeys after its arrival are listed. If it can no longer be sold, the search is refused."
+        schema: {type: string, maxLength: 4096}
       - name: channel
         in: query
         required: false
@@ -243,6 +251,7 @@ operations:
         schema: {type: integer, minimum: 1, maximum: 64, default: 1}
         example: 2
       - *party
+      - *outward
       - name: depart_after
         in: query
         required: false
@@ -761,6 +770,17 @@ schemas:
       column: {type: integer, description: "Across the coach from 0, aisles not counted.", minimum: 0}
       position: {$ref: SeatPosition}
       status: {$ref: SeatStatus}
+      kept_for: {$ref: SeatExtra}
+
+  SeatExtra:
+    type: object
+    description: The extra that a seat belongs to. An order that names the seat without it is refused as `seat_kept_for_extra`.
+    required: [code, name, name_en, category]
+    properties:
+      code: {type: string}
+      name: {type: string}
+      name_en: {type: string}
+      category: {$ref: ExtraCategory}
 
   SeatMapCoach:
     type: object
@@ -873,6 +893,7 @@ schemas:
       passengers_max: {type: integer, description: Passengers in one order., minimum: 1}
       legs_max: {type: integer, description: Legs in one order., minimum: 1}
       tickets_max: {type: integer, description: "Tickets in one order, one for each passenger and leg.", minimum: 1}
+      return_discount: {type: boolean, description: A return trip in one order costs less than its two ways.}
       child_age_limit: {type: integer, description: "Child tickets are for those under this age, on the day of the last leg.", minimum: 1}
       lap_age_limit: {type: integer, description: "Children under this age may travel free on a lap, one for each adult.", minimum: 1}
       children_need_adult: {type: boolean, description: Children cannot travel alone.}

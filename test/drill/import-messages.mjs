@@ -37,6 +37,7 @@ const reported = {
   'an amount in yuan': [{ 'fares.csv': faresWith('K,NOR,SUD,second,42.00') }, 2, /fares.csv:3: bad_amount: .*write 4200/],
   'two prices for a journey': [{ 'fares.csv': faresWith('K,SUD,NOR,second,4300') }, 2, /fares.csv:3: duplicate_fare: line 2/],
   'a misspelt area': [{ 'areas.csv': 'station,area\nNOR,inner\n', 'area_fares.csv': 'from,amount\ninner,300\niner,200\n' }, 2, /area_fares.csv:3: unknown_area: .*did you mean "inner"/],
+  'a seat that no vehicle has': [{ 'products.toml': '[[product]]\ncode = "chair"\nname_en = "Wheelchair"\nkind = "extra"\nseats = ["01A", "01 01A", "1Z"]\n' }, 2, /unknown_seat: .*1Z/],
   'a misspelt class in fares.toml': [{ 'fares.toml': '[[passenger_rule]]\ntype = "child"\nclasses = ["secnd"]\n' }, 2, /fares.toml:1: unknown_class: .*did you mean "second"/],
   'a misspelt key in formations.toml': [{ 'formations.toml': 'extends = "built-in"\n[[rule]]\nknid = "Z"\nformation = "25G"\n' }, 2, /formations.toml:3: unknown_key: .*did you mean "kind"/],
   'a class that replaces none': [{ 'formations.toml': 'extends = "built-in"\n[[class]]\ncode = "Second"\nzh = "二等"\nen = "Second"\n' }, 2, /formations.toml:2: unknown_class: .*did you mean "second"/],

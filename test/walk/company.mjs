@@ -46,7 +46,7 @@ export const fares = {
 }
 export const extras = {
   bicycle: { category: 'bicycle', amount: 900, capacity: 2 },
-  wheelchair: { category: 'wheelchair', amount: 0, capacity: 1 },
+  wheelchair: { category: 'wheelchair', amount: 0, capacity: 1, seats: [seats[0]] },
   seat: { category: 'seat_choice', amount: 200 },
 }
 export const pass = {

@@ -28,6 +28,18 @@ const stock = {
       tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket))
       && `${ticket.seat} on ${rideText(ticket)} is taken`),
   },
+  "an extra's seat goes to its holder first, and to anybody else last": {
+    eachBooking(event, { tally }) {
+      const [kept] = extras.wheelchair.seats
+      const hadSeat = (ticket) => event.before.tickets.some((old) => old.who === ticket.who && isSameRide(old, ticket))
+      const given = event.before.tickets.filter(isHeld)
+      return first(newlyHeld(event).filter((ticket) => ticket.seat && !hadSeat(ticket) && !ticket.extras.includes('seat')), (ticket) => {
+        const free = tally.freeSeats(ticket).filter((seat) => !given.some((old) => old.seat === seat && overlaps(old, ticket)))
+        return (ticket.extras.includes('wheelchair') ? free.includes(kept) : ticket.seat === kept && free.length > 0)
+          && `${ticket.who} has ${ticket.seat} on ${rideText(ticket)}, where ${free} are free`
+      })
+    },
+  },
   'extras stay within their capacity': {
     eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => first(ticket.extras, (code) =>
       tally.freeExtras(ticket, code) < 0 && `more than ${extras[code].capacity} of ${code} on ${rideText(ticket)}`)),
@@ -37,7 +49,7 @@ const stock = {
       ticket.fare && !ticket.lap && below(`${ticket.fare} left on ${runOf(ticket)}`, tally.freeContingent(ticket, ticket.fare), 0)),
   },
   'a pass gives no more than its rides': {
-    eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ridesTaken(ticket.pass), pass.product.rides)),
+    eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ticketsOnPass(ticket.pass).length, pass.product.rides)),
   },
   'only a coach that runs and has not left is sold': {
     eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => !tally.isOnSale(ticket) && `${rideText(ticket)} was sold`),

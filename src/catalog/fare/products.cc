@@ -105,6 +105,11 @@ minor_units product_price(product const& what, tariff const& prices, minor_units
   return share_of_fare(prices, fare, what.percent) + what.amount;
 }
 
+bool is_seat_called(formation const& vehicle, seat const& place, std::string_view name) {
+  return name == place.label || (name.ends_with(place.label) &&
+                                 name == vehicle.coaches[place.coach].number + ' ' + place.label);
+}
+
 std::string_view kind_name(product_kind kind) {
   constexpr auto kNames = std::to_array<std::string_view>({"fare", "extra", "pass", "gift_card"});
   return enum_entry(kNames, kind);

@@ -54,8 +54,9 @@ struct product {
   std::optional<std::uint16_t> capacity{};
 
   bool takes_discounts = true;  // of a fare: those for returns and groups
-  extra_category category{};    // of an extra, like the next
+  extra_category category{};    // of an extra, like the next two
   std::uint8_t per_ticket_max = 1;
+  std::vector<std::string> seats{};  // that are kept for its holders; see is_seat_called
   pass_rules pass{};
 };
 
@@ -114,6 +115,9 @@ bool is_in_scope(ride_scope const&, product_ride const&);
 bool is_on_sale(product const&, product_sale const&);
 // All conditions; the capacity is not one of them.
 bool is_offered(product const&, product_ride const&, product_sale const&);
+
+// `name` is a label, which means that seat of every coach, or a coach, a space and a label.
+bool is_seat_called(formation const&, seat const&, std::string_view name);
 
 // For a passenger whose standard fare is `fare`.
 minor_units product_price(product const&, tariff const&, minor_units fare);

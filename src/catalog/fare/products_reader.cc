@@ -18,6 +18,7 @@ constexpr auto kProductsMax = std::size_t{200};
 constexpr auto kFareProductsMax = std::size_t{12};  // every search lists them for every class
 constexpr auto kGroupDiscountsMax = std::size_t{10};
 constexpr auto kProductListMax = std::size_t{2000};
+constexpr auto kExtraSeatsMax = std::size_t{32};  // every hold looks for them
 constexpr auto kProductNameBytesMax = std::size_t{120};
 constexpr auto kProductTextBytesMax = std::size_t{1000};
 constexpr auto kProductAmountMax = std::int64_t{10'000'000'000};
@@ -109,7 +110,7 @@ void check_keys_of_kind(toml_reader const& e, product_kind kind) {
     forbid_keys(e, {"default", "discounts"}, "is only for a fare");
   }
   if (kind != product_kind::extra) {
-    forbid_keys(e, {"category", "per_ticket_max"}, "is only for an extra");
+    forbid_keys(e, {"category", "per_ticket_max", "seats"}, "is only for an extra");
   }
   if (kind != product_kind::pass) {
     forbid_keys(e, {"rides", "valid_days", "refund_fee_percent"}, "is only for a pass");
@@ -132,8 +133,12 @@ void read_extra(toml_reader const& e, product& out) {
       e.one_of<extra_category>("category", {named(other), named(luggage), named(bicycle),
                                             named(pet), named(wheelchair), named(seat_choice)});
   out.per_ticket_max = static_cast<std::uint8_t>(e.number("per_ticket_max", 1, 9, 1));
-  if (out.category == seat_choice && out.capacity) {
-    e.fail("capacity is not for the choice of a seat");
+  out.seats = product_list(e, "seats");
+  if (out.seats.size() > kExtraSeatsMax) {
+    e.fail(fmt::format("seats has more than {} entries", kExtraSeatsMax));
+  }
+  if (out.category == seat_choice) {
+    forbid_keys(e, {"capacity", "seats"}, "is not for the choice of a seat");
   }
   if (out.capacity && out.per_ticket_max > std::max<int>(*out.capacity, 1)) {
     e.fail("per_ticket_max is more than there is room for");
@@ -141,35 +146,16 @@ void read_extra(toml_reader const& e, product& out) {
 }
 
 product read_product(toml_reader const& e) {
-  e.allow_keys({"code",
-                "kind",
-                "name_zh",
-                "name_en",
-                "description_zh",
-                "description_en",
-                "default",
-                "on_sale",
-                "percent",
-                "amount",
-                "capacity",
-                "discounts",
-                "category",
-                "per_ticket_max",
-                "rides",
-                "valid_days",
-                "refund_fee_percent",
-                "kinds",
-                "numbers",
-                "classes",
-                "stations",
-                "areas",
-                "passenger_types",
-                "channels",
-                "days_ahead_min",
-                "sold_from",
-                "sold_until",
-                "travel_from",
-                "travel_until"});
+  e.allow_keys({"code",       "kind",           "name_zh",
+                "name_en",    "description_zh", "description_en",
+                "default",    "on_sale",        "percent",
+                "amount",     "capacity",       "discounts",
+                "category",   "per_ticket_max", "seats",
+                "rides",      "valid_days",     "refund_fee_percent",
+                "kinds",      "numbers",        "classes",
+                "stations",   "areas",          "passenger_types",
+                "channels",   "days_ahead_min", "sold_from",
+                "sold_until", "travel_from",    "travel_until"});
   using enum product_kind;
   auto const named = [](product_kind each) { return std::pair{kind_name(each), each}; };
   auto const kind =

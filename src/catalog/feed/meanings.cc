@@ -142,6 +142,7 @@ constexpr auto kImportMeanings = std::to_array<coded_words>({
      {"A fare refers to a zone, network or time that does not exist.",
       "票价引用了不存在的区域、路网或时段。"}},
     {"unknown_rider unknown_passenger_type", {"A passenger type is unknown.", "票种无法识别。"}},
+    {"unknown_seat", {"A seat is unknown.", "座位无法识别。"}},
     {"unknown_class", {"A class is unknown.", "席别无法识别。"}},
     {"unknown_formation", {"A vehicle is unknown.", "车型无法识别。"}},
     {"unknown_kind", {"No service is of this kind.", "没有该类型的班次。"}},

@@ -226,7 +226,7 @@ constexpr auto kImportRemedies = std::to_array<coded_words>({
     {"bad_day day_zero", {"Count the day of arrival from 1.", "到达日请从 1 开始计数。"}},
     {"bad_door bad_flag", {"Write 1, 0 or nothing.", "请填写 1、0 或留空。"}},
     {"unknown_station unknown_class unknown_formation unknown_area unknown_kind "
-     "unknown_passenger_type unknown_calendar",
+     "unknown_passenger_type unknown_calendar unknown_seat",
      {"Use a name that the timetable has, spelt exactly as there.",
       "请使用时刻表中已有的名称，拼写须完全一致。"}},
     {"unknown_key", {"Correct the key's name, or remove it.", "请更正或删除该配置项。"}},

@@ -21,6 +21,8 @@ inline constexpr auto kProducts = std::to_array<refusal_row>({
      "此附加服务只覆盖行程的一部分，请为每一程都添加，或确认只需其中几程",
      "This extra would cover only a part of the journey. Add it to every leg, or confirm that a "
      "part will do"},
+    {"seat_kept_for_extra", 409, "此座位留给预订了轮椅位等附加服务的乘客，请选择其他座位",
+     "This seat is kept for passengers with an extra such as a wheelchair place. Choose another"},
     {"unknown_pass", 404, "未找到此乘客的通票", "This passenger has no such pass"},
     {"pass_not_valid", 409, "通票不适用于此行程或日期",
      "The pass is not valid for this journey or day"},
@@ -46,6 +48,7 @@ inline constexpr auto too_many_extras = refusal_id{kProducts, "too_many_extras"}
 inline constexpr auto extras_unchanged = refusal_id{kProducts, "extras_unchanged"};
 inline constexpr auto extra_for_part_of_journey =
     refusal_id{kProducts, "extra_for_part_of_journey"};
+inline constexpr auto seat_kept_for_extra = refusal_id{kProducts, "seat_kept_for_extra"};
 inline constexpr auto unknown_pass = refusal_id{kProducts, "unknown_pass"};
 inline constexpr auto pass_not_valid = refusal_id{kProducts, "pass_not_valid"};
 inline constexpr auto pass_used_up = refusal_id{kProducts, "pass_used_up"};

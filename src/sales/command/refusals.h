@@ -64,9 +64,9 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
      "This passenger already has a ticket for this departure"},
     {"journey_conflict", 409, "与该证件已购车票的行程冲突",
      "This passenger already has a ticket for another departure at the same time"},
-    {"child_alone", 422, "儿童须与成人同行：同日期、同班次、同席别，到站不得超过成人",
-     "A child must travel with an adult, on the same departure and in the same class, for the "
-     "whole journey"},
+    {"child_alone", 422, "儿童或陪同人员须与成人同行：同日期、同班次、同席别，到站不得超过成人",
+     "A child or companion must travel with an adult, on the same departure and in the same "
+     "class, for the whole journey"},
     {"age_does_not_fit", 422, "乘车当日年龄不符合该票种",
      "This passenger's age on the day of travel does not fit this ticket type. Choose another "
      "type"},

@@ -170,15 +170,14 @@ std::optional<chosen_seats> departure_stock::choose(std::size_t class_position,
                                                     std::size_t wanted,
                                                     std::span<seat_place const> places,
                                                     seat_policy policy) const {
-  return choose_any(class_position, s, {.size = wanted}, places, policy);
+  return choose_any(bits_of(class_position), s, {.size = wanted}, places, policy);
 }
 
-std::optional<chosen_seats> departure_stock::choose_any(std::size_t class_position,
+std::optional<chosen_seats> departure_stock::choose_any(seat_bits const& bits,
                                                         stretch s,
                                                         party const& people,
                                                         std::span<seat_place const> places,
                                                         seat_policy policy) const {
-  auto const& bits = bits_of(class_position);
   CHECK(people.size > 0 && people.size <= kPartyMax);
   CHECK(s.from < s.to && std::to_underlying(s.to) <= segments_);
   CHECK(places.empty() || places.size() == bits.seats());
@@ -196,10 +195,17 @@ result<chosen_seats> departure_stock::choose(std::size_t class_position,
                                              stretch s,
                                              party const& people,
                                              std::span<seat_place const> places,
-                                             seat_policy policy) const {
+                                             seat_policy policy,
+                                             std::span<seat_index const> except) const {
+  auto reduced = std::optional<seat_bits>{};
+  for (auto const seat : except) {
+    if (!reduced) reduced = bits_of(class_position);
+    if (reduced->is_free(seat, s)) reduced->take(seat, s);
+  }
+  auto const& bits = reduced ? *reduced : bits_of(class_position);
   auto const chosen = people.size == 1 && !people.wish.is_empty() && !places.empty()
-                          ? wished_seat(bits_of(class_position), s, people, places, policy)
-                          : choose_any(class_position, s, people, places, policy);
+                          ? wished_seat(bits, s, people, places, policy)
+                          : choose_any(bits, s, people, places, policy);
   if (!chosen) return refuse(refusal_code::sold_out);
   if (people.wish.how == seat_wish::force::strictly &&
       (people.size > kTogetherMax || !is_met(people, *chosen, places))) {

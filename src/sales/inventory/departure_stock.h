@@ -60,12 +60,14 @@ class departure_stock {
 
   // Seats for a party with its wish, the n-th for its n-th member; together as choose_together()
   // says, a single seat as the policy chooses among those that meet the wish. Refuses sold_out;
-  // wish_not_met when the wish is strict and no seats meet all of it.
+  // wish_not_met when the wish is strict and no seats meet all of it. Those in `except` count as
+  // taken.
   result<chosen_seats> choose(std::size_t class_position,
                               stretch,
                               party const&,
                               std::span<seat_place const> places,
-                              seat_policy) const;
+                              seat_policy,
+                              std::span<seat_index const> except = {}) const;
 
   // CHECK that the seat is free (taken) on all of the stretch.
   void take(std::size_t class_position, seat_index, stretch);
@@ -110,7 +112,7 @@ class departure_stock {
 
   seat_bits const& bits_of(std::size_t class_position) const;
 
-  std::optional<chosen_seats> choose_any(std::size_t class_position,
+  std::optional<chosen_seats> choose_any(seat_bits const&,
                                          stretch,
                                          party const&,
                                          std::span<seat_place const> places,

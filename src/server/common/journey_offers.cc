@@ -159,9 +159,10 @@ std::vector<journey_offer> offers_of(live_places const& places,
                                      std::vector<planned_journey> ways,
                                      std::uint16_t passengers,
                                      bool with_child_prices,
-                                     buying_party const* people) {
+                                     buying_party const* people,
+                                     std::span<chosen_leg const> outward) {
   auto price = journey_pricer{places, fares, seats, passengers, with_child_prices};
-  if (people != nullptr) price.totals.emplace(places, seats, *people);
+  if (people != nullptr) price.totals.emplace(places, seats, *people, outward);
   auto out = std::vector<journey_offer>{};
   out.reserve(ways.size());
   for (auto& way : ways) {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "catalog/routing/planner.h"
@@ -13,6 +14,7 @@
 #include "sales/inventory/availability.h"
 #include "sales/offer/party.h"
 #include "server/common/leg_text.h"
+#include "server/common/outward_journey.h"
 
 namespace chepiao::api {
 
@@ -50,6 +52,7 @@ std::vector<journey_offer> offers_of(live_places const&,
                                      std::vector<planned_journey>,
                                      std::uint16_t passengers,
                                      bool with_child_prices = false,
-                                     buying_party const* = nullptr);
+                                     buying_party const* = nullptr,
+                                     std::span<chosen_leg const> outward = {});
 
 }  // namespace chepiao::api

@@ -60,8 +60,13 @@ void choose_through_fare(journey_offer& journey, class_offer const& through) {
 
 party_totals::party_totals(point_of_sale const& at,
                            availability const& seats,
-                           buying_party const& people)
-    : at_{at}, seats_{seats}, people_{people} {
+                           buying_party const& people,
+                           std::span<chosen_leg const> outward)
+    : at_{at},
+      seats_{seats},
+      people_{people},
+      outward_{outward_route(at, seats, people, outward)},
+      is_plain_{outward.empty()} {
   for (auto const& who : people.members) {
     is_plain_ = is_plain_ && who.extras.empty() && !who.pass;
     auto const is_same_type = [&](passenger_ref const* other) {
@@ -76,10 +81,17 @@ party_totals::party_totals(point_of_sale const& at,
 
 std::optional<minor_units> party_totals::total_of(buying_party const& people,
                                                   std::span<offered_leg const> legs,
-                                                  product const* fare) const {
-  auto tickets = standard_tickets(at_, legs, people.members);
-  if (!tickets) return std::nullopt;
-  auto const total = party_total(at_, people, chosen_fares(legs.size(), fare), *std::move(tickets));
+                                                  std::span<product const* const> fares) const {
+  if (!outward_) return std::nullopt;
+  // Any other party is that of a leg alone.
+  auto order = &people == &people_ ? *outward_ : priced_route{};
+  order.legs.insert(order.legs.end(), legs.begin(), legs.end());
+  order.fares.insert(order.fares.end(), fares.begin(), fares.end());
+  auto tickets = standard_tickets(at_, order.legs, people.members);
+  if (!tickets || std::cmp_greater(order.legs.size(), at_.rules.limits.legs_per_order_max)) {
+    return std::nullopt;
+  }
+  auto const total = party_total(at_, people, order.fares, *std::move(tickets));
   return total ? std::optional{*total} : std::nullopt;
 }
 
@@ -108,14 +120,15 @@ void party_totals::add_to_class(buying_party const& people,
   }
   auto ride = fares_on(people, legs);
   for (auto& each : offer.fares) {
+    auto const price = [&] { return total_of(people, legs, chosen_fares(legs.size(), each.fare)); };
     if (!ride || each.left) {
-      each.total = total_of(people, legs, each.fare);
+      each.total = price();
     } else {
       ride->fare = each.fare;
       ride->adult_price = each.price;
       auto const known =
           std::ranges::find_if(known_, [&](auto const& one) { return one.first == *ride; });
-      each.total = known != known_.end() ? known->second : total_of(people, legs, each.fare);
+      each.total = known != known_.end() ? known->second : price();
       if (known == known_.end() && known_.size() < kKnownTotalsMax)
         known_.emplace_back(*ride, each.total);
     }
@@ -155,9 +168,7 @@ void party_totals::add_to(journey_offer& journey) {
     legs.push_back(leg_in(legs.size(), leg.classes[leg.cheapest.value()].place_class));
     fares.push_back(leg.cheapest_fare);
   }
-  if (auto const tickets = standard_tickets(at_, legs, people_.members)) {
-    if (auto const total = party_total(at_, people_, fares, *tickets)) journey.total = *total;
-  }
+  journey.total = total_of(people_, legs, fares);
   for (auto& each : journey.through_classes) {
     for (auto i = std::size_t{0}; i < legs.size(); ++i) legs[i] = leg_in(i, each.place_class);
     add_to_class(people_, legs, each);

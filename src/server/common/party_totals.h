@@ -16,11 +16,14 @@ namespace chepiao::api {
 // What one party would pay for the journeys of a search. For one thread; its arguments outlive it.
 class party_totals {
  public:
-  party_totals(point_of_sale const&, availability const&, buying_party const&);
+  party_totals(point_of_sale const&,
+               availability const&,
+               buying_party const&,
+               std::span<chosen_leg const> outward);
 
   // Adds the totals of a journey's classes and fares, and makes its cheapest choice the party's.
-  // The legs of a journey with changes are each priced as if bought alone, without the promo code,
-  // and with the passes that are valid there.
+  // They include the outward journey. The legs of a journey with changes are each priced as if
+  // bought alone, without the promo code, and with the passes that are valid there.
   void add_to(journey_offer&);
 
  private:
@@ -41,13 +44,14 @@ class party_totals {
   void add_to_class(buying_party const&, std::span<offered_leg const>, class_offer&);
   std::optional<minor_units> total_of(buying_party const&,
                                       std::span<offered_leg const>,
-                                      product const* fare) const;
+                                      std::span<product const* const> fares) const;
   std::optional<ride_fares> fares_on(buying_party const&, std::span<offered_leg const>) const;
 
   point_of_sale const& at_;
   availability const& seats_;
   buying_party const& people_;
-  bool is_plain_ = true;                           // nobody has an extra or a pass
+  result<priced_route> outward_;
+  bool is_plain_;  // no outward journey, and nobody has an extra or a pass
   std::vector<passenger_ref const*> other_types_;  // one of each type but adults
   std::vector<std::pair<ride_fares, std::optional<minor_units>>> known_;
 };

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/service_mode.h"
@@ -13,6 +14,7 @@
 #include "sales/availability/published_leg.h"
 #include "sales/event/itinerary.h"
 #include "sales/live_catalog/ride.h"
+#include "sales/offer/extra_seats.h"
 #include "server/common/leg_status_text.h"
 #include "server/common/stretch.h"
 #include "server/endpoint/endpoint_table.h"
@@ -146,7 +148,26 @@ struct seat_map_request {
   stretch_of_stops stops;
   formation const& train;
   class_seats const& places;
+  std::vector<extra_seat> kept;
 };
+
+// They are anybody's once no other seat is free.
+void mark_kept_seats(seat_map_request const& request, contract::SeatMap& map) {
+  auto all = std::vector<contract::Seat*>{};
+  for (auto& coach : map.coaches) {
+    for (auto& each : coach.seats) all.push_back(&each);
+  }
+  auto const is_free = [&](extra_seat const& each) {
+    return all[std::to_underlying(each.seat)]->status == "free";
+  };
+  if (std::ranges::count_if(request.kept, is_free) == std::int64_t{map.free}) return;
+  for (auto const& [seat, extra] : request.kept) {
+    all[std::to_underlying(seat)]->kept_for = {.code = extra->name.code,
+                                               .name = extra->name.name_zh,
+                                               .name_en = extra->name.name_en,
+                                               .category = category_name(extra->category)};
+  }
+}
 
 result<contract::SeatMap> seat_map_json(timetable const& schedule,
                                         seat_map_request const& request,
@@ -182,6 +203,7 @@ result<contract::SeatMap> seat_map_json(timetable const& schedule,
                                         .position = api::text_of(each.position),
                                         .status = is_taken ? "taken" : "free"});
   }
+  mark_kept_seats(request, out);
   return out;
 }
 
@@ -195,7 +217,9 @@ async_result<contract::SeatMap> get_seats(public_context const& c,
   auto const* const places = train.find(wanted);
   if (places == nullptr) return refuse(refusal_code::unknown_class, "class");
   auto const stops = TRY(stretch_between(c.schedule, run, query.from, query.to, ""));
-  auto const request = seat_map_request{departure, stops, train, *places};
+  auto const ride = product_ride{c.schedule, run, stops.from, stops.to, wanted};
+  auto const request = seat_map_request{departure, stops, train, *places,
+                                        extra_seats(c.catalog.products, train, *places, &ride)};
   auto const start = [&](auto done) {
     c.inventory.seat_map(departure.id, wanted, stops.from, stops.to, std::move(done),
                          stations_of(run, stops.from, stops.to));

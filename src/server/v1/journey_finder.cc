@@ -57,7 +57,7 @@ std::vector<journey_offer> journey_finder::offers(std::vector<planned_journey> j
   auto const people = criteria_.party ? criteria_.party->buying() : buying_party{};
   return offers_of(observer_.places, fares_, context_.inventory.seats(), std::move(journeys),
                    criteria_.passengers, criteria_.child_prices,
-                   criteria_.party ? &people : nullptr);
+                   criteria_.party ? &people : nullptr, criteria_.outward);
 }
 
 journey_finder::candidates journey_finder::gather(service_day day, method how, bool needs_seats) {

@@ -4,15 +4,21 @@
 #include <array>
 #include <string>
 #include <string_view>
+#include <utility>
+
+#include <boost/json/parse.hpp>
 
 #include "catalog/timetable/local_dates.h"
 #include "platform/base/enum_table.h"
 #include "platform/text/json_text.h"
 #include "platform/text/scan.h"
+#include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/fares.h"
 #include "server/common/place_lookup.h"
 #include "server/common/query.h"
 #include "server/endpoint/place_suggestions.h"
+#include "server/v1/new_order.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -32,7 +38,7 @@ constexpr auto kYesNo =
 bool is_option(std::string_view parameter) {
   static constexpr auto kOptions = std::to_array<std::string_view>(
       {"changes", "sort", "only_available", "passengers", "depart_after", "arrive_by", "not_before",
-       "child_prices", "channel", "party"});
+       "child_prices", "channel", "party", "outward"});
   return std::ranges::find(kOptions, parameter) != kOptions.end();
 }
 
@@ -85,6 +91,24 @@ result<instant> query_not_before(http::request const& request) {
   return *parsed;
 }
 
+result<std::vector<chosen_leg>> read_outward(public_context const& c, std::string_view text) {
+  auto error = boost::system::error_code{};
+  auto const parsed = boost::json::parse(text, error);
+  auto const* const legs = parsed.if_array();
+  if (legs == nullptr || legs->empty() ||
+      std::cmp_greater_equal(legs->size(), c.catalog.limits.legs_per_order_max)) {
+    return refuse(refusal_code::invalid_field, "outward");
+  }
+  auto out = std::vector<chosen_leg>{};
+  for (auto const& each : *legs) {
+    auto const leg = TRY(read_leg(c.schedule, each, path_in("outward", out.size()), 0));
+    auto const* const fare = find_fare(c.catalog.products, leg.product);
+    if (fare == nullptr) return refuse(refusal_code::unknown_product, "outward");
+    out.push_back({leg.departure, {leg.from, leg.to}, leg.place_class, fare});
+  }
+  return out;
+}
+
 }  // namespace
 
 result<journey_places> read_journey_places(public_context const& c, instant now) {
@@ -125,6 +149,13 @@ result<journey_wish> read_wish(public_context const& c, instant now) {
     return refuse(refusal_code::invalid_field, "arrive_by");
   }
   out.not_before = TRY(query_not_before(c.request));
+  if (auto const outward = c.request.query_value("outward")) {
+    if (!out.party) return refuse(refusal_code::invalid_field, "party");
+    out.outward = TRY(read_outward(c, *outward));
+    auto const route = TRY(outward_route({c.version.rules, {out.channel, now}}, c.inventory.seats(),
+                                         out.party->buying(), out.outward));
+    out.not_before = std::max(out.not_before, route.legs.back().scheduled.arrives);
+  }
   out.places = TRY(read_journey_places(c, now));
   return out;
 }
@@ -159,6 +190,16 @@ std::string earliest_times_key(public_context const& c, journey_wish const& crit
   auto const first = first_leaving_date(c, criteria, criteria.places.day);
   if (criteria.not_before >= station_day{c.schedule, criteria.places.from, first}.begin()) {
     append_number(out, criteria.not_before.time_since_epoch().count());
+  }
+  return out;
+}
+
+std::string outward_key(public_context const& c, journey_wish const& criteria) {
+  auto out = std::string{};
+  for (auto const& each : criteria.outward) {
+    out += 'v';
+    append_number(out, c.inventory.seats().version(each.departure));
+    out += ' ';
   }
   return out;
 }

@@ -14,6 +14,7 @@
 #include "platform/base/result.h"
 #include "platform/base/service_day.h"
 #include "platform/http_server/server.h"
+#include "server/common/outward_journey.h"
 #include "server/common/party_text.h"
 #include "server/endpoint/context.h"
 
@@ -42,12 +43,14 @@ struct journey_wish {
   bool child_prices = false;
   sales_channel channel = sales_channel::web;    // whose fares and quotas apply
   std::shared_ptr<checked_party const> party{};  // may be null
+  std::vector<chosen_leg> outward{};             // of the party, which its totals include
 };
 
 // Most that anybody may ask for.
 constexpr std::size_t kJourneyChangesMax = 2;
 
-// Refusals: invalid_field, unknown_station, ambiguous_station, past_date, not_on_sale.
+// Refusals: invalid_field, unknown_station, ambiguous_station, past_date, not_on_sale; those of
+// checked_party and outward_route.
 result<journey_places> read_journey_places(public_context const&, instant now);
 result<journey_wish> read_wish(public_context const&, instant now);
 
@@ -64,6 +67,9 @@ std::string criteria_key(http::request const&);
 // The key's part for those two times. It leaves out a `not_before` that excludes no journey of the
 // day, so that the returns after different outward journeys share an entry.
 std::string earliest_times_key(public_context const&, journey_wish const&);
+
+// The key's part for what has been sold of the outward journey, on which the totals depend.
+std::string outward_key(public_context const&, journey_wish const&);
 
 // The first date on which a journey that is listed for this day may leave.
 service_day first_leaving_date(public_context const&, journey_wish const&, service_day);

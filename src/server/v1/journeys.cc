@@ -193,10 +193,11 @@ http::response new_search_response(public_context const& c, std::string key) {
 
 void find_journeys(public_context const& c, reply_to reply) {
   auto key = criteria_key(c.request);
-  if (c.request.query_value("not_before") || c.request.query_value("depart_after")) {
+  if (c.request.query_value("not_before") || c.request.query_value("depart_after") ||
+      c.request.query_value("outward")) {
     auto const criteria = read_wish(c, c.time.now());
     if (!criteria) return reply->respond(search_error(c, criteria.error()).response());
-    key += earliest_times_key(c, *criteria);
+    key += outward_key(c, *criteria) + earliest_times_key(c, *criteria);
   }
   key += http::accepts_gzip(c.request) ? "gzip " : "plain ";
   key += c.request.query_value("date").value_or("");

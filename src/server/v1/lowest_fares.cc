@@ -106,8 +106,8 @@ void get_lowest_fares(public_context const& c, reply_to reply) {
   auto const days =
       query_number(c.request, "days", criteria->changes_max > 0 ? kFareDaysWithChanges : kFareDays);
   if (!days) return reply->respond(refused(days.error()));
-  auto fares =
-      fare_calendar{.criteria = *std::move(criteria), .key = criteria_key(c.request), .days = {}};
+  auto key = criteria_key(c.request) + outward_key(c, *criteria);
+  auto fares = fare_calendar{.criteria = *std::move(criteria), .key = std::move(key), .days = {}};
   fares.days.resize(*days);
   if (fares.complete(c, kHttpThreadBudget, nullptr)) {
     return reply->respond(fares.response(c.schedule.money));

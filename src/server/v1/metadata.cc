@@ -125,6 +125,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .passengers_max = limits.passengers_per_order_max,
       .legs_max = limits.legs_per_order_max,
       .tickets_max = kOrderTicketsMax,
+      .return_discount = c.catalog.products.return_percent > 0,
       .child_age_limit = limits.child_age_limit,
       .lap_age_limit = limits.lap_age_limit,
       .children_need_adult = limits.children == sale_limits::child_rule::accompanied,

@@ -165,27 +165,6 @@ result<void> read_passengers(request_context const& c,
   return {};
 }
 
-result<leg_request> read_leg(timetable const& schedule,
-                             json::value const& value,
-                             std::string const& path,
-                             std::size_t passengers) {
-  auto const fields = TRY(json_fields::of(value, path));
-  TRY(fields.only(
-      {"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay", "product"}));
-  auto const id = TRY(fields.text("departure_id", kShortBytesMax));
-  auto const from = TRY(fields.text("from", kPlaceBytesMax));
-  auto const to = TRY(fields.text("to", kPlaceBytesMax));
-  auto const code = TRY(fields.text("class", kShortBytesMax));
-  auto seats = TRY(read_seats(fields, passengers));
-  auto leg = TRY(resolve_leg(schedule, {id, from, to, code}, path + '.'));
-  leg.seats = std::move(seats);
-  TRY(read_places(fields, leg));
-  if (fields.has("product")) {
-    leg.product = TRY(fields.text("product", kShortBytesMax));
-  }
-  return leg;
-}
-
 passenger_ref passenger_of(known_traveller const& known,
                            traveller const& who,
                            passenger_choices const& choices) {
@@ -293,6 +272,27 @@ sales::order_request order_request_of(request_context const& c,
     request.passengers.push_back(passenger_of(known[i], order.travellers[i], order.choices[i]));
   }
   return request;
+}
+
+result<leg_request> read_leg(timetable const& schedule,
+                             json::value const& value,
+                             std::string const& path,
+                             std::size_t passengers) {
+  auto const fields = TRY(json_fields::of(value, path));
+  TRY(fields.only(
+      {"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay", "product"}));
+  auto const id = TRY(fields.text("departure_id", kShortBytesMax));
+  auto const from = TRY(fields.text("from", kPlaceBytesMax));
+  auto const to = TRY(fields.text("to", kPlaceBytesMax));
+  auto const code = TRY(fields.text("class", kShortBytesMax));
+  auto seats = TRY(read_seats(fields, passengers));
+  auto leg = TRY(resolve_leg(schedule, {id, from, to, code}, path + '.'));
+  leg.seats = std::move(seats);
+  TRY(read_places(fields, leg));
+  if (fields.has("product")) {
+    leg.product = TRY(fields.text("product", kShortBytesMax));
+  }
+  return leg;
 }
 
 result<leg_request> resolve_leg(timetable const& schedule,

@@ -61,6 +61,12 @@ struct leg_names {
 // unknown_station, not_served, unknown_class.
 result<leg_request> resolve_leg(timetable const&, leg_names const&, std::string const& prefix);
 
+// One of an order's `legs`, for so many passengers with seats.
+result<leg_request> read_leg(timetable const&,
+                             boost::json::value const&,
+                             std::string const& path,
+                             std::size_t passengers);
+
 std::vector<departure_id> departures_of(std::vector<leg_request> const&);
 
 // The field `passengers` of a waitlist request for one of these legs, or of a watch job, which has

@@ -47,6 +47,7 @@ contract::Product product_json(public_context const& c, product const& what) {
   if (what.kind == product_kind::extra) {
     out.category = category_name(what.category);
     out.per_ticket_max = what.per_ticket_max;
+    out.has_seats = !what.seats.empty();
   }
   auto const& days = what.conditions.travel;
   if (days.from != kAllDays.from) out.travel_from = days.from;

@@ -34,11 +34,11 @@ change = { times = "once", tiers = [{ base = "old", percent = 50 }] }
   { code = "saver", percent = 60, capacity = 2, discounts = false },
   { code = "local", percent = 50, channels = ["counter"] },
   { code = "bike", kind = "extra", category = "bicycle", amount = 300, capacity = 1 },
-  { code = "wheelchair", kind = "extra", category = "wheelchair", capacity = 1 },
+  { code = "wheelchair", kind = "extra", category = "wheelchair", capacity = 1, seats = ["02A"] },
   { code = "seat", kind = "extra", category = "seat_choice", amount = 200 },
   { code = "week", kind = "pass", amount = 7000, valid_days = 7 },
 ]
-discounts = { group = [{ passengers_min = 4, percent = 25 }] }
+discounts = { return_percent = 10, group = [{ passengers_min = 4, percent = 25 }] }
 )",
                                        "products.toml");
     auto& stations = out.products.products.back().conditions.rides.stations;

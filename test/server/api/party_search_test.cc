@@ -3,6 +3,8 @@
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <boost/url/encode.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
 
 #include "test/server/api/offer_shop.h"
 
@@ -98,6 +100,45 @@ TEST_F(party_search, a_pass_and_a_code_are_priced_without_standing_in_the_url) {
       quoted_total({ride("G1")}, {holder, person(), person({{"type", "child"}})}, "THIRD");
   EXPECT_EQ(total, "1005");
   EXPECT_EQ(at(search(party), "/journeys/0/classes/0/total/amount"), total);
+}
+
+std::string way_back(std::string const& party, boost::json::value const& outward) {
+  return "?from=Bton&to=Aton&date=2026-11-23&party=" + party + "&outward=" +
+         boost::urls::encode(boost::json::serialize(outward), boost::urls::unreserved_chars);
+}
+
+TEST_F(party_search, the_way_back_has_the_total_of_both_ways) {
+  staff_post("promo-codes", {{"code", "FIVE"}, {"amount_off", 500}, {"minimum_total", 3000}});
+  auto const wish = way_back(described({object{}, object{}}, "FIVE"), list{ride("G1")});
+  auto const total = quoted_total({ride("G1"), ride("G32")}, {person(), person()}, "FIVE");
+  EXPECT_EQ(total, "3100");  // four times 10.00, less a tenth and the code
+  EXPECT_EQ(at(get("journeys" + wish), "/journeys/0/classes/0/total/amount"), total);
+  auto saver = ride("G32");
+  saver["product"] = "saver";
+  EXPECT_EQ(at(get("lowest-fares" + wish), "/days/0/total/amount"),
+            quoted_total({ride("G1"), saver}, {person(), person()}, "FIVE"));
+  EXPECT_EQ(at(get("journeys" + way_back("adult", list{ride("G2")})), "/journeys/0"), "absent");
+}
+
+TEST_F(party_search, the_way_back_is_refused_once_the_outward_fare_is_gone) {
+  auto saver = ride("G1");
+  saver["product"] = "saver";
+  auto const path = "journeys" + way_back("adult", list{saver});
+  EXPECT_EQ(at(get(path), "/journeys/0/classes/0/total/amount"), "1600");
+  book({saver}, {person(), person()});
+  EXPECT_EQ(problem_of("GET", path, {}), "product_sold_out outward");
+  EXPECT_EQ(problem_of("GET", "journeys" + way_back("adult", "G1"), {}), "invalid_field outward");
+  EXPECT_EQ(problem_of("GET", "journeys" + way_back("adult", list{object{}}), {}),
+            "invalid_field outward[0].departure_id");
+}
+
+TEST_F(party_search, the_seat_map_marks_a_wheelchair_seat_while_others_are_free) {
+  auto const path = "departures/" + at(ride("G1"), "/departure_id") + "/seats?class=second";
+  auto const kept = [&] { return each_of(get(path), "/coaches/0/seats", "/kept_for/code"); };
+  expect_schema(get(path), "SeatMap");
+  EXPECT_TRUE(kept().contains("absent wheelchair absent")) << kept();
+  for (auto i = 0; i < 2; ++i) buy({ride("G1")}, 4);
+  EXPECT_FALSE(kept().contains("wheelchair"));
 }
 
 TEST_F(party_search, a_party_that_cannot_be_sold_is_refused_with_its_field) {

@@ -5,7 +5,7 @@ import { parseParty, parseRide, rideText, runOf } from '../notation.mjs'
 import { sum } from '../prices.mjs'
 import { customers, office, openingBalance, until } from '../stage.mjs'
 import { attempt, rideOf } from '../world.mjs'
-import { bookedRide, someJourney, someParty, somePromo, someRide, someRoute, someTickets } from './choices.mjs'
+import { bookedRide, someFare, someJourney, someParty, somePromo, someRide, someRoute, someTickets, withFare } from './choices.mjs'
 
 const fromSearch = ({ journeys = [] }) => journeys.map(({ legs: [leg], classes: [offer] = [] }) => ({
   service: leg.service, departs: Date.parse(leg.expected_departs_at), free: offer?.available ?? 0, price: offer?.price?.amount,
@@ -52,7 +52,11 @@ export const reading = {
     plan(world, random) {
       const [route, buyer] = [someRoute(world, random), random.pick(customers)]
       const party = someParty(random, ['types', 'lap', 'extras', 'pass'], { hasPass: world.passes.has(buyer) })
-      return route && { buyer, from: route[0].from, to: route.at(-1).to, day: route[0].day, party, promo: somePromo(random) }
+      if (!route) return undefined
+      const [from, to, { day }] = [route[0].from, route.at(-1).to, route[0]]
+      const fare = someFare(random, false)
+      const way = random.chance(0.4) ? { outward: route.map((ride) => withFare(ride, fare)), from: to, to: from, day: day + random.below(2) } : { from, to, day }
+      return { buyer, ...way, party, promo: somePromo(random) }
     },
     async run(world, step) {
       const party = parseParty(step.party)
@@ -60,11 +64,18 @@ export const reading = {
       const { answer: text, refusal } = await attempt(partyText(world, step, party))
       if (refusal) return { refusal, request: { via: 'shop', buyer: step.buyer, rides: [], party, promo: step.promo } }
       const query = new URLSearchParams({ from: step.from, to: step.to, date: dateOf(step.day), changes: 1, party: text })
-      const { journeys } = await world.call(null, 'GET', `journeys?${query}`)
+      const outward = step.outward?.map(parseRide) ?? []
+      const outwardRequest = { ...step, via: 'shop', party, rides: outward }
+      if (step.outward) query.set('outward', JSON.stringify(orderBody(world, outwardRequest).legs))
+      const found = await attempt(world.call(null, 'GET', `journeys?${query}`))
+      if (found.refusal) return { refusal: found.refusal, request: outwardRequest }
+      const { journeys } = found.answer
+      // A search does not look at the outward journey's seats: the party may stand.
+      const isSellable = ({ legs }) => outward.every((ride) => world.tally.hasSeats(ride, party)) && (!step.outward || world.tally.connects([...outward, ...legs.map(rideOf)]))
       const totals = []
-      for (const { legs, classes } of journeys.slice(0, 2)) {
+      for (const { legs, classes } of journeys.slice(0, 2).filter(isSellable)) {
         for (const { code, total } of classes.flatMap((offer) => [{ total: offer.total }, ...offer.products ?? []])) {
-          const request = { ...step, party, rides: legs.map((leg) => ({ ...rideOf(leg), fare: code })) }
+          const request = { ...step, party, rides: [...outward, ...legs.map((leg) => ({ ...rideOf(leg), fare: code }))] }
           totals.push({ request, shown: total?.amount, ...await attempt(world.call(step.buyer, 'POST', 'order-quotes', orderBody(world, request))) })
         }
       }
@@ -87,7 +98,7 @@ export const reading = {
       const query = new URLSearchParams({ from: ticket.from, to: ticket.to, prices: ticket.price, product: ticket.fare ?? 'standard' })
       const { answer: terms } = await attempt(world.call(null, 'GET', `departures/${world.departureId(ticket)}/terms?${query}`))
       const actions = booking.view.actions.find((each) => each.ticket_id === ticket.id)
-      const [seat] = world.tally.freeSeats(ticket)
+      const seat = world.tally.freeSeats(ticket).at(-1)
       const reseat = { ticket_ids: [ticket.id], legs: [world.leg({ ...ticket, fare: undefined, seats: [seat] })] }
       const canReseat = actions && seat && !ticket.lap && world.tally.certainSeats(ticket) > 0
       return { ticket, refund, terms, actions, seat: canReseat && await quote('change', reseat) }

@@ -51,6 +51,8 @@ const party = computed<Party>(() => ({
   mayWait: !trip.value?.inbound,
 }))
 
+const isEachWay = computed(() => Boolean(trip.value?.inbound) && !query.value?.outward)
+
 // The other direction is a new page to the passenger, though its path is the same.
 watch(
   () => outward.value !== undefined,
@@ -75,7 +77,7 @@ watch(
         {{ $t('journey.skip') }}
       </button>
     </SearchSummary>
-    <ChosenOutward v-if="outward" :chosen="outward" :party="party" @change="changeOutward" />
+    <ChosenOutward v-if="outward" :chosen="outward" :party="{ ...party, hasTotals: Boolean(checked?.text) }" @change="changeOutward" />
     <DateStrip
       :model-value="when.date"
       :first="firstDate"
@@ -97,10 +99,10 @@ watch(
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
-      <UiNotice v-if="party.promoCode && trip.inbound">{{ $t('promo.inReturnSearch') }}</UiNotice>
+      <UiNotice v-if="party.promoCode && isEachWay">{{ $t('promo.inReturnSearch') }}</UiNotice>
       <template v-if="results.journeys.some((journey) => hasRefusal(journey, party))">
         <UiNotice v-if="trip.party.extras?.length">{{ $t('journey.extrasRefused') }}</UiNotice>
-        <UiNotice v-if="party.passId || (party.promoCode && !trip.inbound)">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
+        <UiNotice v-if="party.passId || (party.promoCode && !isEachWay)">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
       </template>
       <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList
@@ -110,7 +112,8 @@ watch(
         :date="when.date"
         :party="party"
         :arrive-by="isArriveBy(when)"
-        :each-way="Boolean(trip.inbound)"
+        :each-way="isEachWay"
+        :both-ways="Boolean(query?.outward)"
         @choose="choose"
       >
         <template #filters>

@@ -19,6 +19,7 @@
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/orders/own_order.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/order_size.h"
 #include "sales/offer/passenger_rules.h"
 #include "sales/offer/sale_terms.h"
@@ -76,9 +77,10 @@ class change_planner {
     TRY(check_new_legs());
     if (!is_seat_change_) TRY(check_travellers());
     auto& tickets = plan_.cost.tickets;
+    auto const seated = party_with_seat_extras();
     for (auto i = std::size_t{0}; i < legs_.size(); ++i) {
       legs_[i].relay_parts_max = 1;  // one ticket for each passenger and leg
-      TRY(add_tickets(sale_, at_, plan_.places[i], party_, legs_[i], static_cast<std::uint8_t>(i),
+      TRY(add_tickets(sale_, at_, plan_.places[i], seated, legs_[i], static_cast<std::uint8_t>(i),
                       field_of(i), tickets));
     }
     TRY(check_children_left(book_, sale_.rules, {given_back_, tickets}));
@@ -113,6 +115,22 @@ class change_planner {
  private:
   leg_field field_of(std::size_t leg) const {
     return request_.booking_tickets.empty() ? leg_field{} : leg_field{leg};
+  }
+
+  // Extras come along when the new tickets are priced, but some decide where their holders sit.
+  std::vector<passenger_ref> party_with_seat_extras() const {
+    auto out = party_;
+    for (auto i = std::size_t{0}; i < out.size(); ++i) {
+      for (auto const& leg : old_[i].legs) {
+        auto const& sold = *book_.offer(book_.ticket(leg.tickets.front()));
+        auto const* const extra = extra_with_seats(*sale_.rules.products, sold);
+        if (extra != nullptr &&
+            std::ranges::count(request_.without_extras, extra->name.code) == 0) {
+          out[i].extras.push_back({extra->name.code});
+        }
+      }
+    }
+    return out;
   }
 
   ticket_set of_other_orders(ticket_set tickets) const {

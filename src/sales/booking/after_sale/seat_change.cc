@@ -5,6 +5,7 @@
 #include "sales/booking/after_sale/booking_prices.h"
 #include "sales/booking/after_sale/ticket_terms.h"
 #include "sales/booking/orders/order_pricing.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/fares.h"
 #include "sales/offer/sale_terms.h"
 
@@ -41,6 +42,7 @@ std::optional<sold_extra> seat_fee_due(book const& b,
                                        ticket_price const& ride) {
   auto const* const fee = find_seat_fee(at, ride);
   if (fee == nullptr || ride.who->on_lap ||
+      extra_with_seats(*at.rules.products, *b.offer(b.ticket(id))) != nullptr ||
       std::ranges::any_of(b.offer(b.ticket(id))->extras, &sold_extra::is_seat_fee) ||
       at.now < fee_free_until(b, b.order(id.order), id.index)) {
     return std::nullopt;

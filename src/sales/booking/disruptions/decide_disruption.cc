@@ -148,19 +148,21 @@ result<leg_parts> seats_after_move(sale const& s,
                                    std::span<held_ticket const> people,
                                    std::size_t seated) {
   auto same = leg_request{};
+  auto who = place_seekers{.people = seated};
   auto has_paid = false;
   for (auto const& t : people) {
     has_paid = has_paid || std::ranges::any_of(t.offer->extras, &sold_extra::is_seat_fee);
     if (t.place != ticket_place::lap) {
       same.seats.push_back({t.coach, t.label});
+      who.extras.push_back(extra_with_seats(*s.rules.products, *t.offer));
     }
   }
   if (has_paid) {
-    if (auto found = find_seats(s, place, same, {.people = seated}, {})) {
+    if (auto found = find_seats(s, place, same, who, {})) {
       return found;
     }
   }
-  return find_seats(s, place, leg_request{}, {.people = seated}, {});
+  return find_seats(s, place, leg_request{}, who, {});
 }
 
 void drop_seat_fee(held_ticket& t) {

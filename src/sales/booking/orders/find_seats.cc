@@ -7,6 +7,8 @@
 
 #include "platform/base/check.h"
 #include "sales/booking/orders/opening.h"
+#include "sales/command/product_refusals.h"
+#include "sales/offer/fares.h"
 
 namespace chepiao {
 namespace {
@@ -59,7 +61,7 @@ class search {
          leg_place const& place,
          leg_request const& asked,
          departure_stock const& stock)
-      : sale_{s}, place_{place}, asked_{asked}, stock_{stock} {
+      : sale_{s}, place_{place}, asked_{asked}, stock_{stock}, kept_{extra_seats_on(s, place)} {
     auto const position = stock.class_position(place.seats->place_class);
     CHECK(position.has_value());
     position_ = *position;
@@ -87,9 +89,19 @@ class search {
     TRY(admit(stops, who));
     auto const people =
         party{.size = who.people, .wish = asked_.wish, .needs_company = who.children};
-    return stock_.choose(position_, stops, people,
-                         sale_.plans.places(place_.coaches, place_.seats->place_class),
-                         sale_.rules.policy);
+    return chooser(stops, who).choose(people);
+  }
+
+  result<void> admit_named(chosen_seats const& named,
+                           place_seekers const& who,
+                           leg_field field) const {
+    if (auto const allowed = admit(place_.stops, who); !allowed) {
+      return refuse(allowed.error().code, field("class"));
+    }
+    if (!chooser(place_.stops, who).allows({named.data(), named.size()})) {
+      return refuse(refusal_code::seat_kept_for_extra, field("seats"));
+    }
+    return {};
   }
 
   // Nothing when it takes more parts than are asked for.
@@ -150,14 +162,31 @@ class search {
   }
 
  private:
+  seat_chooser chooser(stretch stops, place_seekers const& who) const {
+    return {.stock = stock_,
+            .position = position_,
+            .stops = stops,
+            .places = sale_.plans.places(place_.coaches, place_.seats->place_class),
+            .policy = sale_.rules.policy,
+            .kept = kept_,
+            .holders = {who.extras.data(), who.extras.size()}};
+  }
+
   sale const& sale_;
   leg_place const& place_;
   leg_request const& asked_;
   departure_stock const& stock_;
+  std::vector<extra_seat> kept_;
   std::size_t position_ = 0;
 };
 
 }  // namespace
+
+std::vector<extra_seat> extra_seats_on(sale const& s, leg_place const& place) {
+  auto const ride = ride_of(s.rules.schedule, place);
+  return extra_seats(*s.rules.products, s.rules.schedule.formations[place.coaches], *place.seats,
+                     &ride);
+}
 
 result<leg_parts> find_seats(sale const& s,
                              leg_place const& place,
@@ -169,12 +198,9 @@ result<leg_parts> find_seats(sale const& s,
       return refuse(refusal_code::invalid_field, field("seats"));
     }
     auto const named = TRY(find_named(s, place, asked.seats, field));
-    auto const admitted =
-        who.quota.policy == nullptr ? result<void>{}
-        : place.opened != nullptr
-            ? search{s, place, asked, *place.opened->stock}.admit(place.stops, who)
-            : search{s, place, asked, untouched(s, place)}.admit(place.stops, who);
-    if (!admitted) return refuse(admitted.error().code, field("class"));
+    TRY(place.opened != nullptr
+            ? search(s, place, asked, *place.opened->stock).admit_named(named, who, field)
+            : search(s, place, asked, untouched(s, place)).admit_named(named, who, field));
     return one_part(place.stops, named);
   }
   auto found = place.opened != nullptr ? search{s, place, asked, *place.opened->stock}.any(who)

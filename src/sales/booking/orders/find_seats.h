@@ -2,7 +2,9 @@
 
 #include <bitset>
 #include <cstddef>
+#include <vector>
 
+#include <boost/container/small_vector.hpp>
 #include <boost/container/static_vector.hpp>
 
 #include "platform/base/ids.h"
@@ -11,6 +13,7 @@
 #include "sales/booking/sale.h"
 #include "sales/command/command.h"
 #include "sales/inventory/relay.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/quota_question.h"
 
 namespace chepiao {
@@ -20,7 +23,11 @@ struct place_seekers {
   std::size_t people = 1;
   std::bitset<kPartyMax> children{};
   quota_question quota{};
+  boost::container::small_vector<product const*, 8> extras{};  // see seat_chooser::holders
 };
+
+// The seats that extras have on the leg.
+std::vector<extra_seat> extra_seats_on(sale const&, leg_place const&);
 
 // A part of a leg on which nobody changes seats. The n-th seat is for the n-th of those who need a
 // place; for whom there is none stands.
@@ -33,7 +40,7 @@ using leg_parts = boost::container::static_vector<leg_part, kRelayPartsMax>;
 // Places on the leg: the seats that are named, or as the sale's policy chooses, with regard to the
 // wish, and together when possible. Where there are none all the way: seats that are changed on the
 // way, then places to stand, as far as that is asked for. Refusals: invalid_field (not one name for
-// each), unknown_seat, seat_taken, sold_out, wish_not_met, not_admitted.
+// each), unknown_seat, seat_taken, seat_kept_for_extra, sold_out, wish_not_met, not_admitted.
 result<leg_parts> find_seats(
     sale const&, leg_place const&, leg_request const&, place_seekers const&, leg_field);
 

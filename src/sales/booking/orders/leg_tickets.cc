@@ -29,12 +29,14 @@ result<party_fares> fares_of(point_of_sale const& at,
 
 place_seekers seekers_of(point_of_sale const& at,
                          leg_place const& place,
-                         std::span<passenger_ref const> party) {
+                         std::span<passenger_ref const> party,
+                         std::uint8_t leg) {
   auto out = place_seekers{.people = 0};
   out.quota = quota_for(at.rules, *place.train, place.id, at.channel, at.now);
   for (auto const& who : party) {
     if (!who.on_lap) {
       out.children[out.people++] = who.type == passenger_type::child;
+      out.extras.push_back(extra_with_seats(*at.rules.products, who, leg));
     }
   }
   return out;
@@ -101,7 +103,7 @@ result<void> add_tickets(sale const& s,
                          leg_field field,
                          std::vector<held_ticket>& tickets) {
   auto fares = TRY(fares_of(at, place, place.stops, party, field));
-  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, place, party), field));
+  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, place, party, leg), field));
   auto const make = ticket_maker{s, place, leg};
   for (auto const& part : parts) {
     auto const first = part.stops.from == place.stops.from;

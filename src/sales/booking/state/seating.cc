@@ -11,6 +11,8 @@
 #include <utility>
 
 #include "sales/booking/disruptions/lost_tickets.h"
+#include "sales/offer/extra_seats.h"
+
 namespace chepiao {
 namespace {
 
@@ -193,8 +195,10 @@ class seating {
       auto who = chepiao::party{.size = people};
       auto const before = old_coaches_ ? sale_.plans.places(*old_coaches_, one.place_class)
                                        : std::span<seat_place const>{};
+      auto holders = std::vector<product const*>{};
       for (auto i = std::size_t{0}; i < people; ++i) {
         auto const& t = ticket(party, i);
+        holders.push_back(extra_with_seats(*sale_.rules.products, *book_.offer(t)));
         who.needs_company[i] = t.type == passenger_type::child;
         auto const kind =
             before.empty() ? place_kind::other : before[std::to_underlying(t.seat)].kind;
@@ -202,8 +206,12 @@ class seating {
           ++who.wish.kinds[std::to_underlying(kind)];
         }
       }
-      auto const found = stock_.choose(
-          *position, way, who, sale_.plans.places(coaches_, one.place_class), sale_.rules.policy);
+      auto const kept =
+          extra_seats(*sale_.rules.products, made_up_, *made_up_.find(one.place_class));
+      auto const places = sale_.plans.places(coaches_, one.place_class);
+      auto const found =
+          seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, holders}.choose(
+              who);
       if (found) {
         sit(party, *position, {found->begin(), found->end()});
         return;

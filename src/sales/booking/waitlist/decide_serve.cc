@@ -3,6 +3,7 @@
 #include "platform/base/check.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/orders/check_leg.h"
+#include "sales/booking/orders/find_seats.h"
 #include "sales/booking/orders/opening.h"
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/waitlist/check_wish.h"
@@ -95,9 +96,17 @@ void sit_down(sale const& s,
               waiting_wish const& wish,
               std::vector<held_ticket>& party) {
   auto const& stock = *place.opened->stock;
-  auto const seats =
-      stock.choose(stock.class_position(wish.place_class).value(), place.stops, row.seats(),
-                   s.plans.places(place.coaches, wish.place_class), s.rules.policy);
+  auto holders = std::vector<product const*>{};
+  for (auto const& each : party) {
+    if (each.place == ticket_place::lap) continue;
+    holders.push_back(extra_with_seats(*s.rules.products, *each.offer));
+  }
+  auto const kept = extra_seats_on(s, place);
+  auto const seats = seat_chooser{stock,          stock.class_position(wish.place_class).value(),
+                                  place.stops,    s.plans.places(place.coaches, wish.place_class),
+                                  s.rules.policy, kept,
+                                  holders}
+                         .choose({.size = row.seats()});
   CHECK(seats.has_value());
   auto next = seats->begin();
   for (auto i = std::size_t{0}; i < party.size(); ++i) {

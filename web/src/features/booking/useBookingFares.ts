@@ -1,7 +1,7 @@
 import { shallowReactive, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { FareOffer, NewPassenger } from '@/api/types'
-import { cheapestFare, hasEnough, hasFareChoice, isWaitable } from '@/features/product/fareChoice'
+import { cheapestFare, hasEnough, hasFareChoice, isWaitable, pricedFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { dayOf } from '@/i18n/format'
 import { useDraftStore } from '@/stores/draft'
@@ -32,18 +32,14 @@ export function useBookingFares(legs: () => readonly BookingLeg[], payersOn: (le
 
   watch(() => legs().some(({ offer }) => hasFareChoice(offer)), (hasFares) => hasFares && void products.load(), { immediate: true })
 
-  // The total of a journey with changes is for one fare on each leg.
-  function pricedFare({ journeyIndex, legIndex, classCode }: BookingLeg): string | undefined {
-    const cheapest = draft.chosenJourneys[journeyIndex]?.journey.cheapest
-    return cheapest?.total && cheapest.classes[legIndex] === classCode ? cheapest.products?.[legIndex] : undefined
-  }
-
   function faresOn(leg: BookingLeg): LegFares {
     const types = payersOn(leg).map(({ type }) => type)
     const all = (refreshed.get(leg.key) ?? leg.offer?.products ?? []).filter((fare) => leg.fallback !== 'waitlist' || isWaitable(fare))
     const offers = all.length > 1 && types.length ? all : []
     const open = offers.filter((fare) => hasEnough(fare, types.length) && products.isForAll(fare.code, types))
-    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? open.find(({ code }) => code === pricedFare(leg)) ?? cheapestFare(open)
+    const journey = draft.chosenJourneys[leg.journeyIndex]?.journey
+    const priced = journey && pricedFare(journey, leg.legIndex, leg.classCode)
+    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? open.find(({ code }) => code === priced) ?? cheapestFare(open)
     return { offers, chosen, types }
   }
 

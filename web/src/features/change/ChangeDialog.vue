@@ -26,7 +26,7 @@ import { useQuotedChange } from './useQuotedChange'
 const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
 
 // `tickets` are those of `ticketIds`. Without them no fare is offered.
-const { bookingId, ticketIds, legs, seatCount, tickets = [] } = defineProps<{ bookingId: string; ticketIds: string[]; legs: NewLeg[]; seatCount: number; tickets?: Ticket[] }>()
+const { bookingId, ticketIds, legs, seatCount, tickets = [] } = defineProps<{ bookingId: string; ticketIds: string[]; legs: NewLeg[]; seatCount: number; tickets?: Ticket[]; promoCode?: string }>()
 const emit = defineEmits<{ changed: [to: Order]; close: [] }>()
 
 const className = useClassName()
@@ -102,7 +102,7 @@ async function submit(): Promise<void> {
       </label>
       <p v-if="lacksSeats" role="status" class="text-warn">{{ $t('seat.incomplete') }}</p>
       <UiLoading v-if="quoting && !quote" :label="$t('common.loading')" :rows="1" />
-      <ChangeCost v-if="quote && !noQuote" :quote="quote" class="border-t border-line pt-3" :class="{ 'opacity-50': quoting }" :aria-busy="quoting" aria-live="polite" />
+      <ChangeCost v-if="quote && !noQuote" :quote="quote" :promo-code="promoCode" class="border-t border-line pt-3" :class="{ 'opacity-50': quoting }" :aria-busy="quoting" aria-live="polite" />
       <UiProblem :problem="problem" :retry="retry" />
       <DroppedExtras v-model="droppedExtras" :refusal="problem" />
       <slot :refusal="problem?.code" />

@@ -27,6 +27,7 @@ const chosen = ref(candidates.value.filter(({ ticket_ids }) => !pressedLeg || ti
 const party = computed(() => candidates.value.filter(({ index }) => chosen.value.includes(index)))
 const seatCount = computed(() => party.value.filter(({ on_lap }) => !on_lap).length)
 const tickets = computed(() => ticketsOf(booking, party.value.flatMap(({ ticket_ids }) => ticket_ids)))
+const promoCode = computed(() => booking.orders.find((order) => order.promo_code && order.tickets.some((ticket) => tickets.value.includes(ticket)))?.promo_code)
 const picked = shallowRef<NewLeg[]>()
 const otherJourneys = booking.journeys.filter((other) => other.from.code !== journey.from.code && changeableLegs(booking, other).length)
 const later = laterJourneys(booking, journey)
@@ -77,6 +78,7 @@ const link = 'flex min-h-11 items-center font-medium text-rail underline underli
     :ticket-ids="party.flatMap(({ ticket_ids }) => ticket_ids)"
     :legs="picked"
     :tickets="tickets"
+    :promo-code="promoCode"
     :seat-count="seatCount"
     @changed="$emit('changed', $event)"
     @close="picked = undefined"

@@ -7,7 +7,8 @@ import ChangeBalance from './ChangeBalance.vue'
 import DiscountChanges from './DiscountChanges.vue'
 import { ownFee } from './ownFee'
 
-const { quote } = defineProps<{ quote: Quote }>()
+// `promoCode` is that of the old tickets.
+const { quote } = defineProps<{ quote: Quote; promoCode?: string }>()
 
 const sum = (part: 'price' | 'new_price' | 'fee' | 'difference_fee'): Money => ({
   ...quote.fee,
@@ -33,6 +34,7 @@ const lines = computed(() => ({
     <p v-if="quote.discount?.amount" class="text-sm wrap-anywhere text-rail-deep">
       {{ $t('change.keptDiscount', { code: quote.promo_code, amount: money(quote.discount) }) }}
     </p>
+    <p v-else-if="promoCode && !quote.promo_code && lines.newPrice.amount" class="text-sm wrap-anywhere text-warn">{{ $t('change.lostPromo', { code: promoCode }) }}</p>
     <ChangeBalance :quote="quote" class="text-lg" />
   </div>
 </template>

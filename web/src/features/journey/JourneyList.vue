@@ -14,7 +14,7 @@ import type { Party } from './legOffers'
 import { useListOptions } from './useListOptions'
 import { useRowLimit } from './useRowLimit'
 
-const { journeys, party, arriveBy } = defineProps<{ journeys: readonly Journey[]; date: string; party: Party; arriveBy?: boolean; eachWay?: boolean }>()
+const { journeys, party, arriveBy } = defineProps<{ journeys: readonly Journey[]; date: string; party: Party; arriveBy?: boolean; eachWay?: boolean; bothWays?: boolean }>()
 defineEmits<{ choose: [journey: Journey, classes: string[]] }>()
 
 const { t } = useI18n()
@@ -73,7 +73,7 @@ defineExpose({ focusFirst })
     <SegmentedChoice v-model="sortBy" :label="$t('journey.sort')" :options="sortOptions" class="col-start-2 row-start-1 lg:col-start-3" />
     <p class="text-[0.8125rem] text-muted max-lg:col-span-full lg:col-start-2 lg:row-start-1 lg:self-center lg:text-base" role="status">
       {{ $t(hasChanges ? 'journey.countAll' : 'journey.count', { count: shown.length }, shown.length) }} ·
-      {{ $t(party.hasTotals ? (eachWay ? 'journey.forPartyEachWay' : 'journey.forParty') : eachWay ? 'journey.perPersonEachWay' : 'journey.perPerson') }}
+      {{ $t(bothWays ? 'journey.forRoundTrip' : party.hasTotals ? (eachWay ? 'journey.forPartyEachWay' : 'journey.forParty') : eachWay ? 'journey.perPersonEachWay' : 'journey.perPerson') }}
     </p>
     <div ref="list" class="col-span-2 min-w-0 space-y-2 sm:space-y-3" :aria-busy="rowsToCome > 0">
       <JourneyCard

@@ -12,13 +12,14 @@ import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { useProductStore } from './productStore'
 import { productText as pt } from './productText'
 import { extrasOn } from './rideExtras'
 import TicketExtrasFields from './TicketExtrasFields.vue'
 
 type Change = Schemas['ExtrasChange']
 
-defineProps<{ booking: Booking; ticket: Ticket }>()
+const { ticket } = defineProps<{ booking: Booking; ticket: Ticket }>()
 const emit = defineEmits<{ close: [] }>()
 
 const orderOf = ({ tickets }: Change): string => orderIdOf(tickets[0]!)
@@ -35,6 +36,12 @@ const cost = computed(() => {
   const sum = (part: 'fee' | 'to_pay' | 'to_return'): Money => ({ ...quotes[0]![part], amount: quotes.reduce((total, quote) => total + quote[part].amount, 0) })
   return quotes.length && !noQuote.value ? { fee: sum('fee'), to_pay: sum('to_pay'), to_return: sum('to_return') } : undefined
 })
+const products = useProductStore()
+void products.load()
+const addsSeats = computed(() =>
+  changes.value.flatMap(({ tickets }) => tickets).flatMap(({ extras }) => extras)
+    .some(({ code }) => products.find(code)?.has_seats && !ticket.extras?.some((had) => had.code === code)),
+)
 const { run: submit, pending, problem } = useOrderActions(() => orderOf(changes.value[0]!)).changeExtras
 
 watch(() => JSON.stringify(chosen.value), () => {
@@ -65,6 +72,7 @@ async function confirm(): Promise<void> {
         <p v-if="cost.fee.amount" class="text-muted">{{ pt('extras.fee', { amount: money(cost.fee) }) }}</p>
         <ChangeBalance :quote="cost" class="text-lg" />
         <p class="text-sm text-muted">{{ pt('extras.reissued') }}</p>
+        <p v-if="addsSeats" class="font-medium">{{ pt('extras.ownSeats') }}</p>
       </div>
       <p v-if="doneOrders.length && (noQuote ?? problem)" role="status" class="font-medium text-warn">{{ pt('extras.partlyDone') }}</p>
       <UiProblem :problem="noQuote ?? problem" />

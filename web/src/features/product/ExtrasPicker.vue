@@ -1,16 +1,14 @@
 <script setup lang="ts">
 // The extras of one passenger. `taken` are the units that the rest of the party has chosen.
 import { computed } from 'vue'
-import { Accessibility, Bike, Luggage, PawPrint, Tag } from 'lucide-vue-next'
 import { money } from '@/i18n/format'
 import { isSelectable, unitsOf, type ExtraCounts, type ListedExtra } from './extraChoice'
+import { extraIcons } from './extraIcons'
 import { isForType } from './productStore'
 import { descriptionOf, nameOf, productText as pt } from './productText'
 
 const { offers, passengerType, taken } = defineProps<{ offers: readonly ListedExtra[]; passengerType: string; label: string; taken?: ExtraCounts }>()
 const counts = defineModel<ExtraCounts>({ required: true })
-
-const icons = { bicycle: Bike, luggage: Luggage, pet: PawPrint, wheelchair: Accessibility, other: Tag, seat_choice: Tag }
 
 const rows = computed(() =>
   offers
@@ -30,7 +28,7 @@ const set = (code: string, count: number): void => void (counts.value = { ...cou
 <template>
   <div role="group" :aria-label="label" class="divide-y divide-line">
     <label v-for="{ offer, count, free, max } in rows" :key="offer.code" class="flex min-h-12 items-center gap-3 py-1.5" :class="max ? 'cursor-pointer' : 'text-muted'">
-      <component :is="icons[offer.category]" class="size-5 shrink-0 text-muted" aria-hidden="true" />
+      <component :is="extraIcons[offer.category]" class="size-5 shrink-0 text-muted" aria-hidden="true" />
       <span class="min-w-0 grow leading-snug wrap-anywhere">
         <span class="font-medium">{{ nameOf(offer) }}</span> · <span class="inline-block">{{ priceText(offer) }}</span>
         <span class="block text-sm text-muted empty:hidden">{{ descriptionOf(offer) }}</span>

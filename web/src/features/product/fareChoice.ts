@@ -1,5 +1,5 @@
 // Which of a class's fares a party can have.
-import type { ClassOffer, FareOffer, Product } from '@/api/types'
+import type { ClassOffer, FareOffer, Journey, Product } from '@/api/types'
 import type { Party } from '@/features/journey/legOffers'
 import { lapInfant } from '@/features/passenger/passengerKind'
 import { useProductStore } from './productStore'
@@ -13,6 +13,10 @@ export function cheapestFare(fares: readonly FareOffer[]): FareOffer | undefined
   const cost = ({ total, price }: FareOffer): number => (total ?? price).amount
   return (priced.length ? priced : fares).reduce<FareOffer | undefined>((best, fare) => (best && cost(best) <= cost(fare) ? best : fare), undefined)
 }
+
+// The total of a journey with changes is for one fare on each leg.
+export const pricedFare = ({ cheapest }: Journey, legIndex: number, classCode: string): string | undefined =>
+  cheapest?.total && cheapest.classes[legIndex] === classCode ? cheapest.products?.[legIndex] : undefined
 
 export const atFare = (offer: ClassOffer, fare: FareOffer | undefined): ClassOffer => (fare ? { ...offer, price: fare.price, child_price: fare.child_price } : offer)
 

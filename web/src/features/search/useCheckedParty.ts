@@ -12,6 +12,8 @@ import { membersOf } from './partyMembers'
 export interface CheckedParty extends SearchedParty {
   // For the parameter `party`. One adult has none, and is shown prices instead of totals.
   text?: string
+  // For the totals of both directions together, where it differs.
+  roundTripText?: string
 }
 
 interface PartyCheck {
@@ -54,7 +56,7 @@ export function useCheckedParty(source: () => SearchParty | undefined, isReturn:
     const { party: text, passengers } = isCodeLeftOut ? await api.describeParty({ passengers: members }, signal) : withCode
     const kinds = passengers.map(({ type, on_lap }) => (on_lap ? lapInfant : type))
     const extras = members.map((member) => Object.fromEntries(member.extras?.map(({ code, quantity = 1 }) => [code, quantity]) ?? []))
-    return (latest = { key: requested, checked: { text, kinds, extras, passId: party.pass?.id, promoCode: party.promoCode } })
+    return (latest = { key: requested, checked: { text, roundTripText: withCode.party, kinds, extras, passId: party.pass?.id, promoCode: party.promoCode } })
   })
   watch(key, check, { immediate: true })
 

@@ -36,9 +36,9 @@ async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promi
 }
 
 async function fetchJourneys(query: JourneyQuery, signal: AbortSignal): Promise<Omit<JourneyResults, 'alerts'>> {
-  const { from, to, date, depart_after, arrive_by, not_before, child_prices, party } = query
+  const { from, to, date, depart_after, arrive_by, not_before, child_prices, party, outward } = query
   const [direct, planned] = await Promise.all([
-    api.direct({ from, to, date, depart_after, arrive_by, not_before, child_prices, party }, signal),
+    api.direct({ from, to, date, depart_after, arrive_by, not_before, child_prices, party, outward }, signal),
     fetchWithChanges(query, signal),
   ])
   // A return that is only late enough because of its delay cannot be in one order with the outward journey.

@@ -8,6 +8,12 @@ import type { DayRange, FareOfDay, Fares } from './fares'
 const daysMax = 42
 const daysMaxWithChanges = 7
 
+function shownStatus({ status }: FareOfDay, { changes, party = '' }: JourneyQuery): FareOfDay['status'] {
+  if (status === 'no_service' && !changes) return 'no_direct'
+  // A party's text has a dot before each extra, and a tilde before a pass or promo code.
+  return status === 'sold_out' && /[.~]/.test(party) ? 'unavailable' : status
+}
+
 // The lowest fare of each day in `range`. They are a hint: when they cannot be loaded, the days show no price.
 // They are loaded again whenever `revision` changes.
 export function useLowestFares(query: () => JourneyQuery | undefined, range: () => DayRange | undefined, revision: () => string = () => ''): ShallowRef<Fares> {
@@ -19,8 +25,7 @@ export function useLowestFares(query: () => JourneyQuery | undefined, range: () 
     for (let date = first; date <= last; date = addDays(date, step)) {
       const days = await api.lowestFares({ ...criteria, date, days: Math.min(step, daysBetween(date, last) + 1) }, signal).catch(() => undefined)
       if (!days || signal.aborted) return
-      const shown = days.map((day): FareOfDay => (day.status === 'no_service' && !criteria.changes ? { ...day, status: 'no_direct' } : day))
-      fares.value = new Map([...fares.value, ...shown.map((day) => [day.date, day] as const)])
+      fares.value = new Map([...fares.value, ...days.map((day) => [day.date, { ...day, status: shownStatus(day, criteria) }] as const)])
     }
   }
 

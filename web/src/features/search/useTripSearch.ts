@@ -7,6 +7,7 @@ import { useDraftStore, type Chosen } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
 import { legsMaxOf } from './party'
 import { usePrivatePartyStore } from './privatePartyStore'
+import { roundTripCriteria } from './roundTrip'
 import { inboundQuery, outwardQuery, readTrip, tripParameters, type Trip, type When } from './trip'
 import { useCheckedParty } from './useCheckedParty'
 
@@ -62,7 +63,8 @@ export function useTripSearch(): TripSearch {
     const legsMax = legsMaxOf(trip.value.party, store.settings)
     if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legsMax, text)
     const { journey } = outward.value
-    return { ...inboundQuery(trip.value, trip.value.inbound, legsMax - journey.legs.length, text), not_before: justAfterArrival(journey) }
+    const together = roundTripCriteria(outward.value, party.checked.value, store.settings)
+    return { ...inboundQuery(trip.value, trip.value.inbound, legsMax - journey.legs.length, together.party ?? text), ...together, not_before: justAfterArrival(journey) }
   })
 
   async function navigate(change: Partial<Trip>, more: LocationQueryRaw): Promise<void> {

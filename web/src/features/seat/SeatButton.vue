@@ -2,6 +2,8 @@
 import { computed, inject } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Seat } from '@/api/types'
+import { extraIcons } from '@/features/product/extraIcons'
+import { nameOf } from '@/i18n/serverTexts'
 import { isBerth } from './coachPlan'
 import { seatKey, seatMapMode } from './seatText'
 
@@ -19,7 +21,7 @@ const name = computed(() =>
     // The name must contain the visible text, for voice control.
     seat: isBerth(seat) ? text : seat.label,
     position: t(`seat.position.${seat.position}`),
-    status: t(picked ? 'seat.selected' : taken.value ? 'seat.taken' : 'seat.free'),
+    status: t(picked ? 'seat.selected' : taken.value ? 'seat.taken' : seat.kept_for ? 'seat.keptFor' : 'seat.free', { extra: seat.kept_for && nameOf(seat.kept_for) }),
   }),
 )
 </script>
@@ -43,6 +45,7 @@ const name = computed(() =>
     @click="taken || $emit('toggle')"
   >
     <span v-if="taken" aria-hidden="true">×</span>
+    <component :is="extraIcons[seat.kept_for.category]" v-else-if="seat.kept_for" class="size-5" aria-hidden="true" />
     <template v-else>{{ text }}</template>
   </button>
 </template>

@@ -86,7 +86,7 @@ defineExpose({ pending })
     <template v-if="map">
       <CoachStrip v-if="coaches.some(({ number }) => showsCoach(number, leg.mode))" v-model="coachNumber" :coaches="coaches" :picked-in="new Set(remaining.map((pick) => pick.coach))" />
       <div class="flex flex-wrap items-center justify-between gap-2">
-        <SeatLegend />
+        <SeatLegend :seats="coach?.seats" />
         <p class="font-medium" role="status">{{ $t('seat.picked', { picked: remaining.length, total: wanted }) }}</p>
       </div>
       <div v-if="coach" role="group" :aria-labelledby="hintId">

@@ -24,7 +24,7 @@ export function replacementSeats(coaches: readonly SeatMapCoach[], picks: readon
       Math.abs(seat.column - lost.column) * cost.column +
       (seat.position === lost.position ? 0 : cost.position)
     const [best] = all
-      .filter(({ status, choice }) => status === 'free' && !result.some((other) => sameSeat(other, choice)))
+      .filter(({ status, kept_for, choice }) => status === 'free' && !kept_for && !result.some((other) => sameSeat(other, choice)))
       .sort((a, b) => distance(a) - distance(b))
     if (!best) return undefined
     result[index] = best.choice

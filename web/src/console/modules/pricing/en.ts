@@ -238,6 +238,8 @@ export default {
     aheadHint: 'Empty to sell until departure',
     perTicket: 'Maximum per ticket',
     perTicketHint: 'Empty for 1',
+    seats: 'Seats that belong to it',
+    seatsHint: 'Such as 01B, 01C, or 05 01A for coach 05 only. Others get them last',
     rides: 'Rides',
     validDays: 'Days of validity',
     passFee: 'Pass refund fee (%)',

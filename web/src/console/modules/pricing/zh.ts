@@ -225,6 +225,8 @@ export default {
     aheadHint: '留空表示售至发车',
     perTicket: '每张车票限购',
     perTicketHint: '留空表示 1',
+    seats: '对应的座位',
+    seatsHint: '如 01B, 01C；05 01A 表示仅限 05 车厢。其他座位售完后才卖给其他乘客',
     rides: '乘车次数',
     validDays: '有效天数',
     passFee: '通票退款手续费（%）',

@@ -7,6 +7,7 @@ import type { Entity } from '../../catalog/types'
 import { useWorkingDraft } from '../../catalog/workingDraft'
 import { nameOf, usePricing } from '../context'
 import DraftDialog from '../form/DraftDialog.vue'
+import ListInput from '../form/ListInput.vue'
 import MoreOptions from '../form/MoreOptions.vue'
 import NameFields from '../form/NameFields.vue'
 import NumberInput from '../form/NumberInput.vue'
@@ -44,7 +45,7 @@ const takesDiscounts = flag('discounts', true)
 function edited(): Product {
   const { name_zh, name_en, description_zh, description_en, percent, amount, discounts } = value.value
   if (isDefault.value) return { kind: value.value.kind, name_zh, name_en, description_zh, description_en, percent, amount, discounts, default: true }
-  return { ...value.value, code: undefined, ...(isSeatFee.value && { capacity: undefined, per_ticket_max: undefined }) }
+  return { ...value.value, code: undefined, ...(isSeatFee.value && { capacity: undefined, per_ticket_max: undefined, seats: undefined }) }
 }
 
 function save() {
@@ -66,6 +67,7 @@ function save() {
       <template v-if="kind === 'extra' && !isSeatFee">
         <NumberInput v-model="value.capacity" path="capacity" :label="$t('c.pricing.products.places')" :hint="$t('c.pricing.products.noLimit')" :max="10_000" />
         <NumberInput v-model="value.per_ticket_max" path="per_ticket_max" :label="$t('c.pricing.products.perTicket')" :hint="$t('c.pricing.products.perTicketHint')" :min="1" :max="9" />
+        <ListInput v-model="value.seats" path="seats" class="sm:col-span-3" :label="$t('c.pricing.products.seats')" :hint="$t('c.pricing.products.seatsHint')" />
       </template>
       <template v-if="kind === 'pass'">
         <NumberInput v-model="value.rides" path="rides" :label="$t('c.pricing.products.rides')" :hint="$t('c.pricing.products.noLimit')" :min="1" :max="1000" />

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <span>
+
+#include <boost/container/small_vector.hpp>
+
+#include "sales/offer/live_leg.h"
+#include "sales/offer/party.h"
+
+// The journey that a party has chosen before it searches for the way back. A return discount and a
+// promo code depend on both.
+
+namespace chepiao::api {
+
+struct chosen_leg {
+  departure_id departure;
+  stretch stops{};
+  place_class_id place_class{};
+  product const* fare = nullptr;
+};
+
+// The legs of an order, and the fare of each.
+struct priced_route {
+  boost::container::small_vector<offered_leg, 3> legs{};
+  boost::container::small_vector<product const*, 3> fares{};
+};
+
+// The legs as they run now. Refusals, for the field `outward`: unknown_class, no_fare, those of
+// check_on_sale, and those for a fare or an extra that the party cannot have.
+result<priced_route> outward_route(point_of_sale const&,
+                                   availability const&,
+                                   buying_party const&,
+                                   std::span<chosen_leg const>);
+
+}  // namespace chepiao::api
