@@ -31,7 +31,8 @@ const stock = {
   "an extra's seat goes to its holder first, and to anybody else last": {
     eachBooking(event, { tally }) {
       const [kept] = extras.wheelchair.seats
-      const hadSeat = (ticket) => event.before.tickets.some((old) => old.who === ticket.who && isSameRide(old, ticket))
+      const hadSeat = (ticket) => event.before.tickets.some((old) => isSameRide(old, ticket)
+        || (ticket.replaces.includes(old.id) && old.who === ticket.who && old.seat === ticket.seat))
       const given = event.before.tickets.filter(isHeld)
       return first(newlyHeld(event).filter((ticket) => ticket.seat && !hadSeat(ticket) && !ticket.extras.includes('seat')), (ticket) => {
         const free = tally.freeSeats(ticket).filter((seat) => !given.some((old) => old.seat === seat && overlaps(old, ticket)))

@@ -113,7 +113,7 @@ export class World {
   /** It joins `bookings` when it is first read. */
   newBooking = (fields) => new Booking({ rate: this.tally.edition.rate, ...fields })
 
-  async read(booking) {
+  async read(booking, { isMoved } = {}) {
     if (!this.touched.has(booking)) this.touched.set(booking, { tickets: booking.tickets, view: booking.view, net: booking.view ? booking.net : 0 })
     booking.view = await this.call(booking.owner ?? 'boss', 'GET', `${booking.owner ? '' : 'admin/'}bookings/${booking.reference}`)
     this.bookings.set(booking.id, booking)
@@ -136,8 +136,9 @@ export class World {
         checkedIn: shown.checked_in, feeFree: feeFree.has(shown.ticket_id), expected: Date.parse(shown.expected_departs_at),
         replaces: order.replaces?.ticket_ids ?? [],
       }
-      // A ticket that is only reissued keeps its price list, and one from the waitlist has that of the request.
-      const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find((old) => old && isSameRide(old, ticket))
+      // A ticket that is only reissued or moved keeps its price list, and one from the waitlist has that of the request.
+      const isOriginal = (old) => old && isSameRide(isMoved ? { ...old, service: ticket.service, day: ticket.day } : old, ticket)
+      const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find(isOriginal)
       ticket.rate = original?.rate ?? (order.waits_for ? booking.rate : this.tally.edition.rate)
       ticket.isOwed = original?.isOwed
       known.set(ticket.id, ticket)
@@ -147,8 +148,8 @@ export class World {
     booking.changing = undefined
   }
 
-  async readAll(bookings) {
-    for (const booking of bookings) await this.read(booking)
+  async readAll(bookings, options) {
+    for (const booking of bookings) await this.read(booking, options)
   }
 
   /** Pays what is due. `method` is "balance", "stripe" or "counter". */

@@ -13,7 +13,7 @@ async function dispatch(world, run, action, body, record) {
   if (!answer.settled) await until('the passengers to be moved or refunded', async () => (await world.call('boss', 'GET', path)).settled)
   record(world.tally)
   const isAffected = (ticket) => isHeld(ticket) && runOf(ticket) === runOf(run)
-  await world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)))
+  await world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
   return { byOperator: true, everywhere: true, disrupted: run }
 }
 
