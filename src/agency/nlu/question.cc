@@ -1,7 +1,6 @@
 #include "agency/nlu/question.h"
 
 #include <array>
-#include <utility>
 
 #include <fmt/format.h>
 

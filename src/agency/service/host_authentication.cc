@@ -4,7 +4,6 @@
 
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/crypto/hash.h"

@@ -10,7 +10,6 @@
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
 #include "agency/service/task_permission.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/personal_data.h"

@@ -8,7 +8,6 @@
 #include "agency/service/cloud.h"
 #include "agency/service/member_accounts.h"
 #include "agency/tasks/top_up_records.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
 #include "platform/base/await_result.h"
 

@@ -1,13 +1,10 @@
 #include "agency/service/pnr_ownership.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "agency/service/cloud.h"
 #include "agency/service/outcome.h"
-#include "identity/accounts/access_control.h"
-#include "identity/accounts/identity.h"
 #include "platform/text/json_members.h"
 
 namespace chepiao::agency {

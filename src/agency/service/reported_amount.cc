@@ -1,7 +1,6 @@
 #include "agency/service/reported_amount.h"
 
 #include <algorithm>
-#include <string>
 
 #include <fmt/format.h>
 

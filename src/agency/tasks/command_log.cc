@@ -5,7 +5,6 @@
 #include <span>
 #include <string_view>
 #include <tuple>
-#include <utility>
 
 #include <boost/json.hpp>
 

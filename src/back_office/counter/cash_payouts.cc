@@ -1,7 +1,6 @@
 #include "back_office/counter/cash_payouts.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "back_office/counter/cash_movements.h"

@@ -2,7 +2,6 @@
 
 #include <map>
 #include <memory>
-#include <utility>
 #include <variant>
 
 #include "platform/db/values.h"

@@ -1,7 +1,6 @@
 #include "back_office/departure_board/board.h"
 
 #include <algorithm>
-#include <chrono>
 #include <span>
 #include <string_view>
 #include <tuple>

@@ -5,7 +5,6 @@
 #include <map>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "platform/base/bytes.h"
 #include "platform/db/packed_fields.h"

@@ -1,7 +1,6 @@
 #include "back_office/order_index/order_list.h"
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <string>
 #include <string_view>

@@ -1,6 +1,5 @@
 // The reports that are read from the table sales_days.
 
-#include <algorithm>
 #include <functional>
 #include <map>
 #include <utility>

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
-#include <utility>
 
 #include "back_office/reports/journey_sums.h"
 #include "back_office/reports/report_fields.h"

@@ -2,7 +2,6 @@
 #include <map>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "back_office/counter/cash_movements.h"
 #include "back_office/counter/tenders.h"

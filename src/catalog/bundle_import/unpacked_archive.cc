@@ -5,7 +5,6 @@
 #include <climits>
 #include <cstdlib>
 #include <fstream>
-#include <string>
 #include <system_error>
 
 #include "catalog/feed/feed_source.h"

@@ -1,6 +1,5 @@
 #include "catalog/fare/gtfs_fares.h"
 
-#include <algorithm>
 #include <set>
 #include <span>
 #include <string_view>

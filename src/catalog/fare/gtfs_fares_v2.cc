@@ -2,8 +2,6 @@
 #include <limits>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "catalog/fare/gtfs_fare_tables.h"
 #include "catalog/import/gtfs_value.h"
 #include "platform/text/ascii.h"

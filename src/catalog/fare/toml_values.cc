@@ -1,7 +1,6 @@
 #include "catalog/fare/toml_values.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 

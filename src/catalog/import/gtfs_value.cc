@@ -1,7 +1,6 @@
 #include "catalog/import/gtfs_value.h"
 
 #include <algorithm>
-#include <string>
 
 #include "platform/text/ascii.h"
 #include "platform/text/half_width.h"

@@ -1,7 +1,6 @@
 #include "catalog/timetable/local_dates.h"
 
 #include <algorithm>
-#include <vector>
 
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/timetable_index.h"

@@ -2,7 +2,6 @@
 #include <bit>
 #include <iterator>
 #include <tuple>
-#include <utility>
 
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/place_keys.h"

@@ -1,7 +1,6 @@
 #include "catalog/timetable/service_mode.h"
 
 #include <array>
-#include <string>
 #include <utility>
 
 #include "catalog/timetable/position.h"

@@ -1,6 +1,5 @@
 #include "cli/commands/load_database.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>

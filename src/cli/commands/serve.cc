@@ -9,7 +9,6 @@
 
 #include "identity/accounts/first_administrator.h"
 #include "platform/base/lease_deadline.h"
-#include "platform/crypto/hash.h"
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"

@@ -1,7 +1,6 @@
 #include "cli/watch/log_words.h"
 
 #include <array>
-#include <cstddef>
 #include <utility>
 
 #include <fmt/format.h>

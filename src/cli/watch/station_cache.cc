@@ -1,7 +1,5 @@
 #include "cli/watch/station_cache.h"
 
-#include <chrono>
-
 #include "cli/watch/ticket_search.h"
 
 namespace chepiao::app {

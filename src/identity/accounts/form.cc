@@ -1,7 +1,6 @@
 #include "identity/accounts/form.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "identity/accounts/document.h"
 #include "identity/accounts/email_address.h"

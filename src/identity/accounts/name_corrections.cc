@@ -1,7 +1,6 @@
 #include "identity/accounts/name_corrections.h"
 
 #include <mutex>
-#include <string>
 
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/decision.h"

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <future>
 #include <memory>
-#include <string_view>
 #include <utility>
 
 #include <curl/curl.h>

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <optional>
 #include <string_view>
-#include <utility>
 
 #include "platform/base/enum_table.h"
 #include "platform/i18n/translator.h"

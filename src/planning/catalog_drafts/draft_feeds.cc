@@ -1,7 +1,6 @@
 #include "planning/catalog_drafts/draft_feeds.h"
 
 #include <algorithm>
-#include <utility>
 
 #include <fmt/format.h>
 

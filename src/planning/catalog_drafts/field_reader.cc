@@ -1,7 +1,6 @@
 #include "planning/catalog_drafts/field_reader.h"
 
 #include <algorithm>
-#include <utility>
 
 #include <fmt/format.h>
 

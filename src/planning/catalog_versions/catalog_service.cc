@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
-#include <chrono>
 #include <exception>
 #include <future>
 #include <iterator>
@@ -19,9 +18,7 @@
 #include "planning/catalog_versions/refusals.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "planning/catalog_versions/succession.h"
-#include "planning/catalog_versions/version_store.h"
 #include "platform/base/bytes.h"
-#include "platform/base/clock.h"
 #include "platform/base/failure.h"
 #include "platform/base/presale.h"
 #include "platform/runtime/interruptible_sleep.h"

@@ -1,6 +1,5 @@
 #include "planning/catalog_versions/succession.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <memory>
 #include <set>

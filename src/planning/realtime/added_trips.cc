@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "catalog/feed/cell_values.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/call_times.h"

@@ -4,7 +4,6 @@
 #include <array>
 #include <chrono>
 #include <iterator>
-#include <optional>
 #include <set>
 
 #include <fmt/format.h>

@@ -1,5 +1,4 @@
 #include <memory>
-#include <utility>
 
 #include <sqlite3.h>
 #include <sys/stat.h>

@@ -1,7 +1,6 @@
 #include "retail/documents/counter_pdf.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "platform/i18n/translator.h"
 #include "retail/documents/card_pdf.h"

@@ -2,7 +2,6 @@
 #include <cstddef>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "retail/order_notices/email_draft.h"

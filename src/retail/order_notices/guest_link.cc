@@ -1,7 +1,6 @@
 #include "retail/order_notices/guest_link.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "identity/accounts/guest_checkouts.h"
 #include "platform/base/bytes.h"

@@ -1,7 +1,5 @@
 #include "retail/payment/wechat_cipher.h"
 
-#include <span>
-
 #include "platform/crypto/aes_gcm.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"

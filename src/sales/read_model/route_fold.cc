@@ -1,7 +1,6 @@
 #include "sales/read_model/route_fold.h"
 
 #include <cstddef>
-#include <vector>
 
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"

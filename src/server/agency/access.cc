@@ -4,7 +4,6 @@
 #include <ranges>
 
 #include "agency/service/cloud.h"
-#include "identity/accounts/access_control.h"
 #include "server/agency/fields.h"
 
 namespace chepiao::api::agencies {

@@ -10,7 +10,6 @@
 #include "contract/agency_activity.h"
 #include "contract/agency_admin_activity.h"
 #include "contract/agency_admin_members.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/customer.h"
 #include "identity/audit_log/audit_search.h"
 #include "platform/text/text.h"

@@ -14,7 +14,6 @@
 #include "agency/service/cloud.h"
 #include "agency/tasks/announcement_store.h"
 #include "contract/agency_admin_activity.h"
-#include "identity/accounts/access_control.h"
 #include "platform/base/await_result.h"
 #include "platform/text/text.h"
 #include "server/agency/access.h"

@@ -4,7 +4,6 @@
 #include "agency/service/cloud.h"
 #include "contract/agency_account.h"
 #include "contract/agency_admin_offices.h"
-#include "identity/accounts/access_control.h"
 #include "platform/text/text.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"

@@ -1,5 +1,4 @@
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -13,7 +12,6 @@
 #include "agency/service/member_removal.h"
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/personal_text.h"
 #include "platform/base/await_result.h"
 #include "server/agency/access.h"

@@ -19,8 +19,6 @@
 #include "agency/service/publishing.h"
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
-#include "identity/accounts/access_control.h"
-#include "identity/accounts/customer_directory.h"
 #include "identity/accounts/form.h"
 #include "platform/text/half_width.h"
 #include "platform/text/text_fold.h"

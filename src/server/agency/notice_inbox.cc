@@ -12,7 +12,6 @@
 #include "agency/tasks/alert_batch.h"
 #include "agency/tasks/notice_preferences.h"
 #include "contract/agency_activity.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/account_desk.h"
 #include "platform/base/await_result.h"
 #include "platform/base/enum_table.h"

@@ -1,8 +1,5 @@
 #include "server/agency/simple_report.h"
 
-#include <algorithm>
-#include <cstdint>
-#include <optional>
 #include <utility>
 
 #include <boost/json.hpp>

@@ -2,7 +2,6 @@
 
 #include <array>
 #include <string_view>
-#include <utility>
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"

@@ -9,7 +9,6 @@
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
 #include "contract/agency_admin_terminals.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/base/await_result.h"
 #include "platform/text/text.h"

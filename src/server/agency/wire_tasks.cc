@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <exception>
 #include <functional>
-#include <string>
 #include <utility>
 
 #include <boost/json.hpp>

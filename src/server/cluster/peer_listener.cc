@@ -1,7 +1,6 @@
 #include "server/cluster/peer_listener.h"
 
 #include <span>
-#include <string>
 #include <string_view>
 #include <utility>
 

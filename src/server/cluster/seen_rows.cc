@@ -3,7 +3,6 @@
 #include <stdexcept>
 #include <string>
 #include <system_error>
-#include <vector>
 
 #include <fmt/format.h>
 

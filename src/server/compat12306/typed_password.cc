@@ -1,7 +1,6 @@
 #include "server/compat12306/typed_password.h"
 
 #include <optional>
-#include <vector>
 
 #include "platform/crypto/sm4.h"
 #include "platform/text/base64url.h"

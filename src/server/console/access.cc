@@ -9,7 +9,6 @@
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/form.h"
-#include "identity/accounts/identity.h"
 #include "platform/text/json_fields.h"
 #include "platform/text/scan.h"
 #include "server/common/permissions_json.h"

@@ -12,7 +12,6 @@
 #include "platform/base/enum_table.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
-#include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"

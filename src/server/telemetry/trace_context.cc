@@ -1,6 +1,5 @@
 #include "server/telemetry/trace_context.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <span>
 

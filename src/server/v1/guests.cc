@@ -1,9 +1,7 @@
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "contract/booking.h"
 #include "identity/accounts/account_desk.h"

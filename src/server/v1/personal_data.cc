@@ -1,7 +1,6 @@
 #include "server/v1/personal_data.h"
 
 #include <cstddef>
-#include <optional>
 #include <span>
 #include <string>
 #include <utility>

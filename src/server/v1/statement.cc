@@ -1,5 +1,4 @@
 #include <map>
-#include <utility>
 
 #include "contract/orders.h"
 #include "server/contract/money.h"

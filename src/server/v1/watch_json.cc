@@ -1,7 +1,6 @@
 #include "server/v1/watch_json.h"
 
 #include <optional>
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>

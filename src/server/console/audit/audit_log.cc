@@ -4,11 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
-#include <string>
 #include <string_view>
 
 #include "contract/maintenance.h"
-#include "identity/accounts/identity.h"
 #include "identity/audit_log/audit_search.h"
 #include "identity/audit_log/checkpoint.h"
 #include "identity/audit_log/logbook.h"

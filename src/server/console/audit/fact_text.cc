@@ -11,7 +11,6 @@
 #include "back_office/departure_board/departure_rows.h"
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/settings/general_settings.h"
-#include "identity/accounts/access_control.h"
 #include "identity/accounts/staff_invitations.h"
 #include "platform/i18n/local_format.h"
 #include "platform/text/ascii.h"

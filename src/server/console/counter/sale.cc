@@ -11,7 +11,6 @@
 #include "contract/counter.h"
 #include "contract/finance.h"
 #include "identity/accounts/account_desk.h"
-#include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/personal_text.h"
 #include "identity/accounts/search_keys.h"

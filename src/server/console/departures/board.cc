@@ -6,7 +6,6 @@
 
 #include "back_office/departure_board/disruption_estimate.h"
 #include "back_office/drivers/no_shows.h"
-#include "back_office/reporting/reporting_store.h"
 #include "back_office/reports/report_service.h"
 #include "contract/departure_board.h"
 #include "platform/text/utf8.h"

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <optional>
 #include <string_view>
-#include <vector>
 
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"

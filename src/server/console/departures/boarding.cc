@@ -1,6 +1,5 @@
 #include "server/console/departures/boarding.h"
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string_view>

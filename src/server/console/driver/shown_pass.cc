@@ -4,12 +4,10 @@
 #include <utility>
 
 #include "back_office/order_index/order_lookup.h"
-#include "identity/accounts/identity.h"
 #include "platform/text/typed_text.h"
 #include "retail/documents/ticket_seal.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
-#include "sales/read_model/order_store.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/orders/order_json.h"
 

@@ -1,5 +1,4 @@
 #include <fmt/format.h>
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -8,7 +7,6 @@
 #include <utility>
 
 #include "contract/finance.h"
-#include "identity/accounts/identity.h"
 #include "platform/base/await_result.h"
 #include "server/common/ledger_names.h"
 #include "server/console/endpoints.h"

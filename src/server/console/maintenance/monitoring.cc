@@ -7,7 +7,6 @@
 
 #include "back_office/records/risk_exemptions.h"
 #include "contract/maintenance.h"
-#include "identity/accounts/identity.h"
 #include "platform/runtime/service_failures.h"
 #include "platform/text/hex.h"
 #include "platform/text/json_text.h"

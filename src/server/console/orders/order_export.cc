@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "back_office/order_notes/refusals.h"
-#include "back_office/reporting/reporting_store.h"
 #include "back_office/reports/report_service.h"
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"

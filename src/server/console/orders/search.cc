@@ -11,7 +11,6 @@
 #include <boost/json.hpp>
 
 #include "back_office/order_index/order_list.h"
-#include "back_office/reporting/reporting_store.h"
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/customer_search.h"

@@ -2,7 +2,6 @@
 #include <bit>
 #include <iterator>
 #include <memory>
-#include <optional>
 #include <ranges>
 #include <utility>
 #include <vector>
@@ -16,7 +15,6 @@
 #include "back_office/order_notes/refusals.h"
 #include "back_office/order_notes/resend_log.h"
 #include "back_office/order_notes/staff_commands.h"
-#include "back_office/reporting/reporting_store.h"
 #include "contract/staff_orders.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
