@@ -266,6 +266,7 @@ schemas:
       change: {$ref: TicketAction, description: "Its `fee` is that for a ticket of the same price. The new fare and lost discounts are not in it."}
       seat: {$ref: TicketAction, description: "Another seat on the same ride: a change to the ticket's own leg that names `seats`."}
       extras: {$ref: TicketAction, description: Adding or removing extras. It has no `fee`.}
+      seat_away_from: {$ref: ProductName, description: "An extra of the ticket that has seats of its own, if the ticket's seat is not one of them."}
       terms: {$ref: TicketTerms, description: "Its terms from now on, by the expected time. Absent while a disruption makes it free."}
 
   TicketAction:
@@ -275,6 +276,7 @@ schemas:
       allowed: {type: boolean}
       fee: {$ref: Money}
       to_return: {$ref: Money, description: Of a refund.}
+      lost_discount: {$ref: Money, description: "Of a refund: the part of `fee`, if any, that pays back a discount on the tickets that stay."}
       until: {type: string, format: date-time, description: "Until when it is allowed at this fee, by the times expected now."}
       refusal:
         type: object

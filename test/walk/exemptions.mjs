@@ -2,6 +2,7 @@
 //
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
+import { sum } from './prices.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
 const floor = 'a step costs no less than the difference in price and its fees'
@@ -30,6 +31,11 @@ export const exemptions = [
     rule: "A refunded ticket takes its share of a promo code's amount with it.",
     checks: [floor, floorAfterDisruption, ceiling],
     margin: ({ booking }) => promoCodes[booking.promo]?.amount_off,
+  },
+  {
+    rule: 'A refunded ticket takes its kept discount with it: no refund returns more than its tickets cost, and what was reclaimed.',
+    checks: [ceiling],
+    margin: ({ request, given }) => request.kind === 'refund' && sum(given, (ticket) => ticket.kept),
   },
   {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',

@@ -95,8 +95,9 @@ const oneAnswer = {
   "a ticket's actions agree with its quotes": {
     needs: 'actions',
     check({ actions, refund, seat }) {
-      const stated = ({ allowed, fee, to_return: back, refusal }) => (allowed ? [fee?.amount ?? 0, back?.amount ?? 0] : refusal.code)
-      const quoted = ({ answer, refusal }) => (answer ? [answer.fee.amount, answer.to_return.amount] : refusal.code)
+      const amounts = ({ fee, lost_discount: lost, to_return: back }) => [fee, lost, back].map((each) => each?.amount ?? 0)
+      const stated = (action) => (action.allowed ? amounts(action) : action.refusal.code)
+      const quoted = ({ answer, refusal }) => (answer ? amounts(answer) : refusal.code)
       return differs('refund', stated(actions.refund), quoted(refund))
         || (seat && differs('seat', actions.seat.refusal?.code ?? actions.seat.fee?.amount ?? 0, seat.refusal?.code ?? seat.answer.to_pay.amount))
     },

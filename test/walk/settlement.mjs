@@ -45,7 +45,10 @@ export function settle({ tally, touched }, event) {
   const journey = before.view.journeys.find(({ legs }) => legs.some((leg) => leg.ticket_ids.includes(given[0].id)))
   const isFree = (ticket) => ticket.feeFree || ticket.status !== 'TICKETED'
   const charged = given.filter((ticket) => !isFree(ticket))
-  const fees = sum([...new Set(charged.map(({ who }) => who))], (who) => feesByTerms(tally, charged.filter((ticket) => ticket.who === who), event))
+  // Extras are settled for each ticket, and the rest for each passenger.
+  const fees = request.kind === 'extras'
+    ? sum(charged, (ticket) => feesByTerms(tally, [ticket], { request, received: received.filter((each) => isSameRide(each, ticket)) }))
+    : sum([...new Set(charged.map(({ who }) => who))], (who) => feesByTerms(tally, charged.filter((ticket) => ticket.who === who), event))
   const [priceBefore, priceAfter] = [had, booking.live].map((tickets) => directPrice(tickets, booking.promo))
 
   const isGiven = (leg) => given.some((ticket) => leg.ticket_ids.includes(ticket.id))

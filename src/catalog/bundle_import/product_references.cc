@@ -9,6 +9,7 @@
 
 #include "catalog/fare/passenger_types.h"
 #include "catalog/fare/products.h"
+#include "catalog/fare/seat_names.h"
 #include "catalog/feed/catalog_toml.h"
 #include "catalog/timetable/known_names.h"
 #include "platform/text/nearest_name.h"
@@ -61,21 +62,10 @@ class condition_checker {
       types_.defined.insert(type.name.code);
     }
     types_.in_use = types_.defined;
-    for (auto const& vehicle : schedule.formations) {
-      for (auto const& of_class : vehicle.classes) {
-        for (auto const& each : of_class.seats) {
-          seats_.defined.insert(
-              {each.label, vehicle.coaches[each.coach].number + ' ' + each.label});
-        }
-      }
-    }
-    seats_.in_use = seats_.defined;
   }
 
-  void check(product const& what, product const& old) const {
+  void check(product const& what, sale_conditions const& in_force) const {
     auto const& next = what.conditions;
-    auto const& in_force = old.conditions;
-    check_list(what, seats_, what.seats, old.seats);
     check_list(what, stations_, next.rides.stations, in_force.rides.stations);
     check_list(what, classes_, next.rides.classes, in_force.rides.classes);
     check_list(what, areas_, next.areas, in_force.areas);
@@ -117,7 +107,6 @@ class condition_checker {
   condition_codes stations_{"stations", "unknown_station"};
   condition_codes classes_{"classes", "unknown_class"};
   condition_codes areas_{"areas", "unknown_area"};
-  condition_codes seats_{"seats", "unknown_seat"};
   condition_codes types_{"passenger_types", "unknown_passenger_type"};
 };
 
@@ -202,7 +191,12 @@ void check_product_references(catalog_bundle const& next,
   auto const checker = condition_checker{next, defined_classes, report};
   for (auto const& each : book->products) {
     auto const* const old = before ? before->find(each.name.code, each.kind) : nullptr;
-    checker.check(each, old != nullptr ? *old : product{});
+    checker.check(each, old != nullptr ? old->conditions : sale_conditions{});
+    for (auto const& name : each.seats) {
+      if (has_seat_called(*next.schedule, name)) continue;
+      report.note({"products.toml", 0, "unknown_seat",
+                   fmt::format("seats of {} has {}, which no vehicle has", each.name.code, name)});
+    }
   }
 }
 

@@ -42,16 +42,6 @@ product const* product_book::find(std::string_view code, product_kind kind) cons
   return found == products.end() ? nullptr : &*found;
 }
 
-std::int32_t product_book::group_percent(std::size_t passengers) const {
-  auto percent = std::int32_t{0};
-  for (auto const& group : groups) {
-    if (std::cmp_greater_equal(passengers, group.passengers_min)) {
-      percent = group.percent;
-    }
-  }
-  return percent;
-}
-
 void product_book::bind(timetable const& schedule, tariff const& prices) {
   for (auto& each : products) {
     auto& rides = each.conditions.rides;
@@ -103,11 +93,6 @@ bool is_offered(product const& what, product_ride const& ride, product_sale cons
 
 minor_units product_price(product const& what, tariff const& prices, minor_units fare) {
   return share_of_fare(prices, fare, what.percent) + what.amount;
-}
-
-bool is_seat_called(formation const& vehicle, seat const& place, std::string_view name) {
-  return name == place.label || (name.ends_with(place.label) &&
-                                 name == vehicle.coaches[place.coach].number + ' ' + place.label);
 }
 
 std::string_view kind_name(product_kind kind) {

@@ -56,7 +56,7 @@ struct product {
   bool takes_discounts = true;  // of a fare: those for returns and groups
   extra_category category{};    // of an extra, like the next two
   std::uint8_t per_ticket_max = 1;
-  std::vector<std::string> seats{};  // that are kept for its holders; see is_seat_called
+  std::vector<std::string> seats{};  // that are kept for its holders; see seat_names.h
   pass_rules pass{};
 };
 
@@ -78,7 +78,6 @@ struct product_book {
   product const& default_fare() const { return products[default_index]; }
   // Null when no product of this kind has the code.
   product const* find(std::string_view code, product_kind) const;
-  std::int32_t group_percent(std::size_t passengers) const;
   // Whether the standard fare is all there is, without discounts.
   bool is_plain() const {
     return products.size() == 1 && !has_own_default && return_percent == 0 && groups.empty();
@@ -115,9 +114,6 @@ bool is_in_scope(ride_scope const&, product_ride const&);
 bool is_on_sale(product const&, product_sale const&);
 // All conditions; the capacity is not one of them.
 bool is_offered(product const&, product_ride const&, product_sale const&);
-
-// `name` is a label, which means that seat of every coach, or a coach, a space and a label.
-bool is_seat_called(formation const&, seat const&, std::string_view name);
 
 // For a passenger whose standard fare is `fare`.
 minor_units product_price(product const&, tariff const&, minor_units fare);

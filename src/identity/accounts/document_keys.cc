@@ -2,7 +2,6 @@
 
 #include <chrono>
 #include <map>
-#include <utility>
 
 #include "identity/accounts/traveller_ids.h"
 #include "platform/base/bytes.h"

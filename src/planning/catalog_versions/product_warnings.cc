@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/seat_names.h"
 #include "sales/event/itinerary.h"
 
 namespace chepiao {
@@ -104,6 +105,14 @@ std::vector<product_warning> product_warnings(catalog_snapshot const& in_force,
     }
     if (auto warning = extra_warning(each, next.products, {in_force.schedule(), seats, open})) {
       out.push_back(*std::move(warning));
+    }
+  }
+  for (auto const& each : next.products.products) {
+    for (auto const& name : each.seats) {
+      if (has_seat_called(next.schedule(), name)) continue;
+      out.push_back({"unknown_seat",
+                     fmt::format("No vehicle has the seat “{}” of “{}”.", name, each.name.name_en),
+                     fmt::format("没有任何车型有“{}”的座位“{}”。", each.name.name_zh, name)});
     }
   }
   if (takes_vouchers(in_force) && !takes_vouchers(next)) {

@@ -12,7 +12,7 @@ namespace chepiao {
 
 // What a change of products means for those that are sold. It does not prevent an activation.
 struct product_warning {
-  std::string_view code;  // extra_over_capacity, extra_deleted, vouchers_hidden or passes_hidden
+  std::string_view code;  // such as extra_over_capacity
   std::string en;
   std::string zh;
 };

@@ -19,7 +19,6 @@ namespace {
 
 constexpr auto kWave = milliseconds{250};               // between two, while people wait
 constexpr auto kKeptAfterEnd = std::chrono::hours{24};  // for who asks what became of it
-constexpr auto kReadBytesMax = std::size_t{4} * 1024 * 1024;
 
 sha256 begun_with(digest256 const& key) {
   auto out = sha256{};

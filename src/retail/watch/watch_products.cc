@@ -1,7 +1,5 @@
 #include "retail/watch/watch_products.h"
 
-#include <string>
-
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/fares.h"

@@ -79,6 +79,7 @@ struct party_journey {
 // What something costs if it is done now with one ticket alone.
 struct ticket_action {
   minor_units fee{};
+  minor_units reclaimed{};  // the part of it that is a lost discount
   minor_units to_return{};
   instant until{};  // the end of this fee, by the times expected now
 };

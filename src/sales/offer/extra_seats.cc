@@ -1,23 +1,24 @@
 #include "sales/offer/extra_seats.h"
 
 #include <algorithm>
+#include <bitset>
 #include <cstdlib>
 #include <optional>
 #include <tuple>
 #include <utility>
 
+#include "catalog/fare/seat_names.h"
+#include "sales/command/product_refusals.h"
 #include "sales/inventory/refusals.h"
 
 namespace chepiao {
 namespace {
 
-product const* with_seats(product_book const& products, std::string_view code) {
+// Of several extras with seats, a wheelchair place comes first.
+void keep_first(product_book const& products, std::string_view code, product const*& first) {
   auto const* const extra = products.find(code, product_kind::extra);
-  return extra != nullptr && !extra->seats.empty() ? extra : nullptr;
-}
-
-bool is_kept(seat_chooser const& on, seat_index seat) {
-  return std::ranges::count(on.kept, seat, &extra_seat::seat) > 0;
+  if (extra == nullptr || extra->seats.empty()) return;
+  if (first == nullptr || extra->category == extra_category::wheelchair) first = extra;
 }
 
 // The free seats, from the best for a companion of whoever sits on `own`.
@@ -29,9 +30,9 @@ std::vector<seat_index> seats_near(seat_chooser const& on, seat_index own) {
   auto const& here = on.places[std::to_underlying(own)];
   std::ranges::stable_sort(out, {}, [&](seat_index seat) {
     auto const& there = on.places[std::to_underlying(seat)];
-    return std::tuple{is_kept(on, seat), std::abs(there.coach - here.coach),
-                      std::abs(there.row - here.row), there.section != here.section,
-                      std::abs(there.column - here.column)};
+    return std::tuple{std::ranges::count(on.kept, seat, &extra_seat::seat),
+                      std::abs(there.coach - here.coach), std::abs(there.row - here.row),
+                      there.section != here.section, std::abs(there.column - here.column)};
   });
   return out;
 }
@@ -62,18 +63,17 @@ std::optional<chosen_seats> around_holders(seat_chooser const& on, std::size_t p
 product const* extra_with_seats(product_book const& products,
                                 passenger_ref const& who,
                                 std::size_t leg) {
+  product const* out = nullptr;
   for (auto const& each : who.extras) {
-    auto const* const extra = with_seats(products, each.code);
-    if (extra != nullptr && (each.legs >> leg & 1U) != 0) return extra;
+    if ((each.legs >> leg & 1U) != 0) keep_first(products, each.code, out);
   }
-  return nullptr;
+  return out;
 }
 
 product const* extra_with_seats(product_book const& products, ticket_offer const& sold) {
-  for (auto const& each : sold.extras) {
-    if (auto const* const extra = with_seats(products, each.name.code)) return extra;
-  }
-  return nullptr;
+  product const* out = nullptr;
+  for (auto const& each : sold.extras) keep_first(products, each.name.code, out);
+  return out;
 }
 
 std::vector<extra_seat> extra_seats(product_book const& products,
@@ -82,12 +82,10 @@ std::vector<extra_seat> extra_seats(product_book const& products,
                                     product_ride const* ride) {
   auto out = std::vector<extra_seat>{};
   for (auto const& extra : products.products) {
-    if (extra.seats.empty() || (ride != nullptr && !is_in_scope(extra.conditions.rides, *ride))) {
-      continue;
-    }
     for (auto const& name : extra.seats) {
+      if (ride != nullptr && !is_in_scope(extra.conditions.rides, *ride)) break;
       for (auto i = std::uint16_t{0}; i < of.seats.size(); ++i) {
-        if (is_seat_called(vehicle, of.seats[i], name) &&
+        if (is_seat_called(name, vehicle.coaches[of.seats[i].coach].number, of.seats[i].label) &&
             std::ranges::count(out, seat_index{i}, &extra_seat::seat) == 0) {
           out.push_back({seat_index{i}, &extra});
         }
@@ -110,19 +108,26 @@ result<chosen_seats> seat_chooser::choose(party const& people) const {
   return stock.choose(position, stops, people, places, policy);
 }
 
-bool seat_chooser::allows(std::span<seat_index const> named) const {
-  auto others_free =
-      std::size_t{kept.empty() ? std::uint16_t{0} : stock.count_free(position, stops)};
-  auto unclaimed = std::vector(holders.begin(), holders.end());
+result<chosen_seats> seat_chooser::assign(chosen_seats named) const {
+  auto is_seated = std::bitset<kPartyMax>{};
   auto is_own = true;
+  auto kept_free = std::size_t{0};
   for (auto const& [seat, extra] : kept) {
-    if (stock.is_free(position, seat, stops)) --others_free;
-    if (std::ranges::count(named, seat) == 0) continue;
-    auto const holder = std::ranges::find(unclaimed, extra);
-    is_own = is_own && holder != unclaimed.end();
-    if (holder != unclaimed.end()) unclaimed.erase(holder);
+    if (stock.is_free(position, seat, stops)) ++kept_free;
+    auto const at = std::ranges::find(named, seat);
+    if (at == named.end()) continue;
+    auto const is_waiting = [&](std::size_t i) {
+      return i < holders.size() && holders[i] == extra && !is_seated[i];
+    };
+    auto holder = static_cast<std::size_t>(at - named.begin());
+    for (auto i = std::size_t{0}; i < named.size() && !is_waiting(holder); ++i) holder = i;
+    is_own = is_own && is_waiting(holder);
+    if (!is_waiting(holder)) continue;
+    is_seated.set(holder);
+    std::swap(*at, named[holder]);
   }
-  return is_own || others_free < named.size();
+  if (is_own || stock.count_free(position, stops) - kept_free < named.size()) return named;
+  return refuse(refusal_code::seat_kept_for_extra);
 }
 
 }  // namespace chepiao

@@ -39,8 +39,9 @@ struct seat_chooser {
 
   // As departure_stock::choose. The others sit next to a holder, unless their wish is strict.
   result<chosen_seats> choose(party const&) const;
-  // Whether the party may name these free seats.
-  bool allows(std::span<seat_index const> named) const;
+  // The free seats that the party has named, those of an extra moved to its holders. Refusal:
+  // seat_kept_for_extra.
+  result<chosen_seats> assign(chosen_seats named) const;
 };
 
 }  // namespace chepiao

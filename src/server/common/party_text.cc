@@ -6,7 +6,6 @@
 #include <boost/json.hpp>
 
 #include "catalog/fare/passenger_types.h"
-#include "catalog/fare/type_code.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "sales/command/product_refusals.h"

@@ -87,11 +87,13 @@ std::optional<minor_units> party_totals::total_of(buying_party const& people,
   auto order = &people == &people_ ? *outward_ : priced_route{};
   order.legs.insert(order.legs.end(), legs.begin(), legs.end());
   order.fares.insert(order.fares.end(), fares.begin(), fares.end());
-  auto tickets = standard_tickets(at_, order.legs, people.members);
-  if (!tickets || std::cmp_greater(order.legs.size(), at_.rules.limits.legs_per_order_max)) {
-    return std::nullopt;
-  }
-  auto const total = party_total(at_, people, order.fares, *std::move(tickets));
+  if (std::cmp_greater(order.legs.size(), at_.rules.limits.legs_per_order_max)) return std::nullopt;
+  auto const price = [&](buying_party const& who) -> result<minor_units> {
+    return party_total(at_, who, order.fares, TRY(standard_tickets(at_, order.legs, who.members)));
+  };
+  auto total = price(people);
+  // Otherwise a code's minimum would hide the choices that cost less without it.
+  if (!total && total.error().field == "promo_code") total = price({people.members, people.passes});
   return total ? std::optional{*total} : std::nullopt;
 }
 

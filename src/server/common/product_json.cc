@@ -1,7 +1,5 @@
 #include "server/common/product_json.h"
 
-#include <array>
-#include <utility>
 #include <vector>
 
 #include "catalog/fare/fare_names.h"

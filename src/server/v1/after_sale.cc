@@ -9,7 +9,6 @@
 #include "contract/bookings.h"
 #include "contract/orders.h"
 #include "contract/products.h"
-#include "platform/base/rng.h"
 #include "server/common/caller.h"
 #include "server/common/product_json.h"
 #include "server/common/quote_token.h"

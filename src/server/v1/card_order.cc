@@ -1,6 +1,5 @@
 #include "server/v1/card_order.h"
 
-#include <string>
 #include <utility>
 #include <vector>
 

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "contract/booking.h"
-#include "platform/base/rng.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"

@@ -19,6 +19,7 @@
 #include "server/common/query.h"
 #include "server/endpoint/place_suggestions.h"
 #include "server/v1/new_order.h"
+#include "platform/text/append_all.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -197,9 +198,7 @@ std::string earliest_times_key(public_context const& c, journey_wish const& crit
 std::string outward_key(public_context const& c, journey_wish const& criteria) {
   auto out = std::string{};
   for (auto const& each : criteria.outward) {
-    out += 'v';
-    append_number(out, c.inventory.seats().version(each.departure));
-    out += ' ';
+    append_all(out, "v", c.inventory.seats().version(each.departure), " ");
   }
   return out;
 }

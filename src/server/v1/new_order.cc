@@ -8,7 +8,6 @@
 #include "catalog/timetable/boarding_day.h"
 #include "identity/accounts/traveller_type.h"
 #include "platform/base/enum_table.h"
-#include "platform/base/rng.h"
 #include "platform/text/json_text.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"

@@ -1,8 +1,5 @@
 // The public lists of products, and of a ride's extras.
 
-#include <algorithm>
-#include <string>
-#include <utility>
 #include <vector>
 
 #include "contract/products.h"

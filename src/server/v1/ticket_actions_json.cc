@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "catalog/fare/seat_names.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/sale_terms.h"
+#include "server/common/product_json.h"
 #include "server/v1/ticket_terms.h"
 
 namespace chepiao::api::v1 {
@@ -29,6 +32,9 @@ contract::TicketActions actions_of_ticket_json(public_context const& c,
     }
     if (&action != &actions.extras) out.fee = contract::money(action->fee, order.money);
     if (&action == &actions.refund) out.to_return = contract::money(action->to_return, order.money);
+    if (action->reclaimed > minor_units{}) {
+      out.lost_discount = contract::money(action->reclaimed, order.money);
+    }
     out.until = contract::timestamp{instant{std::chrono::ceil<seconds>(action->until)}, offset};
     return out;
   };
@@ -37,6 +43,13 @@ contract::TicketActions actions_of_ticket_json(public_context const& c,
                                      .change = action_json(actions.change),
                                      .seat = action_json(actions.seat),
                                      .extras = action_json(actions.extras)};
+  auto const* const extra = extra_with_seats(c.catalog.products, *ticket.offer);
+  auto const is_own = [&](auto const& name) {
+    return is_seat_called(name, ticket.coach, ticket.label);
+  };
+  if (extra != nullptr && std::ranges::none_of(extra->seats, is_own)) {
+    out.seat_away_from = product_name_json(extra->name);
+  }
   if (actions.terms && c.schedule.find(actions.terms->from) != nullptr) {
     auto const* const book = c.version.rules.after_sale;
     auto const* const rules = book != nullptr ? book->find(ticket.rules) : nullptr;

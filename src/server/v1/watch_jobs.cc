@@ -4,7 +4,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "contract/watch.h"
 #include "platform/base/await_result.h"

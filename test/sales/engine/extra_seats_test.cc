@@ -58,6 +58,21 @@ TEST_F(wheelchair_seat, is_chosen_only_by_a_holder_or_as_the_last_seat) {
   buy(hold_of(3, {on_seat("01A", leg(1, 0, 1))}));
 }
 
+TEST_F(wheelchair_seat, goes_to_its_holder_in_whatever_order_the_seats_are_named) {
+  auto both = leg(0, 0, 2);
+  both.seats = {{"01", "01A"}, {"01", "01B"}};
+  buy(with_chair(hold_of(1, {both}, 2)));
+  EXPECT_EQ(seats_of(1), "01B 01A");
+}
+
+TEST_F(wheelchair_seat, comes_before_the_seat_of_another_extra) {
+  world.products.products.push_back(
+      {.name = {"pet"}, .kind = product_kind::extra, .seats = {"9a"}});
+  buy(with_chair(with_extra(hold_of(1, {leg(0, 0, 2)}), "pet")));
+  buy(with_extra(hold_of(2, {leg(0, 0, 2)}), "pet"));
+  EXPECT_EQ(seats_of(1) + ' ' + seats_of(2), "01A 09A");
+}
+
 TEST_F(wheelchair_seat, is_not_kept_on_a_train_without_the_place) {
   world.products.products.back().conditions.rides.numbers = {"G1"};
   buy(hold_of(1, {on_seat("01A", leg(1, 0, 2))}));

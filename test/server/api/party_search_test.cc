@@ -77,6 +77,23 @@ TEST_F(party_search, a_dearer_fare_is_the_cheapest_if_only_it_reaches_a_codes_mi
   EXPECT_EQ(at(get("lowest-fares" + wish), "/days/0/total/amount"), "960");
 }
 
+TEST_F(party_search, a_choice_below_a_codes_minimum_has_its_total_without_the_code) {
+  staff_post("promo-codes", {{"code", "TENTH"}, {"percent_off", 10}, {"minimum_total", 1000}});
+  auto const found = search(described({object{}}, "TENTH"));
+  EXPECT_EQ(at(found, "/journeys/0/classes/0/total/amount"), "900");
+  EXPECT_EQ(at(found, "/journeys/0/cheapest/total/amount"), "600");
+}
+
+TEST_F(party_search, a_booking_says_when_a_seat_is_not_at_the_wheelchair_place) {
+  auto const away_from = [&](object const& order) {
+    return at(get(booking_path(order)), "/actions/0/seat_away_from/code");
+  };
+  auto elsewhere = ride("G2");
+  elsewhere["seats"] = list{object{{"coach", "01"}, {"seat", "01A"}}};
+  EXPECT_EQ(away_from(book({ride("G1")}, {person(with_extra("wheelchair"))})), "absent");
+  EXPECT_EQ(away_from(book({elsewhere}, {person(with_extra("wheelchair"))})), "wheelchair");
+}
+
 TEST_F(party_search, a_train_without_room_for_an_extra_is_not_available) {
   auto const path = "journeys" + query("adult.wheelchair") + "&only_available=true";
   auto const lowest = "lowest-fares" + query("adult.wheelchair");

@@ -76,7 +76,9 @@ export const reading = {
       for (const { legs, classes } of journeys.slice(0, 2).filter(isSellable)) {
         for (const { code, total } of classes.flatMap((offer) => [{ total: offer.total }, ...offer.products ?? []])) {
           const request = { ...step, party, rides: [...outward, ...legs.map((leg) => ({ ...rideOf(leg), fare: code }))] }
-          totals.push({ request, shown: total?.amount, ...await attempt(world.call(step.buyer, 'POST', 'order-quotes', orderBody(world, request))) })
+          const quote = (promo) => attempt(world.call(step.buyer, 'POST', 'order-quotes', orderBody(world, { ...request, promo })))
+          const withCode = await quote(step.promo)
+          totals.push({ request, shown: total?.amount, ...(withCode.refusal?.code.startsWith('promo_code') ? await quote() : withCode) })
         }
       }
       const all = journeys.flatMap(({ classes, cheapest }) => [cheapest, ...classes, ...classes.flatMap((offer) => offer.products ?? [])])

@@ -15278,6 +15278,8 @@ export interface components {
         TicketAction: {
             allowed: boolean;
             fee?: components["schemas"]["Money"];
+            /** @description Of a refund: the part of `fee`, if any, that pays back a discount on the tickets that stay. */
+            lost_discount?: components["schemas"]["Money"];
             /** @description Why it is not allowed. As in `Problem`. */
             refusal?: {
                 code: string;
@@ -15301,6 +15303,8 @@ export interface components {
             refund: components["schemas"]["TicketAction"];
             /** @description Another seat on the same ride: a change to the ticket's own leg that names `seats`. */
             seat: components["schemas"]["TicketAction"];
+            /** @description An extra of the ticket that has seats of its own, if the ticket's seat is not one of them. */
+            seat_away_from?: components["schemas"]["ProductName"];
             /** @description Its terms from now on, by the expected time. Absent while a disruption makes it free. */
             terms?: components["schemas"]["TicketTerms"];
             ticket_id: string;

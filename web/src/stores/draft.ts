@@ -22,6 +22,8 @@ export interface SearchedParty {
 }
 
 const hasExtras = ({ extras = [] }: SearchedParty): boolean => extras.some((counts) => extrasBody(counts).length > 0)
+const withExtras = (who: NewPassenger, counts: ExtraCounts = {}): NewPassenger => ({ ...who, extraCounts: { 0: counts, 1: counts } })
+const placesOf = ({ legs }: Journey): string => `${legs[0]?.from.code} ${legs.at(-1)?.to.code}`
 const passengersKey = ({ kinds, extras }: SearchedParty): string => JSON.stringify(kinds.map((kind, index) => [kind, extrasBody(extras?.[index] ?? {})]))
 
 // The last order placed from this draft.
@@ -61,8 +63,11 @@ export const useDraftStore = defineStore('draft', () => {
     },
   )
 
-  // Starts a trip: a return journey chosen earlier is dropped.
+  // Starts a trip: a return journey chosen earlier is dropped, and so are the extras that were added for other places.
   function choose(journey: Journey, classes: string[], resultsPath?: string): void {
+    if (chosen.value && placesOf(chosen.value.journey) !== placesOf(journey)) {
+      passengers.value = passengers.value.map((who, index) => (who.extraCounts ? withExtras(who, searchedParty.value.extras?.[index]) : who))
+    }
     chosen.value = { journey, classes, resultsPath }
     inbound.value = undefined
     if (placed.value) placed.value.isCurrent = false
@@ -90,8 +95,7 @@ export const useDraftStore = defineStore('draft', () => {
     passengers.value = kinds.map((kind, index) => {
       // A child may have moved between a lap and a seat, and an adult to another type.
       const who = matched[index] ?? withKind(take(({ type }) => (type === 'child') === (kind === 'child' || kind === lapInfant)) ?? blankPassenger(), kind)
-      const counts = extras?.[index] ?? {}
-      return hasExtras(party) || hasExtras(before) ? { ...who, extraCounts: { 0: counts, 1: counts } } : who
+      return hasExtras(party) || hasExtras(before) ? withExtras(who, extras?.[index]) : who
     })
   }
 

@@ -88,6 +88,10 @@ watch(
       @update:model-value="setWhen({ date: $event })"
     />
     <UiProblem v-if="partyProblem" :problem="partyProblem" :retry="partyProblem.field ? undefined : check" />
+    <UiNotice v-else-if="problem?.field === 'outward'" tone="warn">
+      <p class="mb-2">{{ $t('journey.outwardGone') }}</p>
+      <UiButton @click="changeOutward">{{ $t('journey.changeOutward') }}</UiButton>
+    </UiNotice>
     <template v-else-if="problem">
       <UiProblem :problem="problem" :retry="problem.suggestions ? undefined : load" />
       <PlaceSuggestions
@@ -99,10 +103,10 @@ watch(
     <UiLoading v-else-if="!results" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
-      <UiNotice v-if="party.promoCode && isEachWay">{{ $t('promo.inReturnSearch') }}</UiNotice>
+      <UiNotice v-if="party.promoCode">{{ $t(isEachWay ? 'promo.inReturnSearch' : 'promo.inSearch') }}</UiNotice>
       <template v-if="results.journeys.some((journey) => hasRefusal(journey, party))">
         <UiNotice v-if="trip.party.extras?.length">{{ $t('journey.extrasRefused') }}</UiNotice>
-        <UiNotice v-if="party.passId || (party.promoCode && !isEachWay)">{{ $t('journey.passOrCodeRefused') }}</UiNotice>
+        <UiNotice v-if="party.passId">{{ $t('journey.passRefused') }}</UiNotice>
       </template>
       <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList

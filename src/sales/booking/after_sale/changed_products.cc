@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "catalog/fare/type_code.h"
 #include "sales/booking/after_sale/ticket_terms.h"

@@ -76,6 +76,7 @@ class action_finder {
     auto const cost = TRY(quote(book_, sale_, request, prices_));
     auto const is_free = periods_.refunds.empty() || now_ < leg_free_until(book_, leg_);
     return ticket_action{.fee = cost.fee,
+                         .reclaimed = cost.reclaimed,
                          .to_return = cost.to_return,
                          .until = is_free ? end_of_right() : periods_.refunds.front().until};
   }

@@ -1,7 +1,6 @@
 #include "sales/booking/catalog_changes/new_course.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "catalog/timetable/call_times.h"

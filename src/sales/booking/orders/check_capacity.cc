@@ -2,9 +2,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <string>
-#include <string_view>
-#include <utility>
 
 #include "sales/booking/orders/check_leg.h"
 #include "sales/command/product_refusals.h"

@@ -7,7 +7,6 @@
 
 #include "platform/base/check.h"
 #include "sales/booking/orders/opening.h"
-#include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"
 
 namespace chepiao {
@@ -61,7 +60,10 @@ class search {
          leg_place const& place,
          leg_request const& asked,
          departure_stock const& stock)
-      : sale_{s}, place_{place}, asked_{asked}, stock_{stock}, kept_{extra_seats_on(s, place)} {
+      : sale_{s}, place_{place}, asked_{asked}, stock_{stock} {
+    auto const ride = ride_of(s.rules.schedule, place);
+    auto const& vehicle = s.rules.schedule.formations[place.coaches];
+    kept_ = extra_seats(*s.rules.products, vehicle, *place.seats, &ride);
     auto const position = stock.class_position(place.seats->place_class);
     CHECK(position.has_value());
     position_ = *position;
@@ -92,16 +94,13 @@ class search {
     return chooser(stops, who).choose(people);
   }
 
-  result<void> admit_named(chosen_seats const& named,
-                           place_seekers const& who,
-                           leg_field field) const {
-    if (auto const allowed = admit(place_.stops, who); !allowed) {
-      return refuse(allowed.error().code, field("class"));
-    }
-    if (!chooser(place_.stops, who).allows({named.data(), named.size()})) {
-      return refuse(refusal_code::seat_kept_for_extra, field("seats"));
-    }
-    return {};
+  result<leg_parts> named(place_seekers const& who, leg_field field) const {
+    auto const seats = TRY(find_named(sale_, place_, asked_.seats, field));
+    auto const allowed = admit(place_.stops, who);
+    if (!allowed) return refuse(allowed.error().code, field("class"));
+    auto const own = chooser(place_.stops, who).assign(seats);
+    if (!own) return refuse(own.error().code, field("seats"));
+    return one_part(place_.stops, *own);
   }
 
   // Nothing when it takes more parts than are asked for.
@@ -182,12 +181,6 @@ class search {
 
 }  // namespace
 
-std::vector<extra_seat> extra_seats_on(sale const& s, leg_place const& place) {
-  auto const ride = ride_of(s.rules.schedule, place);
-  return extra_seats(*s.rules.products, s.rules.schedule.formations[place.coaches], *place.seats,
-                     &ride);
-}
-
 result<leg_parts> find_seats(sale const& s,
                              leg_place const& place,
                              leg_request const& asked,
@@ -197,11 +190,8 @@ result<leg_parts> find_seats(sale const& s,
     if (asked.seats.size() != who.people) {
       return refuse(refusal_code::invalid_field, field("seats"));
     }
-    auto const named = TRY(find_named(s, place, asked.seats, field));
-    TRY(place.opened != nullptr
-            ? search(s, place, asked, *place.opened->stock).admit_named(named, who, field)
-            : search(s, place, asked, untouched(s, place)).admit_named(named, who, field));
-    return one_part(place.stops, named);
+    return place.opened != nullptr ? search{s, place, asked, *place.opened->stock}.named(who, field)
+                                   : search{s, place, asked, untouched(s, place)}.named(who, field);
   }
   auto found = place.opened != nullptr ? search{s, place, asked, *place.opened->stock}.any(who)
                                        : search{s, place, asked, untouched(s, place)}.any(who);

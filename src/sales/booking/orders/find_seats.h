@@ -2,7 +2,6 @@
 
 #include <bitset>
 #include <cstddef>
-#include <vector>
 
 #include <boost/container/small_vector.hpp>
 #include <boost/container/static_vector.hpp>
@@ -25,9 +24,6 @@ struct place_seekers {
   quota_question quota{};
   boost::container::small_vector<product const*, 8> extras{};  // see seat_chooser::holders
 };
-
-// The seats that extras have on the leg.
-std::vector<extra_seat> extra_seats_on(sale const&, leg_place const&);
 
 // A part of a leg on which nobody changes seats. The n-th seat is for the n-th of those who need a
 // place; for whom there is none stands.

@@ -1,7 +1,6 @@
 #include "sales/booking/orders/passes.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "sales/booking/orders/sandbox_orders.h"
 

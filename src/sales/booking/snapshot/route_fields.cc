@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <string>
-#include <utility>
 
 #include "sales/booking/snapshot/snapshot_fields.h"
 

@@ -195,10 +195,11 @@ class seating {
       auto who = chepiao::party{.size = people};
       auto const before = old_coaches_ ? sale_.plans.places(*old_coaches_, one.place_class)
                                        : std::span<seat_place const>{};
+      auto const& products = *sale_.rules.products;
       auto holders = std::vector<product const*>{};
       for (auto i = std::size_t{0}; i < people; ++i) {
         auto const& t = ticket(party, i);
-        holders.push_back(extra_with_seats(*sale_.rules.products, *book_.offer(t)));
+        holders.push_back(extra_with_seats(products, *book_.offer(t)));
         who.needs_company[i] = t.type == passenger_type::child;
         auto const kind =
             before.empty() ? place_kind::other : before[std::to_underlying(t.seat)].kind;
@@ -206,13 +207,11 @@ class seating {
           ++who.wish.kinds[std::to_underlying(kind)];
         }
       }
-      auto const kept =
-          extra_seats(*sale_.rules.products, made_up_, *made_up_.find(one.place_class));
+      auto const kept = extra_seats(products, made_up_, *made_up_.find(one.place_class));
       auto const places = sale_.plans.places(coaches_, one.place_class);
-      auto const found =
-          seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, holders}.choose(
-              who);
-      if (found) {
+      auto const on =
+          seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, holders};
+      if (auto const found = on.choose(who)) {
         sit(party, *position, {found->begin(), found->end()});
         return;
       }

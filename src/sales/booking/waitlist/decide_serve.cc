@@ -95,20 +95,13 @@ void sit_down(sale const& s,
               waiting_row const& row,
               waiting_wish const& wish,
               std::vector<held_ticket>& party) {
-  auto const& stock = *place.opened->stock;
-  auto holders = std::vector<product const*>{};
+  auto who = place_seekers{.people = row.seats()};
   for (auto const& each : party) {
     if (each.place == ticket_place::lap) continue;
-    holders.push_back(extra_with_seats(*s.rules.products, *each.offer));
+    who.extras.push_back(extra_with_seats(*s.rules.products, *each.offer));
   }
-  auto const kept = extra_seats_on(s, place);
-  auto const seats = seat_chooser{stock,          stock.class_position(wish.place_class).value(),
-                                  place.stops,    s.plans.places(place.coaches, wish.place_class),
-                                  s.rules.policy, kept,
-                                  holders}
-                         .choose({.size = row.seats()});
-  CHECK(seats.has_value());
-  auto next = seats->begin();
+  auto const seats = find_seats(s, place, {}, who, {}).value().front().seats;
+  auto next = seats.begin();
   for (auto i = std::size_t{0}; i < party.size(); ++i) {
     if (party[i].place == ticket_place::lap) continue;
     party[i].seat = *next++;

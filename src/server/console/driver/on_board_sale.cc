@@ -13,7 +13,6 @@
 #include "back_office/order_notes/staff_commands.h"
 #include "catalog/fare/fare_names.h"
 #include "contract/driver.h"
-#include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/guest_refusals.h"
 #include "platform/base/await_result.h"

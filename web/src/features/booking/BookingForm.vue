@@ -142,6 +142,7 @@ async function focusError(): Promise<void> {
         :show-errors="showErrors"
         :rejected="problem?.code === 'seat_taken'"
         :fee-on="products.extras.seatFeeOn"
+        :holders-on="(leg, extra) => draft.passengers.filter((who) => products.extras.unitsOn(leg, who).some(({ code }) => code === extra)).length"
         @select="selectSeats"
       >
         <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>

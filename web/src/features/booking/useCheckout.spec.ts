@@ -236,6 +236,15 @@ it('gives a typed adult the type, the extras and the promo code of a new search'
   expect([draft.promoCode, draft.passengers[0]?.extraCounts?.[0]]).toEqual(['', {}])
 })
 
+it('drops the extras of an abandoned booking for other places, but not for another train', () => {
+  const draft = useDraftStore()
+  const extrasAfter = (journey: ReturnType<typeof journeyOf>) => (draft.choose(journey, ['second']), draft.passengers[0]?.extraCounts?.[0])
+  extrasAfter(journeyOf('first'))
+  draft.passengers = [{ ...draft.passengers[0]!, extraCounts: { 0: { bicycle: 1 } } }]
+  expect(extrasAfter(journeyOf('later'))).toEqual({ bicycle: 1 })
+  expect(extrasAfter({ ...journeyOf('back'), legs: [sampleLeg({ from: sampleLeg().to })] })).toEqual({})
+})
+
 function expireSession(): void {
   localStorage.removeItem('chepiao.session')
   dispatchEvent(new StorageEvent('storage', { key: 'chepiao.session' }))

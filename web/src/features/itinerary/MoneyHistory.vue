@@ -1,20 +1,24 @@
 <script setup lang="ts">
 // The payments, refunds and fees of a booking, and what it has cost in the end.
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
 import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
 import { moneyLineName } from './moneyLineName'
 
-const { money } = defineProps<{ money: Booking['money'] }>()
+const { booking } = defineProps<{ booking: Booking }>()
+const money = computed(() => booking.money)
+// The history counts a discount that the other tickets lost as a fee.
+const hasDiscounts = computed(() => booking.orders.some(({ promo_code, tickets }) => promo_code || tickets.some(({ discounts }) => discounts?.length)))
 
 const { t } = useI18n()
 
 // A fee follows the refund that it was deducted from, or the payment that included it.
 function labelOf(index: number): string {
-  const { what, at, order_id, total } = money.history[index]!
-  const before = money.history[index - 1]
+  const { what, at, order_id, total } = money.value.history[index]!
+  const before = money.value.history[index - 1]
   const isPart = what === 'fee' && total.amount >= 0 && before?.at === at && before.order_id === order_id && before.what !== 'fee'
-  return isPart ? t(`order.feeOf.${before.what}`) : moneyLineName({ what, total })
+  return isPart ? t(`order.${hasDiscounts.value ? 'feeOrDiscountOf' : 'feeOf'}.${before.what}`) : moneyLineName({ what, total })
 }
 </script>
 

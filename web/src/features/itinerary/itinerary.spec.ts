@@ -24,11 +24,11 @@ it.each([
 ] as const)('relates a fee to what was %s at %s', (what, time, label) => {
   const line = { order_id: 'abc', method: null, total: yuan(20) }
   const history: Booking['money']['history'] = [{ ...line, what, at: at(time) }, { ...line, what: 'fee', at: at('09:00') }]
-  expect(mount(MoneyHistory, { props: { money: { ...sampleBooking().money, history } } }).findAll('dt')[1]?.text()).toMatch(label)
+  expect(mount(MoneyHistory, { props: { booking: sampleBooking({ money: { ...sampleBooking().money, history } }) } }).findAll('dt')[1]?.text()).toMatch(label)
 })
 
 it('calls a negative fee a refunded discount', () => {
   const line = { order_id: 'abc', method: null, at: at('09:00') }
   const history: Booking['money']['history'] = [{ ...line, what: 'returned', total: yuan(20) }, { ...line, what: 'fee', total: yuan(-5) }]
-  expect(mount(MoneyHistory, { props: { money: { ...sampleBooking().money, history } } }).text()).toMatch(/Fee or discount refunded.*09:00¥5/)
+  expect(mount(MoneyHistory, { props: { booking: sampleBooking({ money: { ...sampleBooking().money, history } }) } }).text()).toMatch(/Fee or discount refunded.*09:00¥5/)
 })

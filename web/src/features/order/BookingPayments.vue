@@ -31,7 +31,7 @@ const voucherAmounts = computed(() => {
       </p>
       <PromoDiscount :code="first.promo_code" :discount="first.discount" />
     </div>
-    <MoneyHistory v-if="hasHistory" :money="booking.money" />
+    <MoneyHistory v-if="hasHistory" :booking="booking" />
     <p v-for="[name, amount] in voucherAmounts" :key="name" class="flex justify-between gap-3 text-sm text-muted">
       {{ pt(`voucher.${name}`) }}
       <span>{{ money({ ...first.total, amount }) }}</span>

@@ -42,7 +42,7 @@ it('says what to do when a refund would leave a child alone', async () => {
   const view = mount(BookingTickets, { props: { booking: sampleBooking({}, [sampleTicket(1), sampleTicket(2)]) } })
   await view.findAll('button').at(-1)!.trigger('click')
   await flushPromises()
-  expect(view.find('dialog [role=alert]').text()).toContain('Select the child’s ticket too')
+  expect(view.find('dialog [role=alert]').text()).toContain('Select their ticket too')
   expect(view.findAll('dialog button').at(-1)!.attributes('disabled')).toBeDefined()
 })
 

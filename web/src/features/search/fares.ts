@@ -2,7 +2,7 @@ import type { LowestFare } from '@/api/types'
 import { money, type Amount } from '@/i18n/format'
 
 // `no_direct`: the search left out journeys with changes, so the day may still have a service.
-// `unavailable`: seats may be left, but not for the party's extras, pass or promo code.
+// `unavailable`: seats may be left, but not for the party's extras or pass.
 export type FareOfDay = Omit<LowestFare, 'status'> & { status: LowestFare['status'] | 'no_direct' | 'unavailable' }
 export type Fares = ReadonlyMap<string, FareOfDay> // by date
 

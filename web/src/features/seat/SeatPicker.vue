@@ -5,6 +5,7 @@ import { computed, nextTick, provide, ref, useId, useTemplateRef, watch } from '
 import { api } from '@/api/endpoints'
 import type { Leg, Seat, SeatChoice } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { nameOf } from '@/i18n/serverTexts'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import BerthGrid from './BerthGrid.vue'
@@ -17,9 +18,10 @@ import SeatTakenAlert from './SeatTakenAlert.vue'
 import { seatMapMode, showsCoach } from './seatText'
 
 // `version` changes whenever a seat may have been sold or released. `rejected`: the order was refused for a taken seat.
-// `own` are held by the buyer's unpaid order, and so can be selected again.
-const { leg, classCode, wanted, version, rejected, own = [] } = defineProps<{
+// `own` are held by the buyer's unpaid order, and so can be selected again. `holders` counts the passengers with an extra.
+const { leg, classCode, wanted, version, rejected, own = [], holders } = defineProps<{
   leg: Pick<Leg, 'departure_id' | 'service' | 'from' | 'to' | 'mode'>; classCode: string; wanted: number; version: string; rejected?: boolean; own?: SeatChoice[]
+  holders?: (extra: string) => number
 }>()
 const picks = defineModel<SeatChoice[]>({ required: true })
 
@@ -43,6 +45,11 @@ const remaining = computed(() => picks.value.filter((pick) => !lost.value.includ
 const replaced = computed(() => replacementSeats(coaches.value, picks.value))
 const offered = computed(() => replaced.value?.filter((seat) => !picks.value.includes(seat)) ?? [])
 const pickedHere = computed(() => new Set(remaining.value.filter((pick) => pick.coach === coachNumber.value).map((pick) => pick.seat)))
+// The selected seats of an extra for which the party has no holder.
+const notOwn = computed(() =>
+  (coach.value?.seats ?? []).filter(({ label, kept_for }) => kept_for && pickedHere.value.has(label))
+    .filter(({ kept_for: extra }, index, all) => holders && all.slice(0, index).filter((other) => other.kept_for!.code === extra!.code).length >= holders(extra!.code)),
+)
 
 watch(() => `${leg.departure_id} ${classCode} ${version}`, load, { immediate: true })
 watch(() => rejected, (now) => now && load())
@@ -89,6 +96,7 @@ defineExpose({ pending })
         <SeatLegend :seats="coach?.seats" />
         <p class="font-medium" role="status">{{ $t('seat.picked', { picked: remaining.length, total: wanted }) }}</p>
       </div>
+      <p v-for="{ label, kept_for } in notOwn" :key="label" role="alert" class="text-danger">{{ $t('seat.notOwn', { seat: label, extra: nameOf(kept_for!) }) }}</p>
       <div v-if="coach" role="group" :aria-labelledby="hintId">
         <component :is="hasBerths(coach) ? BerthGrid : SeatGrid" :coach="coach" :picked="pickedHere" @toggle="toggle" />
         <p :id="hintId" class="mt-2 text-center text-sm text-muted pointer-coarse:sr-only">{{ $t('seat.keys') }}</p>

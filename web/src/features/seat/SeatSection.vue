@@ -15,6 +15,7 @@ const { legs, wanted, feeOn } = defineProps<{
   showErrors: boolean
   rejected: boolean
   feeOn?: (leg: BookingLeg) => ExtraOffer | undefined
+  holdersOn?: (leg: BookingLeg, extra: string) => number
 }>()
 const emit = defineEmits<{ select: [leg: BookingLeg, seats: SeatChoice[]] }>()
 
@@ -57,6 +58,7 @@ function assignAutomatically(): void {
           :class-code="each.classCode"
           :wanted="wanted"
           :own="each.ownSeats"
+          :holders="holdersOn && ((extra) => holdersOn!(each, extra))"
           :version="String(each.offer?.available)"
           :rejected="rejected"
           @update:model-value="emit('select', each, $event)"

@@ -4,8 +4,10 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { TicketAction, TicketActions } from '@/api/types'
 import { isOffered, type ActionKind } from '@/features/itinerary/openTickets'
+import { ownFee } from '@/features/itinerary/ownFee'
+import { productText as pt } from '@/features/product/productText'
 import { listText, money } from '@/i18n/format'
-import { reasonText } from '@/i18n/serverTexts'
+import { nameOf, reasonText } from '@/i18n/serverTexts'
 import UiChevron from '@/ui/UiChevron.vue'
 import TermsTables from './TermsTables.vue'
 import { deadline, useTermsText } from './termsText'
@@ -16,12 +18,15 @@ const { t } = useI18n()
 const topics = useTermsText(() => actions.terms)
 
 function textOf(action: TicketAction): string {
-  const { refusal, allowed, to_return: toReturn, fee, until } = action
+  const { refusal, allowed, to_return: toReturn, lost_discount: lostDiscount, until } = action
+  const fee = action.fee && ownFee(action.fee, action)
   if (!allowed && isOffered(action)) return t('terms.withChildren')
-  if (!allowed) return refusal ? reasonText({ zh: refusal.detail_zh, en: refusal.detail }, refusal.code) : t('terms.notAllowed')
+  // The text of `past_date` asks a buyer to choose another day.
+  if (!allowed) return refusal && refusal.code !== 'past_date' ? reasonText({ zh: refusal.detail_zh, en: refusal.detail }, refusal.code) : t('terms.notAllowed')
   return [
     toReturn && t('terms.amountBack', { amount: money(toReturn) }),
     fee && (fee.amount ? t('terms.feeAmount', { amount: money(fee) }) : t('terms.noFee')),
+    lostDiscount && pt('refund.lostDiscount', { amount: money(lostDiscount) }),
     until && t('terms.before', { time: deadline(until) }),
   ].filter(Boolean).join(' · ')
 }
@@ -37,6 +42,7 @@ const rows = computed(() =>
 
 <template>
   <div class="text-sm">
+    <p v-if="actions.seat_away_from && actions.seat.allowed" class="mb-2 font-medium text-warn">{{ $t('seat.awayFrom', { extra: nameOf(actions.seat_away_from) }) }}</p>
     <dl class="grid grid-cols-[fit-content(35%)_1fr] gap-x-3 gap-y-1">
       <template v-for="{ label, text } in rows" :key="text">
         <dt class="text-muted">{{ label }}</dt>

@@ -49,8 +49,16 @@ it('shows the cost and deadline of an action, and the reason of a refusal once',
   expect(rows.map((each) => each.text())).toEqual(['Seat choice, Change', 'Changed once already', 'Refund', expect.stringMatching(/^¥500 back · ¥53 fee · Before .*30.* 06:15$/)])
 })
 
+it('names a lost discount apart from the fee', () => {
+  expect(card({}, { refund: { allowed: true, fee: yuan(8), lost_discount: yuan(5) } }).text()).toMatch(/¥3 fee · Discount that your other tickets lose: ¥5/)
+})
+
+it('warns of a seat away from the wheelchair place', () => {
+  expect(card({}, { seat_away_from: { code: 'chair', name: '', name_en: 'Wheelchair place' } }).text()).toContain('isn’t one of those for “Wheelchair place”')
+})
+
 it('says that a child’s companion is refunded with the child', () => {
-  expect(card({}, { refund: refusedAction('', 'child_alone') }).get('dd').text()).toBe('Only together with the children’s tickets')
+  expect(card({}, { refund: refusedAction('', 'child_alone') }).get('dd').text()).toBe('Only together with the tickets of children or companions')
 })
 
 it('names a pass beside the fare for the rest of the ride, and a discount of any kind', () => {

@@ -14,7 +14,7 @@ const format = useFormat()
 </script>
 
 <template>
-  <PageSection v-if="booking.money.history.length" :heading="$t('c.counter.history.money')"><MoneyHistory :money="booking.money" /></PageSection>
+  <PageSection v-if="booking.money.history.length" :heading="$t('c.counter.history.money')"><MoneyHistory :booking="booking" /></PageSection>
   <PageSection v-if="booking.orders.length > 1" :heading="$t('c.counter.history.orders')">
     <ol class="-my-2 divide-y divide-line">
       <li v-for="order in booking.orders" :key="order.order_id" class="flex items-start justify-between gap-4 py-2">

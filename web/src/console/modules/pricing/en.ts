@@ -239,7 +239,7 @@ export default {
     perTicket: 'Maximum per ticket',
     perTicketHint: 'Empty for 1',
     seats: 'Seats that belong to it',
-    seatsHint: 'Such as 01B, 01C, or 05 01A for coach 05 only. Others get them last',
+    seatsHint: 'With commas: 1B, 1C. “5 1A” is for coach 5 only. Others get them last',
     rides: 'Rides',
     validDays: 'Days of validity',
     passFee: 'Pass refund fee (%)',
