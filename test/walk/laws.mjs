@@ -207,6 +207,9 @@ const money = {
   },
 }
 
+// A late coach may make up time, so a later start by the timetable counts too.
+const leavesNoEarlier = (tally, a, b) => tally.departs(a) >= tally.departs(b) || tally.scheduled(a, a.from) >= tally.scheduled(b, b.from)
+
 const nobodyStranded = {
   'a journey that cannot be travelled has a free way out': {
     eachBooking: ({ booking }, { tally }) => first(booking.journeys, ({ rides, tickets, remedies }) => {
@@ -229,7 +232,7 @@ const nobodyStranded = {
   'the new routes include each one with room, or a better one': {
     needs: 'search',
     check: ({ search: { routes, possible } }, { tally }) => routes.length < 12 && first(possible, (route) =>
-      !routes.some((offer) => tally.departs(offer[0]) >= tally.departs(route[0]) && tally.arrives(offer.at(-1)) <= tally.arrives(route.at(-1)))
+      !routes.some((offer) => leavesNoEarlier(tally, offer[0], route[0]) && tally.arrives(offer.at(-1)) <= tally.arrives(route.at(-1)))
       && `${route.map(rideText)} is not offered`),
   },
   'the waitlist gets seats that are free': {

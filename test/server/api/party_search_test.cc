@@ -85,7 +85,7 @@ TEST_F(party_search, a_choice_below_a_codes_minimum_has_its_total_without_the_co
 }
 
 TEST_F(party_search, a_booking_says_when_a_seat_is_not_at_the_wheelchair_place) {
-  auto const away_from = [&](object const& order) {
+  auto const away_from = [&](value const& order) {
     return at(get(booking_path(order)), "/actions/0/seat_away_from/code");
   };
   auto elsewhere = ride("G2");
