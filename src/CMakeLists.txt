@@ -122,7 +122,7 @@ chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
   EXTERNAL proto)
 chepiao_library(retail/order_notices
-  PUBLIC identity/accounts notify/push retail/watch sales/read_model
+  PUBLIC identity/accounts notify/push retail/watch sales/offer sales/read_model
   EXTERNAL Boost::json)
 chepiao_library(retail/payment
   PUBLIC platform/http_client sales/read_model

@@ -41,7 +41,7 @@ export const exemptions = [
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
     checks: [floor, floorAfterDisruption, rest],
     margin: ({ booking, settlement }) => (booking.isDisturbed || settlement.hasRight)
-      && settlement.unearnedDiscounts + booking.allowance + Math.max(0, settlement.surplus),
+      && settlement.unearnedDiscounts + sum(booking.live, (ticket) => ticket.kept) + booking.allowance + Math.max(0, settlement.surplus),
   },
   {
     rule: 'A ticket that was moved or rerouted free of charge is worth what was paid for it.',

@@ -12,7 +12,6 @@
 #include "identity/accounts/form.h"
 #include "platform/text/ascii.h"
 #include "platform/text/half_width.h"
-#include "platform/text/typed_text.h"
 
 namespace chepiao::api::cloud {
 namespace {

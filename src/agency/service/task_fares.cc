@@ -15,7 +15,6 @@
 #include "agency/service/reported_amount.h"
 #include "platform/base/await_result.h"
 #include "platform/text/amount_text.h"
-#include "platform/text/json_members.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao::api::cloud {

@@ -14,7 +14,6 @@
 #include "catalog/timetable/service_mode.h"
 #include "platform/text/ascii.h"
 #include "platform/text/encoding.h"
-#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {

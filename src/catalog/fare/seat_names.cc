@@ -5,15 +5,12 @@
 #include "platform/text/ascii.h"
 
 namespace chepiao {
-namespace {
 
 bool is_same_number(std::string_view a, std::string_view b) {
   while (a.starts_with('0')) a.remove_prefix(1);
   while (b.starts_with('0')) b.remove_prefix(1);
   return equals_ignoring_case(a, b);
 }
-
-}  // namespace
 
 bool is_seat_called(std::string_view name, std::string_view coach, std::string_view label) {
   auto const space = name.find(' ');

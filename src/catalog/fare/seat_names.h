@@ -9,6 +9,7 @@
 
 namespace chepiao {
 
+bool is_same_number(std::string_view, std::string_view);
 bool is_seat_called(std::string_view name, std::string_view coach, std::string_view label);
 bool has_seat_called(timetable const&, std::string_view name);
 

@@ -12,7 +12,6 @@
 #include "planning/catalog_versions/catalog_json.h"
 #include "planning/catalog_versions/catalog_start.h"
 #include "planning/catalog_versions/snapshot_builder.h"
-#include "planning/catalog_versions/succession.h"
 #include "platform/base/check.h"
 #include "platform/base/clock.h"
 #include "platform/journal/open_journal.h"

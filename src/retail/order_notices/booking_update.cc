@@ -72,7 +72,8 @@ booking_update update_of(stored_booking const& stored,
                             .money = stored.money,
                             .news = std::move(news),
                             .prices = catalog.content.prices,
-                            .rules = catalog.content.rules};
+                            .rules = catalog.content.rules,
+                            .products = catalog.products};
   out.booking.orders.reserve(stored.orders.size());
   for (auto const& each : stored.orders) {
     out.booking.orders.push_back(view_of(each));

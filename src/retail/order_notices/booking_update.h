@@ -20,6 +20,7 @@ struct booking_update {
   std::vector<order_news> news;  // the most important first; never empty
   std::shared_ptr<tariff const> prices;
   std::shared_ptr<rulebook const> rules;
+  product_book products{};
   std::map<order_id, minor_units> reclaimed{};  // of each change, as in exchange
   std::vector<funding_share> split{};  // of what the news gives back; empty if it is unknown
   bool is_due_at_counter = true;       // false if staff are known to owe nothing

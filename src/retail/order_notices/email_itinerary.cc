@@ -9,6 +9,7 @@
 #include "retail/order_notices/order_words.h"
 #include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
+#include "sales/offer/extra_seats.h"
 
 namespace chepiao::booking_mail {
 namespace {
@@ -68,6 +69,9 @@ std::string conditions_text(draft const& d, ticket_id id) {
     notes = restriction_notes(*d.update.rules, ticket, d.money(ticket.offer->forfeit), d.in);
   }
   notes.push_back(proof_note(*d.update.prices, ticket, d.in));
+  if (auto const* const extra = extra_away_from(d.update.products, ticket)) {
+    notes.push_back(d.say("email.itinerary.seat_away", {{"extra", d.words().name(extra->name)}}));
+  }
   std::erase(notes, "");
   return notes.empty() ? "" : fmt::format(" · {}", fmt::join(notes, " · "));
 }

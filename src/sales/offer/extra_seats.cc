@@ -76,6 +76,12 @@ product const* extra_with_seats(product_book const& products, ticket_offer const
   return out;
 }
 
+product const* extra_away_from(product_book const& products, held_ticket const& t) {
+  auto const* const extra = extra_with_seats(products, *t.offer);
+  auto const is_own = [&](auto const& name) { return is_seat_called(name, t.coach, t.label); };
+  return extra != nullptr && std::ranges::none_of(extra->seats, is_own) ? extra : nullptr;
+}
+
 std::vector<extra_seat> extra_seats(product_book const& products,
                                     formation const& vehicle,
                                     class_seats const& of,

@@ -20,6 +20,8 @@ struct extra_seat {
 // The extra with seats that somebody holds on a leg, or null.
 product const* extra_with_seats(product_book const&, passenger_ref const&, std::size_t leg);
 product const* extra_with_seats(product_book const&, ticket_offer const&);
+// That extra, if the ticket's seat is not one of its own.
+product const* extra_away_from(product_book const&, held_ticket const&);
 
 // In one class of a vehicle. With a ride, only of the extras that are for it.
 std::vector<extra_seat> extra_seats(product_book const&,

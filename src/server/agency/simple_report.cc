@@ -7,7 +7,6 @@
 #include "agency/service/reported_amount.h"
 #include "platform/text/ascii.h"
 #include "platform/text/json_members.h"
-#include "platform/text/scan.h"
 
 namespace chepiao::api::cloud {
 namespace {

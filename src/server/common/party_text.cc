@@ -5,7 +5,6 @@
 
 #include <boost/json.hpp>
 
-#include "catalog/fare/passenger_types.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "sales/command/product_refusals.h"

@@ -17,7 +17,6 @@
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
-#include "server/common/voucher_code.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"

@@ -10,6 +10,7 @@
 
 #include "catalog/timetable/local_dates.h"
 #include "platform/base/enum_table.h"
+#include "platform/text/append_all.h"
 #include "platform/text/json_text.h"
 #include "platform/text/scan.h"
 #include "sales/command/product_refusals.h"
@@ -19,7 +20,6 @@
 #include "server/common/query.h"
 #include "server/endpoint/place_suggestions.h"
 #include "server/v1/new_order.h"
-#include "platform/text/append_all.h"
 
 namespace chepiao::api::v1 {
 namespace {

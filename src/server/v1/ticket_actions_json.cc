@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "catalog/fare/seat_names.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/extra_seats.h"
 #include "sales/offer/sale_terms.h"
@@ -43,11 +42,7 @@ contract::TicketActions actions_of_ticket_json(public_context const& c,
                                      .change = action_json(actions.change),
                                      .seat = action_json(actions.seat),
                                      .extras = action_json(actions.extras)};
-  auto const* const extra = extra_with_seats(c.catalog.products, *ticket.offer);
-  auto const is_own = [&](auto const& name) {
-    return is_seat_called(name, ticket.coach, ticket.label);
-  };
-  if (extra != nullptr && std::ranges::none_of(extra->seats, is_own)) {
+  if (auto const* const extra = extra_away_from(c.catalog.products, ticket)) {
     out.seat_away_from = product_name_json(extra->name);
   }
   if (actions.terms && c.schedule.find(actions.terms->from) != nullptr) {

@@ -752,6 +752,17 @@ TEST_F(letters_about_products, state_the_proof_and_what_the_fare_does_not_allow)
   EXPECT_FALSE(email_says(email_of(update), "refundable"));
 }
 
+TEST_F(letters_about_products, say_when_a_seat_is_not_one_of_its_extra) {
+  auto const held = saver_with_bicycle(1);
+  only({held, order_ticketed{order_}});
+  auto update = update_about({.kind = letter_kind::order_ticketed, .order = order_});
+  update.products.products.push_back(
+      {.name = {"bike", "自行车", "Bicycle"}, .kind = product_kind::extra, .seats = {"99Z"}});
+  EXPECT_TRUE(email_says(email_of(update), "one of those for “Bicycle”"));
+  update.products.products.back().seats.push_back(held.tickets[0].label);
+  EXPECT_FALSE(email_says(email_of(update), "one of those for"));
+}
+
 TEST_F(letters_about_products, give_a_disrupted_ride_back_to_its_pass_and_promise_no_money) {
   auto held = saver_with_bicycle(1);
   held.tickets[0].price = {};

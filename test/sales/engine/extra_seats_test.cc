@@ -96,6 +96,16 @@ TEST_F(wheelchair_seat, comes_with_a_move_to_a_replacement) {
   EXPECT_EQ(ask(with_chair(hold_of(2, {on_seat("01A", leg(3, 0, 2))}))), "seat_taken");
 }
 
+TEST_F(wheelchair_seat, goes_to_its_holder_first_in_a_smaller_vehicle) {
+  world.products.products.back().seats.emplace_back("01B");
+  auto back_row = leg(0, 0, 2);
+  back_row.seats = {{"01", "09A"}, {"01", "09B"}, {"01", "09C"}};
+  buy(hold_of(1, {back_row}, 3));
+  buy(with_chair(hold_of(2, {on_seat("07A", leg(0, 0, 2))})));
+  ASSERT_EQ(ask(restock_departure{back_row.departure, "G3", {}}), "ok");
+  EXPECT_EQ(seats_of(2), "01A");
+}
+
 TEST_F(wheelchair_seat, goes_to_a_holder_on_the_waitlist) {
   buy(hold_of(1, {leg(1, 0, 2)}, 4));
   join(waiting_for(leg(1, 0, 2), with_chair(hold_of(2, {}, 2))));

@@ -112,7 +112,8 @@ export const afterSale = {
     weight: 3,
     plan: planning((world, random, found) => someTickets(random, found, [random.pick(found.journey.rides)])),
     run(world, step, booking) {
-      const given = liveTickets(booking, step)
+      // An infant goes along only with an adult.
+      const given = liveTickets(booking, step).filter((ticket, _, all) => !ticket.lap || all.some(({ type }) => type !== 'child'))
       const seated = given.filter((ticket) => !ticket.lap).length
       if (seated === 0 || world.tally.freeSeats(given[0]).length < seated) return undefined
       return change(world, step, booking, given, [{ ...parseRide(rideText(given[0])), seats: world.tally.freeSeats(given[0]).slice(-seated) }])

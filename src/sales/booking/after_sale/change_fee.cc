@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "catalog/fare/refusals.h"
-#include "sales/booking/after_sale/ticket_terms.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/ticket_price.h"
 

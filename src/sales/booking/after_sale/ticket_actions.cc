@@ -12,7 +12,6 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/journey_rights.h"
 #include "sales/booking/disruptions/lost_tickets.h"
-#include "sales/booking/orders/booking_orders.h"
 #include "sales/command/expected_times.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"

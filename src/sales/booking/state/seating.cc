@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "catalog/fare/seat_names.h"
 #include "sales/booking/disruptions/lost_tickets.h"
 #include "sales/offer/extra_seats.h"
 
@@ -45,10 +46,6 @@ std::vector<party_on_board> parties_of(book const& b, std::vector<ticket_to_seat
     out.push_back(std::move(party));
   }
   return out;
-}
-
-std::string_view without_leading_zeros(std::string_view number) {
-  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
 }
 
 // A formation that has left the timetable is judged by its classes and the seats in use.
@@ -96,6 +93,10 @@ class seating {
     for (auto const& block : blocks) {
       keep(block);
     }
+    // Otherwise an extra's seats could go to others as the last free ones.
+    std::ranges::stable_partition(others, [&](party_on_board const& party) {
+      return std::ranges::any_of(holders_in(party), std::identity{});
+    });
     for (auto const& party : others) {
       find_places(party);
     }
@@ -117,9 +118,7 @@ class seating {
     auto out = old;
     for (auto const& each : made_up_.coaches) {
       if (each.number == old) return old;
-      if (is_one_coach_ || without_leading_zeros(each.number) == without_leading_zeros(old)) {
-        out = each.number;
-      }
+      if (is_one_coach_ || is_same_number(each.number, old)) out = each.number;
     }
     return out;
   }
@@ -181,6 +180,14 @@ class seating {
     return true;
   }
 
+  std::vector<product const*> holders_in(party_on_board const& party) const {
+    auto out = std::vector<product const*>{};
+    for (auto i = std::size_t{0}; i < party.tickets.size(); ++i) {
+      out.push_back(extra_with_seats(products_, *book_.offer(ticket(party, i))));
+    }
+    return out;
+  }
+
   void find_places(party_on_board const& party) {
     auto const& one = ticket(party, 0);
     auto const position = stock_.class_position(one.place_class);
@@ -195,11 +202,8 @@ class seating {
       auto who = chepiao::party{.size = people};
       auto const before = old_coaches_ ? sale_.plans.places(*old_coaches_, one.place_class)
                                        : std::span<seat_place const>{};
-      auto const& products = *sale_.rules.products;
-      auto holders = std::vector<product const*>{};
       for (auto i = std::size_t{0}; i < people; ++i) {
         auto const& t = ticket(party, i);
-        holders.push_back(extra_with_seats(products, *book_.offer(t)));
         who.needs_company[i] = t.type == passenger_type::child;
         auto const kind =
             before.empty() ? place_kind::other : before[std::to_underlying(t.seat)].kind;
@@ -207,10 +211,10 @@ class seating {
           ++who.wish.kinds[std::to_underlying(kind)];
         }
       }
-      auto const kept = extra_seats(products, made_up_, *made_up_.find(one.place_class));
+      auto const kept = extra_seats(products_, made_up_, *made_up_.find(one.place_class));
       auto const places = sale_.plans.places(coaches_, one.place_class);
-      auto const on =
-          seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, holders};
+      auto const own = holders_in(party);
+      auto const on = seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, own};
       if (auto const found = on.choose(who)) {
         sit(party, *position, {found->begin(), found->end()});
         return;
@@ -251,6 +255,7 @@ class seating {
 
   book const& book_;
   sale const& sale_;
+  product_book const& products_ = *sale_.rules.products;
   std::optional<std::uint32_t> old_coaches_;
   std::uint32_t coaches_;
   formation const& made_up_;

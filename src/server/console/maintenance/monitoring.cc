@@ -8,7 +8,6 @@
 #include "back_office/records/risk_exemptions.h"
 #include "contract/maintenance.h"
 #include "platform/runtime/service_failures.h"
-#include "platform/text/hex.h"
 #include "platform/text/json_text.h"
 #include "platform/text/scan.h"
 #include "server/console/endpoints.h"

@@ -50,6 +50,13 @@ const notOwn = computed(() =>
   (coach.value?.seats ?? []).filter(({ label, kept_for }) => kept_for && pickedHere.value.has(label))
     .filter(({ kept_for: extra }, index, all) => holders && all.slice(0, index).filter((other) => other.kept_for!.code === extra!.code).length >= holders(extra!.code)),
 )
+// An extra whose holders would sit elsewhere, although one of its seats is free.
+const passedOver = computed(() => {
+  const kept = coaches.value.flatMap(({ number, seats }) => seats.flatMap(({ kept_for: extra, label, status }) =>
+    extra && status === 'free' ? [{ extra, isPicked: picks.value.some((pick) => sameSeat(pick, { coach: number, seat: label })) }] : []))
+  const lacksSeats = (code: string): boolean => kept.filter(({ extra, isPicked }) => isPicked && extra.code === code).length < (holders?.(code) ?? 0)
+  return remaining.value.length === wanted ? kept.find(({ extra, isPicked }) => !isPicked && lacksSeats(extra.code))?.extra : undefined
+})
 
 watch(() => `${leg.departure_id} ${classCode} ${version}`, load, { immediate: true })
 watch(() => rejected, (now) => now && load())
@@ -97,6 +104,7 @@ defineExpose({ pending })
         <p class="font-medium" role="status">{{ $t('seat.picked', { picked: remaining.length, total: wanted }) }}</p>
       </div>
       <p v-for="{ label, kept_for } in notOwn" :key="label" role="alert" class="text-danger">{{ $t('seat.notOwn', { seat: label, extra: nameOf(kept_for!) }) }}</p>
+      <p v-if="passedOver" role="status" class="text-warn">{{ $t('seat.passedOver', { extra: nameOf(passedOver) }) }}</p>
       <div v-if="coach" role="group" :aria-labelledby="hintId">
         <component :is="hasBerths(coach) ? BerthGrid : SeatGrid" :coach="coach" :picked="pickedHere" @toggle="toggle" />
         <p :id="hintId" class="mt-2 text-center text-sm text-muted pointer-coarse:sr-only">{{ $t('seat.keys') }}</p>
