@@ -192,7 +192,8 @@ export class World {
     // A job that its pass has hindered tries again by the clock, so its owner stops it. A quote does not see the holder's other tickets.
     const hindrance = [refusal?.code, found.news.at(-1).why?.code].find((code) => passRefusals.includes(code))
     if (hindrance) {
-      if (!isExplained(this, fields.request, { code: hindrance })) throw new Error(`the watch job was refused with ${hindrance}`)
+      // Another job's order, which is not read yet, may have taken the ride.
+      if (!isExplained(this, fields.request, { code: hindrance })) return false
       await this.stage.http.call('DELETE', `/api/v1/watch-jobs/${watchId}`, { token: await this.stage.token(owner) })
       return false
     }

@@ -90,7 +90,7 @@ std::vector<extra_seat> extra_seats(product_book const& products,
   for (auto const& extra : products.products) {
     for (auto const& name : extra.seats) {
       if (ride != nullptr && !is_in_scope(extra.conditions.rides, *ride)) break;
-      for (auto i = std::uint16_t{0}; i < of.seats.size(); ++i) {
+      for (auto i = std::uint16_t{0}; std::cmp_less(i, of.seats.size()); ++i) {
         if (is_seat_called(name, vehicle.coaches[of.seats[i].coach].number, of.seats[i].label) &&
             std::ranges::count(out, seat_index{i}, &extra_seat::seat) == 0) {
           out.push_back({seat_index{i}, &extra});

@@ -27,6 +27,14 @@ TEST_F(change_fees, count_a_change_only_against_the_leg_that_had_it) {
   EXPECT_EQ(ask(change_of(3, {0}, 4, {leg(0, 0, 1)})), "already_changed");
 }
 
+TEST_F(change_fees, refund_an_extra_that_stays_behind_by_the_time_of_its_own_leg) {
+  buy(with_extra(hold_of(1, {leg(0, 0, 1, "once"), leg(3, 1, 2, "once")}), "bag"));
+  wait(world.schedule.day_start(test::kToday + 1) - sales.clock.now());
+  auto request = change_of(1, {0, 1}, 2, {leg(1, 0, 1), days_later(1, leg(0, 1, 2))});
+  request.without_extras = {"bag"};
+  EXPECT_EQ(cost_of(request), -50 - 90);
+}
+
 TEST_F(change_fees, counter_change_keeps_a_counter_fare) {
   auto hold = hold_of(1, {leg(0, 0, 2, "local")});
   hold.channel = sales_channel::counter;

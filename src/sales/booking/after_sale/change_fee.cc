@@ -5,6 +5,7 @@
 #include "catalog/fare/refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/ticket_price.h"
+#include "sales/command/expected_times.h"
 
 namespace chepiao {
 namespace {
@@ -71,6 +72,7 @@ result<change_fee> fee_of_change(book const& b,
     out.fee += cost.fee;
     out.difference_fee += cost.difference_fee;
     own.price = legs[i].left_behind;
+    own.departs = std::max(own.departs, expected_departure(old.legs[i].route));
     out.difference_fee += refund_fee(*old.rules[i], own, now).value_or(own.price);
   }
   return out;
