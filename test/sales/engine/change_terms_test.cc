@@ -30,7 +30,8 @@ TEST_F(change_fees, count_a_change_only_against_the_leg_that_had_it) {
 TEST_F(change_fees, refund_an_extra_that_stays_behind_by_the_time_of_its_own_leg) {
   buy(with_extra(hold_of(1, {leg(0, 0, 1, "once"), leg(3, 1, 2, "once")}), "bag"));
   wait(world.schedule.day_start(test::kToday + 1) - sales.clock.now());
-  auto request = change_of(1, {0, 1}, 2, {leg(1, 0, 1), days_later(1, leg(0, 1, 2))});
+  auto request =
+      change_of(1, {0, 1}, 2, {days_later(1, leg(0, 0, 1)), days_later(1, leg(3, 1, 2))});
   request.without_extras = {"bag"};
   EXPECT_EQ(cost_of(request), -50 - 90);
 }
