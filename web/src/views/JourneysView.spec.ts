@@ -111,12 +111,18 @@ it('shows what the server says that a family pays, and offers no class without a
   expect(view.get('[data-date="2027-01-06"]').text()).toContain('¥8')
 })
 
-it('says that a promo code may be why a class cannot be chosen', async () => {
+it('leads back to an outward journey that can no longer be sold', async () => {
+  const body = { code: 'product_sold_out', detail: 'Choose another fare', detail_zh: '已售完', field: 'outward' }
+  vi.spyOn(api, 'direct').mockRejectedValue(new ApiError(await problemOf(new Response(JSON.stringify(body), { status: 409 }))))
+  expect((await openResults()).view.text()).toMatch(/no longer available at that price.*Change outward/)
+})
+
+it('says that the prices include a promo code where it applies', async () => {
   sessionStorage.setItem('chepiao.form.1.search.privateParty', JSON.stringify({ promoCode: 'SPRING' }))
   onTestFinished(() => sessionStorage.clear())
   vi.spyOn(api, 'describeParty').mockResolvedValue({ party: 'coded', passengers: [{ type: 'adult', on_lap: false }] })
   vi.spyOn(api, 'direct').mockResolvedValue(withSeats(20))
-  expect((await openResults()).view.text()).toContain('search without it')
+  expect((await openResults()).view.text()).toContain('wherever it applies')
   expect(vi.mocked(api.describeParty).mock.lastCall?.[0].promo_code).toBe('SPRING')
 })
 

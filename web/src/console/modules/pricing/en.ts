@@ -239,7 +239,7 @@ export default {
     perTicket: 'Maximum per ticket',
     perTicketHint: 'Empty for 1',
     seats: 'Seats that belong to it',
-    seatsHint: 'With commas: 1B, 1C. “5 1A” is for coach 5 only. Others get them last',
+    seatsHint: 'With commas, such as 1B, 1C. Others get them last',
     rides: 'Rides',
     validDays: 'Days of validity',
     passFee: 'Pass refund fee (%)',

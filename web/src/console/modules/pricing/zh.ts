@@ -226,7 +226,7 @@ export default {
     perTicket: '每张车票限购',
     perTicketHint: '留空表示 1',
     seats: '对应的座位',
-    seatsHint: '用逗号分隔，如 1B, 1C；“5 1A”表示仅限 5 号车厢。其他座位售完后才卖给其他乘客',
+    seatsHint: '用逗号分隔，如 1B, 1C。其他座位售完后才卖给其他乘客',
     rides: '乘车次数',
     validDays: '有效天数',
     passFee: '通票退款手续费（%）',
