@@ -63,7 +63,7 @@ TEST_F(product_review, names_the_departures_that_have_sold_more_than_a_new_capac
 
 TEST_F(product_review, names_a_seat_that_no_vehicle_has_however_the_others_are_typed) {
   auto const next = with("code = 'chair', kind = 'extra', seats = ['1a', '1 01B', '1B 1C']");
-  EXPECT_EQ(warnings(with(""), next), "unknown_seat: No vehicle has the seat “1B 1C” of “chair”.");
+  EXPECT_EQ(warnings(with(""), next), "unknown_seat: No vehicle has the seat “1B 1C” of “Chair”.");
 }
 
 TEST_F(product_review, warns_when_sold_cards_could_no_longer_be_used) {
