@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "catalog/fare/refusals.h"
+#include "sales/command/expected_times.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/ticket_price.h"
-#include "sales/command/expected_times.h"
 
 namespace chepiao {
 namespace {
