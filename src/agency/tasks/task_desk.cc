@@ -289,12 +289,6 @@ std::string task_desk::result_part(agency::task_id task, std::uint64_t start) co
   });
 }
 
-std::string task_desk::result_of_lease(agency::task_id task, agency::lease_id lease) const {
-  return room_.with([&](auto& db) {
-    return papers{db, seal_}.read({task, paper_kind::result, lease}, 0, kInlineMax);
-  });
-}
-
 void task_desk::log_host_command(agency::terminal_id terminal,
                                  std::optional<agency::lease_id> named,
                                  log_entry entry) {

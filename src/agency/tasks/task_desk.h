@@ -84,8 +84,6 @@ class task_desk {
   std::optional<result_size> result_of(agency::task_id) const;
   // At most kInlineMax bytes of the result from `start` on; empty at its end.
   std::string result_part(agency::task_id, std::uint64_t start) const;
-  // What a terminal reported of this lease, also too late.
-  std::string result_of_lease(agency::task_id, agency::lease_id) const;
 
   // Adds the entry to the log of the task that the terminal holds under this lease, or under its
   // only one. Does not wait, and drops the entry when there is no such task or the queue is full.

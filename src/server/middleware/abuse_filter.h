@@ -63,7 +63,6 @@ class abuse_filter final : public durable_listener {
   std::string new_device() const { return devices_.fresh(parts_.chance); }
 
   sentry& watch() { return watch_; }
-  challenge_desk const& challenges() const { return desk_; }
 
  private:
   struct visit;

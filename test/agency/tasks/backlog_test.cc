@@ -47,7 +47,7 @@ TEST_F(rush, leaves_the_books_alone_until_somebody_reads_them) {
   EXPECT_TRUE(home_.try_to_publish(home_.wish(kAlice, "r-1"))->is_repeated);
   EXPECT_EQ(tasks_in_the_file(), 0);
   EXPECT_EQ(home_.state_of(taken.task), task_state::done);
-  EXPECT_EQ(home_->tasks().result_of_lease(taken.task, taken.lease), "the result");
+  EXPECT_EQ(home_->tasks().result_part(taken.task, 0), "the result");
   EXPECT_EQ(home_->money().balance(kAlice).cash, agency::fine_units{99'900});
 }
 
@@ -90,7 +90,7 @@ TEST_F(rush, keeps_a_result_that_came_too_late_under_its_lease) {
   auto const taken = publish_and_take("r-1");
   home_.time.advance(seconds{31});
   EXPECT_EQ(home_.report(1, taken, outcome::done, "too late"), agency::report_standing::late);
-  EXPECT_EQ(home_->tasks().result_of_lease(taken.task, taken.lease), "too late");
+  EXPECT_EQ(home_->tasks().result_part(taken.task, 0), "too late");
 }
 
 TEST_F(rush, is_entered_when_the_journal_has_no_more_room) {
