@@ -67,8 +67,8 @@ export const exemptions = [
   {
     rule: 'A free new route uses no more rides of a pass than the old one.',
     checks: ['a pass gives no more than its rides'],
-    margin: ({ booking, received, settlement }, world) => world.ticketsOnPass(booking.tickets.findLast((ticket) => ticket.pass).pass)
-      .filter((ticket) => ticket.isOwed || (settlement?.hasRight && received.includes(ticket))).length,
+    margin: ({ booking, settlement }, world) => world.ticketsOnPass(booking.tickets.findLast((ticket) => ticket.pass).pass)
+      .filter((ticket) => ticket.takesNoRide || settlement?.addedPassLegs.includes(ticket)).length,
   },
   {
     rule: 'A driver sells until an hour after the time at the stop.',

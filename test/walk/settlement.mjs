@@ -38,6 +38,13 @@ function feesByTerms(tally, given, { request: { kind }, received }) {
     + Math.max(forfeit, sum(given, (ticket) => keptOf(ticket, droppedExtras(ticket, received))))
 }
 
+/** The new legs on a pass that stand where the old route took no ride. */
+function addedPassLegs(given, received) {
+  const who = received.find((ticket) => ticket.pass)?.who
+  const [old, legs] = [given, received].map((tickets) => tickets.filter((ticket) => ticket.who === who))
+  return legs.filter((ticket, i) => ticket.pass && (!old[i]?.pass || old[i].takesNoRide))
+}
+
 export function settle({ tally, touched }, event) {
   const { booking, given, received, request } = event
   const before = touched.get(booking)
@@ -55,8 +62,10 @@ export function settle({ tally, touched }, event) {
   const [first, last] = [journey.legs.findIndex(isGiven), journey.legs.findLastIndex(isGiven)]
   const booked = journey.legs.map(rideOf)
   const isChange = request.kind === 'change'
+  const hasRight = given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies)
   return {
-    had, journey, fees, priceBefore, priceAfter,
+    had, journey, fees, priceBefore, priceAfter, hasRight,
+    addedPassLegs: hasRight ? addedPassLegs(given, received) : [],
     price: priceAfter - priceBefore + fees,
     /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
     surplus: before.net - booking.fees - priceBefore,
@@ -64,7 +73,6 @@ export function settle({ tally, touched }, event) {
     gainedDiscounts: sum(booking.live, fullPrice) - priceAfter - (sum(had, fullPrice) - priceBefore),
     anew: directPrice(received),
     unearnedDiscounts: priceAfter - lowestPrice(booking.live, booking.promo),
-    hasRight: given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies),
     isFree: given.every(isFree),
     replacesPart: isChange && isBounded(tally, request.rides, booked.slice(first, last + 1)),
     replacesJourney: isChange && isBounded(tally, [...booked.slice(0, first), ...request.rides, ...booked.slice(last + 1)], booked),
@@ -74,6 +82,7 @@ export function settle({ tally, touched }, event) {
 /** Carries over to the next step what the laws need to know of this one. */
 export function remember({ touched, closedDays }, { booking: own, settlement, quote, byOperator, closedDays: shown = [] }) {
   for (const { day: date, books } of shown) closedDays.set(date, books)
+  for (const ticket of settlement?.addedPassLegs ?? []) ticket.takesNoRide = true
   if (settlement) own.fees += Math.min(settlement.fees, quote.fee.amount)
   for (const [booking, before] of touched) {
     if (booking.tickets.length > 0 && !booking.view.orders[0].promo_code) booking.promo = undefined

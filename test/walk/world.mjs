@@ -141,6 +141,7 @@ export class World {
       const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find(isOriginal)
       ticket.rate = original?.rate ?? (order.waits_for ? booking.rate : this.tally.edition.rate)
       ticket.isOwed = original?.isOwed
+      ticket.takesNoRide = original?.takesNoRide
       known.set(ticket.id, ticket)
       this.tally.record(ticket)
       return ticket
