@@ -153,7 +153,7 @@ chepiao_library(back_office/dashboard PUBLIC back_office/reporting)
 chepiao_library(back_office/order_index PUBLIC back_office/reporting)
 chepiao_library(back_office/departure_board
   PUBLIC catalog/timetable back_office/reporting
-  PRIVATE back_office/order_index sales/read_model)
+  PRIVATE back_office/order_index sales/offer sales/read_model)
 chepiao_library(back_office/records PUBLIC platform/crypto platform/db PRIVATE platform/text)
 chepiao_library(back_office/shop
   PUBLIC platform/i18n platform/text

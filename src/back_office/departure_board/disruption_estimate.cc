@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <string_view>
-#include <tuple>
 #include <vector>
 
 #include "catalog/timetable/position.h"
+#include "sales/offer/extra_seats.h"
 
 namespace chepiao {
 namespace {
@@ -74,21 +73,27 @@ disruption_estimate estimate_shortening(departure_chart const& chart,
   return out;
 }
 
-disruption_estimate estimate_coach_swap(departure_chart const& chart, formation const& coaches) {
-  auto seats = std::set<std::tuple<place_class_id, std::string_view, std::string_view>>{};
-  for (auto const& of : coaches.classes) {
-    for (auto const& each : of.seats) {
-      seats.emplace(of.place_class, coaches.coaches[each.coach].number, each.label);
-    }
-  }
+disruption_estimate estimate_coach_swap(departure_chart const& chart,
+                                        formation const& coaches,
+                                        product_book const& products) {
   auto const loses_class = [&](auto const& ride) {
     return coaches.find(ride.place_class) == nullptr;
   };
   auto const loses_seat = [&](held_ticket const& t) {
-    return t.place == ticket_place::seat ? !seats.contains({t.place_class, t.coach, t.label})
-                                         : t.place == ticket_place::standing && loses_class(t);
+    if (t.place != ticket_place::seat) return t.place == ticket_place::standing && loses_class(t);
+    auto const is_own = [&](seat const& each) {
+      return each.label == t.label && coaches.coaches[each.coach].number == t.coach;
+    };
+    return loses_class(t) || std::ranges::none_of(coaches.find(t.place_class)->seats, is_own);
+  };
+  auto const loses_extra_seat = [&](held_ticket const& t) {
+    auto const* const extra = extra_with_seats(products, *t.offer);
+    if (extra == nullptr || loses_class(t)) return false;
+    auto const kept = extra_seats(products, coaches, *coaches.find(t.place_class));
+    return std::ranges::count(kept, extra, &extra_seat::extra) == 0;
   };
   auto out = count_affected(chart, loses_seat, loses_class);
+  out.without_extra_seat = count_affected(chart, loses_extra_seat, loses_class).passengers;
   out.without_place = seats_missing(chart, coaches);
   return out;
 }

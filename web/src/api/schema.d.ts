@@ -10988,6 +10988,8 @@ export interface components {
             tickets: number;
             /** @description Orders that wait for something that would no longer run. */
             waiting_orders: number;
+            /** @description Passengers with an extra, such as a wheelchair place, none of whose seats the formation has. */
+            without_extra_seat: number;
             /** @description Those that would be moved to another departure or refunded. */
             without_place: number;
         };

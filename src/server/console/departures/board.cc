@@ -136,7 +136,7 @@ result<disruption_estimate> estimate_impact(request_context const& c,
     if (query.from || query.to) return refuse(refusal_code::invalid_field, "formation");
     auto const index = c.schedule.formation_called(*query.formation);
     if (!index) return refuse(refusal_code::unknown_formation, "formation");
-    return estimate_coach_swap(chart, c.schedule.formations[*index]);
+    return estimate_coach_swap(chart, c.schedule.formations[*index], c.catalog.products);
   }
   if (!query.from && !query.to) return estimate_shortening(chart, {}, {});
   auto const known = TRY(departure_of(c.schedule, c.path(), "id"));
@@ -155,7 +155,8 @@ result<contract::DepartureImpact> get_impact(request_context const& c,
                                    .orders = counts.orders,
                                    .tickets = counts.tickets,
                                    .without_place = counts.without_place,
-                                   .waiting_orders = counts.waiting_orders};
+                                   .waiting_orders = counts.waiting_orders,
+                                   .without_extra_seat = counts.without_extra_seat};
 }
 
 result<http::response> get_manifest(request_context const& c,

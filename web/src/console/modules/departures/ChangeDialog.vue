@@ -65,9 +65,10 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
     <ReplacementPicker v-model="replacements" :departure="chart.departure" />
     <UiProblem v-if="formations.problem" :problem="formations.problem" :retry="formations.reload" />
     <UiProblem v-else-if="impact.problem" :problem="impact.problem" :retry="impact.reload" />
-    <UiNotice v-else-if="counts" :tone="counts.passengers ? 'warn' : 'info'">
+    <UiNotice v-else-if="counts" :tone="counts.passengers || counts.without_extra_seat ? 'warn' : 'info'">
       <p class="font-semibold">{{ $t(`c.departures.change.${kind !== 'restock' ? 'affected' : counts.passengers ? 'reseated' : 'seatsKept'}`, counts) }}</p>
       <p v-if="kind === 'restock' && counts.without_place">{{ $t('c.departures.change.withoutPlace', { count: counts.without_place }) }}</p>
+      <p v-if="counts.without_extra_seat" class="font-semibold">{{ $t('c.departures.change.withoutExtraSeat', { count: counts.without_extra_seat }) }}</p>
       <p v-if="counts.waiting_orders">{{ $t('c.departures.change.waiting', { count: counts.waiting_orders }) }}</p>
     </UiNotice>
     <UiNotice v-else-if="impact.pending || formations.pending" data-state="loading">{{ $t('common.loading') }}</UiNotice>

@@ -19,7 +19,7 @@ beforeEach(() => {
     duration_minutes: 325, fares_assumed: false, formation_assumed: false,
   })
   vi.spyOn(api, 'journeys').mockResolvedValue([journey('G103'), journey('G105'), journey('G107', 0)])
-  vi.spyOn(departuresApi, 'impact').mockResolvedValue({ passengers: 12, orders: 7, tickets: 12, without_place: 2, waiting_orders: 3 })
+  vi.spyOn(departuresApi, 'impact').mockResolvedValue({ passengers: 12, orders: 7, tickets: 12, without_place: 2, waiting_orders: 3, without_extra_seat: 1 })
   vi.spyOn(client, 'post').mockClear().mockResolvedValue({})
 })
 
@@ -73,7 +73,7 @@ it('offers other coaches than those it has', async () => {
   vi.spyOn(departuresApi, 'formations').mockResolvedValue([{ name: 'CR400AF', seats: 576 }, { name: 'CRH2A', seats: 610 }])
   const view = await opened('restock')
   expect(view.findAll('option').map((option) => option.text())).toEqual(['CRH2A (610 seats)'])
-  expect(view.text()).toContain('without a seat: at least 2')
+  expect(view.text()).toMatch(/without a seat: at least 2.*no seat for a wheelchair place.*to contact: 1/)
   await submit(view)
   expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/restock', { path, body: { formation: 'CRH2A', move_to: [] } })
 })
