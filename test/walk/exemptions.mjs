@@ -33,9 +33,10 @@ export const exemptions = [
     margin: ({ booking }) => promoCodes[booking.promo]?.amount_off,
   },
   {
-    rule: 'A refunded ticket takes its kept discount with it: no refund returns more than its tickets cost, and what was reclaimed.',
+    rule: 'Tickets that stay never get cheaper: a refund returns at most the price of its own tickets, and what was reclaimed.',
     checks: [ceiling],
-    margin: ({ request, given }) => request.kind === 'refund' && sum(given, (ticket) => ticket.kept),
+    margin: ({ request, given, settlement }) => request.kind === 'refund'
+      && settlement.priceBefore - settlement.priceAfter - sum(given, (ticket) => ticket.price) - settlement.reclaimed,
   },
   {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
