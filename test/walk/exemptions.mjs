@@ -3,6 +3,7 @@
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
 import { sum } from './prices.mjs'
+import { isHeld } from './tally.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
 const floor = 'a step costs no less than the difference in price and its fees'
@@ -15,7 +16,7 @@ export const exemptions = [
   {
     rule: 'Percentages are rounded for each ticket.',
     checks: [sale, floor, floorAfterDisruption, rest, ceiling, anew],
-    margin: ({ booking, settlement }) => booking.tickets.filter((ticket) => !settlement || ticket.status === 'TICKETED').length + (settlement?.had.length ?? 0),
+    margin: ({ booking, settlement }) => booking.tickets.filter(isHeld).length + (settlement?.had.length ?? 0),
   },
   {
     rule: 'A refund never costs money, and a change no more than its new tickets. The rest of a lost discount is not charged.',
