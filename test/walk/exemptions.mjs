@@ -2,7 +2,7 @@
 //
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
-import { sum } from './prices.mjs'
+import { extrasPrice, sum } from './prices.mjs'
 import { isHeld } from './tally.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
@@ -34,10 +34,10 @@ export const exemptions = [
     margin: ({ booking }) => promoCodes[booking.promo]?.amount_off,
   },
   {
-    rule: 'Tickets that stay never get cheaper: a refund returns at most the price of its own tickets, and what was reclaimed.',
+    rule: 'Tickets that stay never get cheaper: a step returns at most the price of its own tickets, and what was reclaimed.',
     checks: [ceiling],
-    margin: ({ request, given, settlement }) => request.kind === 'refund'
-      && settlement.priceBefore - settlement.priceAfter - sum(given, (ticket) => ticket.price) - settlement.reclaimed,
+    margin: ({ given, received, settlement }) => settlement.priceBefore - settlement.priceAfter - settlement.reclaimed
+      - sum(given, (ticket) => ticket.price) + sum(received, (ticket) => extrasPrice(ticket.extras)),
   },
   {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
@@ -56,9 +56,9 @@ export const exemptions = [
     margin: ({ settlement }) => settlement.hasRight && (settlement.replacesJourney || settlement.replacesPart || settlement.fees),
   },
   {
-    rule: 'A free new route returns no money, even if it is cheaper.',
+    rule: 'A free new route costs what the old one did, even if it is cheaper.',
     checks: [ceiling],
-    margin: ({ request, settlement }) => request.kind === 'change' && settlement.hasRight && -settlement.price,
+    margin: ({ request, settlement }) => request.kind === 'change' && settlement.hasRight && settlement.refunded - settlement.price,
   },
   {
     rule: 'After a disruption passengers keep their fare, outside its contingent.',

@@ -227,7 +227,7 @@ const nobodyStranded = {
     check: ({ request, cost, given, received, settlement }) => settlement.isFree && settlement.replacesPart && settlement.replacesJourney
       && !received.some((ticket) => !ticket.lap && given.some((old) => old.lap && old.who === ticket.who))
       && !request.rides.some((ride) => ride.fare || ride.seats)
-      && above('cost', cost, sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => ticket.price)),
+      && above('cost', cost, settlement.refunded),
   },
   'the new routes include each one with room, or a better one': {
     needs: 'search',

@@ -69,6 +69,8 @@ export function settle({ tally, touched }, event) {
     price: priceAfter - priceBefore + fees,
     /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
     surplus: before.net - booking.fees - priceBefore,
+    /** What a disruption has already returned for the tickets given up. */
+    refunded: sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => ticket.price),
     /** What earlier steps have kept for lost discounts. */
     reclaimed: Math.max(0, before.view.money.fees.amount - booking.fees),
     /** By how much its discounts have grown. */
