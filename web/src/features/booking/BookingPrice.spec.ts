@@ -2,7 +2,8 @@ import { mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it } from 'vitest'
 import type { ClassOffer, NewPassenger, OrderQuote } from '@/api/types'
-import { sampleExtra, sampleLeg, yuan } from '@/test-samples'
+import { useProductStore } from '@/features/product/productStore'
+import { sampleCatalog, sampleExtra, sampleProduct, sampleLeg, yuan } from '@/test-samples'
 import BookingPrice from './BookingPrice.vue'
 import BookingSummary from './BookingSummary.vue'
 
@@ -19,6 +20,13 @@ it('names the passenger type, coach and seat of each fare', () => {
   const price = mount(BookingPrice, { props: { ...props, legs } })
   expect(price.findAll('li').map((line) => line.text())).toEqual(['Adult · Coach 02, 1A¥100', 'Infant on lap¥0', 'Child · Coach 02, 1B¥50'])
   expect(price.text()).toContain('Estimated total¥150')
+})
+
+it('names no seat for a passenger where an extra decides who sits where', () => {
+  useProductStore().catalog = sampleCatalog(sampleProduct(sampleExtra().code, 'Wheelchair place', { has_seats: true }))
+  const legs = [{ leg: sampleLeg(), offer, seats: [{ coach: '02', seat: '1A' }, { coach: '02', seat: '1B' }] }]
+  const expected = (_: number, who: NewPassenger) => ({ extras: who.type === 'adult' ? [sampleExtra()] : [] })
+  expect(mount(BookingPrice, { props: { ...props, legs, expected } }).findAll('li')[0]?.text()).toBe('Adult¥100')
 })
 
 it('says who will stand', () => {

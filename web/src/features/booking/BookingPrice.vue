@@ -9,6 +9,7 @@ import { kindOf } from '@/features/passenger/passengerKind'
 import { typeOffer } from '@/features/passenger/passengerRules'
 import { hasOwnTypes, typeName } from '@/features/passenger/passengerTypes'
 import DiscountWarning from '@/features/product/DiscountWarning.vue'
+import { useProductStore } from '@/features/product/productStore'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
@@ -29,6 +30,7 @@ const { legs, passengers, quote, expected } = defineProps<{
 const { t } = useI18n()
 const className = useClassName()
 const seatList = useSeatList()
+const products = useProductStore()
 
 // A type of the operator's own has no price in a search.
 function estimate(offer: PricedLeg['offer'], who: NewPassenger): Money | undefined {
@@ -37,16 +39,19 @@ function estimate(offer: PricedLeg['offer'], who: NewPassenger): Money | undefin
   return fare && { ...fare, amount: Math.round((fare.amount * percent) / 100) }
 }
 
-// Seats go to the passengers in order, passing over lap infants.
+// Seats go to the passengers in order, passing over lap infants. Where an extra has seats, the server decides who sits where.
 function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex: number): PriceLine[] {
   const seated = passengers.filter(({ on_lap }) => !on_lap)
   const isItemised = passengers.length <= itemisedMax
+  const quotes = passengers.map((_, index) => quote?.tickets.find(({ leg, passenger }) => leg === legIndex && passenger === index))
+  const isInOrder = seated.length === 1
+    || !passengers.some((who, index) => (quotes[index] ?? expected?.(legIndex, who))?.extras?.some(({ code }) => products.find(code)?.has_seats))
   const tickets = passengers.map((who, index) => {
-    const quoted = quote?.tickets.find(({ leg, passenger }) => leg === legIndex && passenger === index)
+    const quoted = quotes[index]
     const { product, pass, extras }: PricedTicket = quoted ?? expected?.(legIndex, who) ?? {}
     const position = seated.indexOf(who)
     const stands = quoted ? quoted.place === 'standing' : fallback === 'standing' && position >= (offer?.available ?? 0)
-    const seat = isItemised ? seats?.[position] : undefined
+    const seat = isItemised && isInOrder ? seats?.[position] : undefined
     const place = stands ? t('booking.standing') : seat && offer && seatList([seat], offer.class, mode)
     const fare = estimate(offer, who)
     const price = quoted ? fareIn(quoted) : fare && pass ? { ...fare, amount: 0 } : fare
