@@ -4,6 +4,7 @@ import { onMounted, shallowRef, useTemplateRef } from 'vue'
 import type { Order, Payment } from '@/api/types'
 import PaymentProgress from '@/features/payment/PaymentProgress.vue'
 import { productText as pt } from '@/features/product/productText'
+import HeldSeatNotice from '@/features/seat/HeldSeatNotice.vue'
 import OrderTerms from '@/features/terms/OrderTerms.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import WaitingCard from '@/features/waitlist/WaitingCard.vue'
@@ -24,6 +25,7 @@ onMounted(() => changeHeading.value?.focus())
   <h2 v-if="order.replaces && isUnpaid(order)" ref="changeHeading" tabindex="-1" class="text-lg font-semibold outline-none">{{ order.replaces.extras_only ? pt('extras.unpaid') : $t('change.unpaid') }}</h2>
   <PaymentProgress :order-id="order.order_id" :begun="payment" :order-status="order.status" :service-cancelled="order.status === 'CANCELLED' && order.legs.some(({ status }) => status === 'cancelled')" @settled="$emit('stale')" />
   <template v-if="isUnpaid(order)">
+    <HeldSeatNotice v-for="ticket in order.tickets" :key="ticket.ticket_id" :ticket="ticket" />
     <OrderPayment :order="order" @stale="$emit('stale')" @begun="payment = $event" />
     <OrderTerms :order="order" />
     <TicketCard v-for="ticket in order.replaces ? order.tickets : []" :key="ticket.ticket_id" :ticket="ticket" />
