@@ -379,7 +379,7 @@ schemas:
       tickets: {type: integer, minimum: 0, description: Held or sold tickets that would lose their train or their seat.}
       without_place: {type: integer, minimum: 0, description: Those that would be moved to another departure or refunded.}
       waiting_orders: {type: integer, minimum: 0, description: Orders that wait for something that would no longer run.}
-      without_extra_seat: {type: integer, minimum: 0, description: "Passengers with an extra, such as a wheelchair place, none of whose seats the formation has."}
+      without_extra_seat: {type: integer, minimum: 0, description: "Passengers with an extra, such as a wheelchair place, who would lose its seat or do not have one."}
 
   DeparturePassengers:
     type: object

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "catalog/fare/seat_names.h"
 #include "catalog/timetable/position.h"
 #include "sales/offer/extra_seats.h"
 
@@ -76,21 +77,22 @@ disruption_estimate estimate_shortening(departure_chart const& chart,
 disruption_estimate estimate_coach_swap(departure_chart const& chart,
                                         formation const& coaches,
                                         product_book const& products) {
+  auto const is_one_coach =
+      coaches.coaches.size() == 1 && chart.coaches != nullptr && chart.coaches->coaches.size() == 1;
   auto const loses_class = [&](auto const& ride) {
     return coaches.find(ride.place_class) == nullptr;
   };
   auto const loses_seat = [&](held_ticket const& t) {
     if (t.place != ticket_place::seat) return t.place == ticket_place::standing && loses_class(t);
     auto const is_own = [&](seat const& each) {
-      return each.label == t.label && coaches.coaches[each.coach].number == t.coach;
+      return each.label == t.label &&
+             (is_one_coach || is_same_number(coaches.coaches[each.coach].number, t.coach));
     };
     return loses_class(t) || std::ranges::none_of(coaches.find(t.place_class)->seats, is_own);
   };
   auto const loses_extra_seat = [&](held_ticket const& t) {
-    auto const* const extra = extra_with_seats(products, *t.offer);
-    if (extra == nullptr || loses_class(t)) return false;
-    auto const kept = extra_seats(products, coaches, *coaches.find(t.place_class));
-    return std::ranges::count(kept, extra, &extra_seat::extra) == 0;
+    return extra_away_from(products, t) != nullptr ||
+           (extra_with_seats(products, *t.offer) != nullptr && loses_seat(t));
   };
   auto out = count_affected(chart, loses_seat, loses_class);
   out.without_extra_seat = count_affected(chart, loses_extra_seat, loses_class).passengers;

@@ -14,7 +14,7 @@ struct disruption_estimate {
   std::size_t tickets = 0;
   std::size_t without_place = 0;   // tickets that would be moved to another departure or refunded
   std::size_t waiting_orders = 0;  // that wait for something that would no longer run
-  std::size_t without_extra_seat = 0;  // passengers whose extra would have none of its seats
+  std::size_t without_extra_seat = 0;  // passengers who may not sit on a seat of their extra
 };
 
 // If only this part ran. Equal stops mean a cancellation.

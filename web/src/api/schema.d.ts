@@ -10988,7 +10988,7 @@ export interface components {
             tickets: number;
             /** @description Orders that wait for something that would no longer run. */
             waiting_orders: number;
-            /** @description Passengers with an extra, such as a wheelchair place, none of whose seats the formation has. */
+            /** @description Passengers with an extra, such as a wheelchair place, who would lose its seat or do not have one. */
             without_extra_seat: number;
             /** @description Those that would be moved to another departure or refunded. */
             without_place: number;

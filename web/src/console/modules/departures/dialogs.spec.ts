@@ -73,7 +73,7 @@ it('offers other coaches than those it has', async () => {
   vi.spyOn(departuresApi, 'formations').mockResolvedValue([{ name: 'CR400AF', seats: 576 }, { name: 'CRH2A', seats: 610 }])
   const view = await opened('restock')
   expect(view.findAll('option').map((option) => option.text())).toEqual(['CRH2A (610 seats)'])
-  expect(view.text()).toMatch(/without a seat: at least 2.*no seat for a wheelchair place.*to contact: 1/)
+  expect(view.text()).toMatch(/without a seat: at least 2.*without their wheelchair seat.*extra: 1/)
   await submit(view)
   expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/restock', { path, body: { formation: 'CRH2A', move_to: [] } })
 })

@@ -135,7 +135,7 @@ export default {
     reseated: 'Passengers who lose their seat number: at least {passengers} (orders: {orders})',
     seatsKept: 'Every seat that is sold exists in this vehicle.',
     withoutPlace: 'Tickets left without a seat: at least {count}',
-    withoutExtraSeat: 'This vehicle has no seat for a wheelchair place or another extra that is booked. Passengers to contact: {count}',
+    withoutExtraSeat: 'Passengers who may be left without their wheelchair seat, or that of another extra: {count}. Check the seat chart afterwards, and contact them.',
     waiting: 'Waitlist orders affected: {count}',
     replacements: 'Replacements (optional)',
     replacementHint: 'Choose up to {count}, in order of preference.',

@@ -118,7 +118,7 @@ export default {
     reseated: '需更换席位的旅客：至少 {passengers} 人（订单 {orders} 个）',
     seatsKept: '所有已售席位在新车型中都存在。',
     withoutPlace: '无法安排席位的车票：至少 {count} 张',
-    withoutExtraSeat: '新车型没有已订轮椅位等附加服务的专用座位。需联系的旅客：{count} 人',
+    withoutExtraSeat: '可能坐不到轮椅位等专用座位的旅客：{count} 人。更换后请核对座位图并联系旅客。',
     waiting: '受影响的候补订单：{count} 个',
     replacements: '替代班次（可不选）',
     replacementHint: '按优先顺序选择，最多 {count} 个。',
