@@ -7,6 +7,7 @@
 
 #include "platform/base/enum_table.h"
 #include "platform/i18n/translator.h"
+#include "platform/text/scan.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::channels {
@@ -72,20 +73,13 @@ constexpr auto kWordings = std::to_array<phrases>({
      "push.details\n"},
 });
 
-std::string_view next_part(std::string_view& text, char separator) {
-  auto const end = std::min(text.find(separator), text.size());
-  auto const part = text.substr(0, end);
-  text.remove_prefix(std::min(end + 1, text.size()));
-  return part;
-}
-
 std::string lines_of(std::string_view lines, translator const& say, text_map const& facts) {
   auto out = std::string{};
   while (!lines.empty()) {
-    auto wordings = next_part(lines, '\n');
+    auto wordings = take_field(lines, '\n');
     auto line = std::optional<std::string>{};
     while (!line && !wordings.empty()) {
-      line = say.if_complete(next_part(wordings, '|'), facts);
+      line = say.if_complete(take_field(wordings, '|'), facts);
     }
     if (line) {
       out += (out.empty() ? "" : "\n") + *line;

@@ -109,10 +109,6 @@ std::string leg_warning(draft const& d, journey_leg const& leg) {
   std::unreachable();
 }
 
-instant leaves_at(ticket_route const& route) {
-  return route.current().from.at + route.status.departure_delay;
-}
-
 email_block leg_card(draft const& d, journey_leg const& leg) {
   auto const& route = leg.route;
   auto const& now = route.current();
@@ -121,10 +117,11 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
     auto const arrives = expected_arrival(route);
     out.rows = {
         {d.say("email.itinerary.departs"),
-         stop_text(d, now, now.from, leaves_at(route), route.status.departure_platform)},
+         stop_text(d, now, now.from, expected_departure(route), route.status.departure_platform)},
         {d.say("email.itinerary.arrives"),
          stop_text(d, now, now.to, arrives, route.status.arrival_platform)},
-        {d.say("email.itinerary.duration"), local_duration(arrives - leaves_at(route), d.in)}};
+        {d.say("email.itinerary.duration"),
+         local_duration(arrives - expected_departure(route), d.in)}};
   }
   if (route.changed) {
     out.rows.push_back({d.say("email.itinerary.booked"),
@@ -149,8 +146,8 @@ void add_journey(draft& d, party_journey const& journey) {
   journey_leg const* before = nullptr;
   for (auto const& leg : journey.legs) {
     if (before != nullptr && leg.state == leg_state::valid) {
-      auto const gap =
-          std::max<milliseconds>(leaves_at(leg.route) - expected_arrival(before->route), {});
+      auto const gap = std::max<milliseconds>(
+          expected_departure(leg.route) - expected_arrival(before->route), {});
       d.add(d.say("email.itinerary.connection", {{"duration", local_duration(gap, d.in)}}),
             block_style::note);
     }

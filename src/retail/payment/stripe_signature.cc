@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <charconv>
-#include <chrono>
 #include <cstdint>
 #include <vector>
 
 #include "platform/crypto/hash.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
+#include "retail/payment/stripe_objects.h"
 
 namespace chepiao::payment {
 namespace {
@@ -34,10 +34,6 @@ std::string mac_of(std::string_view time, std::string_view body, std::string_vie
   return to_hex(hmac_sha256(bytes_of(secret), bytes_of(text)));
 }
 
-std::int64_t seconds_of(instant t) {
-  return std::chrono::duration_cast<seconds>(t.time_since_epoch()).count();
-}
-
 }  // namespace
 
 bool stripe_signature_holds(std::string_view header,
@@ -51,7 +47,7 @@ bool stripe_signature_holds(std::string_view header,
           time[0].data() + time[0].size()) {
     return false;
   }
-  auto const age = seconds_of(now) - sent;
+  auto const age = stripe_time(now) - sent;
   if (time[0].empty() || age > kTolerance || age < -kTolerance) {
     return false;
   }

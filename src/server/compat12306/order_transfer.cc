@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 #include <boost/json.hpp>
 
+#include "platform/text/scan.h"
 #include "server/common/caller.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/order_form.h"
@@ -26,19 +27,12 @@ namespace json = boost::json;
 constexpr auto kNotThereNow = std::string_view{"车票信息已过期，请重新查询最新车票信息"};
 constexpr auto kTrainsMin = std::size_t{2};
 
-std::string_view cut(std::string_view& rest, char end) {
-  auto const at = std::min(rest.find(end), rest.size());
-  auto const out = rest.substr(0, at);
-  rest.remove_prefix(std::min(at + 1, rest.size()));
-  return out;
-}
-
 // The part at `at`, apart by `mark`; empty where there are fewer.
 std::string_view part_at(std::string_view text, char mark, std::size_t at) {
   for (; at > 0; --at) {
-    cut(text, mark);
+    take_field(text, mark);
   }
-  return cut(text, mark);
+  return take_field(text, mark);
 }
 
 std::optional<ordered_leg> leg_chosen(desk const& d,
@@ -63,7 +57,8 @@ std::expected<order_form, std::string> read_transfer(desk const& d, asked const&
   auto tokens = a.cookie("chosen");
   auto seats = a["oldPassengerStr"];
   while (!tokens.empty()) {
-    auto const leg = leg_chosen(d, cut(tokens, '.'), part_at(cut(seats, '#'), ',', 1));
+    auto const leg =
+        leg_chosen(d, take_field(tokens, '.'), part_at(take_field(seats, '#'), ',', 1));
     if (!leg) {
       return std::unexpected{std::string{kNotThereNow}};
     }
@@ -99,7 +94,7 @@ void count_transfer_queue(desk const& d, asked const& a, reply_to reply) {
   constexpr auto kTokenAt = std::size_t{6};
   auto least = std::optional<wanted_places>{};
   for (auto rest = a["dataStr"]; !rest.empty();) {
-    auto const train = cut(rest, '#');
+    auto const train = take_field(rest, '#');
     auto const leg = leg_chosen(d, part_at(train, '|', kTokenAt), part_at(train, '|', kSeatAt));
     if (!leg) {
       return reply->respond(failed(kNotThereNow));

@@ -14,6 +14,7 @@
 #include "server/console/departures/board_json.h"
 #include "server/console/departures/crew_manifest.h"
 #include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
 #include "server/console/staff_access.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
@@ -95,13 +96,8 @@ result<departure_chart> read_chart(request_context const& c) {
 
 // A page says when it is behind. What people act on without a second look is refused then, because
 // missing passengers would mislead.
-result<void> catch_up_for_chart(request_context const& c) {
-  if (!c.reporting.catch_up()) return refuse(c.reporting.reason_for_lag());
-  return order_history(c).catch_up();
-}
-
 result<contract::DepartureChart> get_chart(request_context const& c, view_audit& views) {
-  auto const is_up_to_date = catch_up_for_chart(c).has_value();
+  auto const is_up_to_date = catch_up_read_models(c).has_value();
   auto const chart = TRY(read_chart(c));
   record_view(c, views);
   auto out = chart_json(chart, c.catalog, c.time.now(), is_up_to_date);
@@ -116,7 +112,7 @@ result<contract::DepartureChart> get_chart(request_context const& c, view_audit&
 
 result<contract::DeparturePassengers> get_chart_passengers(request_context const& c) {
   auto out = contract::DeparturePassengers();
-  out.up_to_date = catch_up_for_chart(c).has_value();
+  out.up_to_date = catch_up_read_models(c).has_value();
   auto const chart = TRY(read_chart(c));
   for (auto const& each : chart.tickets) {
     if (auto const who = c.accounts.find(each.ticket.passenger, each.booking)) {
@@ -130,7 +126,7 @@ result<contract::DeparturePassengers> get_chart_passengers(request_context const
 
 result<disruption_estimate> estimate_impact(request_context const& c,
                                             contract::GetDepartureImpactQuery const& query) {
-  TRY(catch_up_for_chart(c));
+  TRY(catch_up_read_models(c));
   auto const chart = TRY(read_chart(c));
   if (query.formation) {
     if (query.from || query.to) return refuse(refusal_code::invalid_field, "formation");
@@ -167,7 +163,7 @@ result<http::response> get_manifest(request_context const& c,
   if (has_names && !caller_may(c, "getDeparturePassengers")) {
     return refuse(refusal_code::not_allowed);
   }
-  TRY(catch_up_for_chart(c));
+  TRY(catch_up_read_models(c));
   auto const chart = TRY(read_chart(c));
   auto const list =
       manifest_of(chart, c.schedule, has_names ? &c.accounts : nullptr, language, c.time.now());
