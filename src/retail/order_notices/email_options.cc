@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "retail/order_notices/email_draft.h"
+#include "sales/offer/extra_seats.h"
 
 namespace chepiao::booking_mail {
 namespace {
@@ -78,6 +79,14 @@ std::string reasons_for_offers(draft const& d, party_journey const& journey) {
              d.space();
     } else if (route.fee_free && route.changed) {
       out += d.say("email.options.retimed", {{"service", d.train(route.current())}}) + d.space();
+    }
+    for (auto const id : leg.tickets) {
+      auto const& t = d.update.order(id.order).tickets.at(id.index);
+      if (auto const* const extra = extra_away_from(d.update.products, t)) {
+        out += d.say("email.options.seat_away",
+                     {{"name", d.passenger(t.passenger)}, {"extra", d.words().name(extra->name)}}) +
+               d.space();
+      }
     }
   }
   return out;

@@ -224,6 +224,24 @@ TEST_F(letters_about_orders, name_each_disrupted_journey_and_start_with_the_brok
   EXPECT_LT(text.find("Bton to Aton: options for Ines"), text.find("still travel"));
 }
 
+TEST_F(letters_about_orders, say_before_the_options_who_has_lost_a_wheelchair_seat) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto update = update_of(store_.find_booking(order_number(1)).value(),
+                          {{.kind = letter_kind::schedule_changed,
+                            .order = order_number(1),
+                            .tickets = 1,
+                            .is_swap = true}},
+                          *catalog_.current());
+  update.products.products.push_back(
+      {.name = {"chair", "轮椅", "Chair"}, .kind = product_kind::extra, .seats = {"99Z"}});
+  update.booking.orders[0].tickets[0].offer.edit().extras.push_back({.name = {"chair"}});
+  update.booking.journeys[0].remedies = journey_remedies{};
+  auto const email = booking_email(update, world_.schedule, buyers_,
+                                   {"alice@example.org", outbound::language::en});
+  EXPECT_TRUE(email_says(email, "is not on a seat for “Chair”. You can still travel"));
+}
+
 TEST_F(letters_about_orders, name_the_passengers_if_they_are_only_some_of_the_party) {
   close();
   buyers_.name = [](passenger_id id, order_id) { return id == passenger_id{7} ? "Ines" : "Hal"; };

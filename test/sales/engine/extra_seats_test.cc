@@ -104,6 +104,17 @@ TEST_F(wheelchair_seat, goes_to_its_holder_first_in_a_smaller_vehicle) {
   buy(with_chair(hold_of(2, {on_seat("07A", leg(0, 0, 2))})));
   ASSERT_EQ(ask(restock_departure{back_row.departure, "G3", {}}), "ok");
   EXPECT_EQ(seats_of(2), "01A");
+  EXPECT_FALSE(order(2).routes.front().fee_free);
+}
+
+TEST_F(wheelchair_seat, frees_its_party_of_their_terms_if_a_new_vehicle_lacks_it) {
+  world.products.products.back().seats = {"07A"};
+  auto const saver = leg(0, 0, 2, "saver");
+  buy(with_chair(hold_of(1, {saver}, 2)));
+  buy(hold_of(2, {on_seat("09A", saver)}));
+  ASSERT_EQ(ask(restock_departure{saver.departure, "G3", {}}), "ok");
+  EXPECT_EQ(refunded(1), 2000);
+  EXPECT_FALSE(order(2).routes.front().fee_free);
 }
 
 TEST_F(wheelchair_seat, goes_to_a_holder_on_the_waitlist) {

@@ -105,6 +105,7 @@ void departure_planner::place_tickets(departure_row const& row,
                         .segments = static_cast<std::uint16_t>(course.route.run.stops.size() - 1)},
                        to_seat, out.blocks);
   out.blocks = std::move(seated.blocks);
+  out.notices = std::move(seated.rights);
   auto const key_of = [](book::ticket_ref ticket) { return std::pair{ticket.order, ticket.index}; };
   for (auto& place : seated.places) {
     auto const at = std::ranges::lower_bound(

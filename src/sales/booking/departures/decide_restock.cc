@@ -43,24 +43,25 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   if (run_now == coaches) {
     return refuse(refusal_code::same_formation, "formation");
   }
-  auto happened = departure_restocked{.departure = asked.departure,
-                                      .formation = asked.formation,
-                                      .layout = schedule.layout_hash(*train, *coaches),
-                                      .classes = stock_of(s.rules, schedule.formations[*coaches]),
-                                      .places = {},
-                                      .replacements = asked.replacements};
+  auto const classes = stock_of(s.rules, schedule.formations[*coaches]);
+  auto seated = new_seating{};
   if (row != nullptr) {
-    auto seated = reseat(b, s,
-                         {.formation = *coaches,
-                          .old_formation = run_now,
-                          .old_stock = *row->stock,
-                          .classes = happened.classes,
-                          .segments = row->stock->segments()},
-                         tickets_to_seat(b, *row), row->blocks);
-    happened.places = std::move(seated.places);
-    happened.blocks = std::move(seated.blocks);
+    seated = reseat(b, s,
+                    {.formation = *coaches,
+                     .old_formation = run_now,
+                     .old_stock = *row->stock,
+                     .classes = classes,
+                     .segments = row->stock->segments()},
+                    tickets_to_seat(b, *row), row->blocks);
   }
-  there.events.emplace_back(std::move(happened));
+  there.events.emplace_back(departure_restocked{.departure = asked.departure,
+                                                .formation = asked.formation,
+                                                .layout = schedule.layout_hash(*train, *coaches),
+                                                .classes = classes,
+                                                .places = std::move(seated.places),
+                                                .replacements = asked.replacements,
+                                                .blocks = std::move(seated.blocks)});
+  there.events.insert(there.events.end(), seated.rights.begin(), seated.rights.end());
   return outcome{.events = std::move(there.events), .answer = {}};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
@@ -40,12 +41,8 @@ std::vector<party_on_board> parties_of(book const& b, std::vector<ticket_to_seat
       party.stops = stops;
     }
   }
-  auto out = std::vector<party_on_board>{};
-  out.reserve(together.size());
-  for (auto& [journey, party] : together) {
-    out.push_back(std::move(party));
-  }
-  return out;
+  auto const parties = together | std::views::values;
+  return {parties.begin(), parties.end()};
 }
 
 // A formation that has left the timetable is judged by its classes and the seats in use.
@@ -84,20 +81,15 @@ class seating {
 
   // First those whose seats are there by their names, so that as few as possible have to move.
   new_seating seat_all(std::vector<party_on_board> parties, std::vector<seat_block> const& blocks) {
-    auto others = std::vector<party_on_board>{};
-    for (auto& party : parties) {
-      if (!keep(party)) {
-        others.push_back(std::move(party));
-      }
-    }
+    std::erase_if(parties, [&](party_on_board const& party) { return keep(party); });
     for (auto const& block : blocks) {
       keep(block);
     }
     // Otherwise an extra's seats could go to others as the last free ones.
-    std::ranges::stable_partition(others, [&](party_on_board const& party) {
+    std::ranges::stable_partition(parties, [&](party_on_board const& party) {
       return std::ranges::any_of(holders_in(party), std::identity{});
     });
-    for (auto const& party : others) {
+    for (auto const& party : parties) {
       find_places(party);
     }
     return std::move(out_);
@@ -217,6 +209,11 @@ class seating {
       auto const on = seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, own};
       if (auto const found = on.choose(who)) {
         sit(party, *position, {found->begin(), found->end()});
+        auto const is_away = [&](std::size_t i) {
+          auto const at = std::ranges::find(kept, (*found)[i], &extra_seat::seat);
+          return own[i] != nullptr && (at == kept.end() || at->extra != own[i]);
+        };
+        if (std::ranges::any_of(std::views::iota(0UZ, people), is_away)) grant_fee_free(party);
         return;
       }
     }
@@ -228,6 +225,16 @@ class seating {
                              .coach = {},
                              .label = {}});
     }
+  }
+
+  void grant_fee_free(party_on_board const& party) {
+    auto const all =
+        ticket_indices(with_companions(book_, party.order, ticket_mask(party.tickets)));
+    out_.rights.push_back({.order = book_.order(party.order).id,
+                           .change = order_change::schedule_changed,
+                           .tickets = all,
+                           .fee_free = all,
+                           .notifies = false});
   }
 
   void sit(party_on_board const& party,
