@@ -40,6 +40,11 @@ export const exemptions = [
       - sum(given, (ticket) => ticket.price) + sum(received, (ticket) => extrasPrice(ticket.extras)),
   },
   {
+    rule: "A reclaimed discount waits for the next step if a change's fees exceed the price of its old tickets.",
+    checks: [ceiling],
+    margin: ({ request, given, settlement }) => request.kind === 'change' && settlement.fees > sum(given, (ticket) => ticket.price) && settlement.reclaimed,
+  },
+  {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
     checks: [floor, floorAfterDisruption, rest],
     margin: ({ booking, settlement }) => (booking.isDisturbed || settlement.hasRight)

@@ -4,6 +4,8 @@ import { rideText } from './notation.mjs'
 
 export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
 export const share = (amount, percent) => Math.round(amount * percent / 100)
+/** A percentage of a fare is rounded down, unlike a fee or a promo code. */
+const fareShare = (fare, percent) => Math.floor(fare * percent / 100)
 export const extrasPrice = (codes) => sum(codes, (code) => extras[code].amount)
 export const termsOf = (ticket) => fares[ticket.fare] ?? pass
 
@@ -17,7 +19,7 @@ export const ticketsFor = (rides, party, rate) => rides.flatMap((ride) => party.
 export function listPrice(ticket) {
   if (!ticket.fare || ticket.lap) return 0
   const kilometres = distance(ticket.from, ticket.to) - (ticket.pass ? passDistance(ticket) : 0)
-  return share(share(kilometres * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
+  return fareShare(fareShare(kilometres * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
 }
 
 const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && !ticket.pass && fares[ticket.fare].product.discounts !== false
@@ -39,7 +41,7 @@ function discountPercent(ticket, all) {
   return Math.max(group.length >= discounts.groupSize ? discounts.groupPercent : 0, isReturn ? discounts.returnPercent : 0)
 }
 
-const discountedFares = (tickets) => tickets.map((ticket) => listPrice(ticket) - share(listPrice(ticket), discountPercent(ticket, tickets)))
+const discountedFares = (tickets) => tickets.map((ticket) => fareShare(listPrice(ticket), 100 - discountPercent(ticket, tickets)))
 
 export const reachesMinimum = (tickets, promo) => sum(discountedFares(tickets)) >= (promoCodes[promo].minimum_total ?? 0)
 
@@ -53,7 +55,7 @@ export const directPrice = (tickets, promo) =>
 
 /** Their price if they had the best discount and the promo code, earned or not. */
 export function lowestPrice(tickets, promo) {
-  const lowest = (ticket) => listPrice(ticket) - share(listPrice(ticket), earnsDiscounts(ticket) ? discounts.groupPercent : 0)
+  const lowest = (ticket) => fareShare(listPrice(ticket), earnsDiscounts(ticket) ? 100 - discounts.groupPercent : 100)
   return total(tickets, tickets.map(lowest), promoCodes[promo])
 }
 
