@@ -78,11 +78,6 @@ bool asks_for_text(console_desk const& at, upstream::seen_account const& who) {
          last.front().text == who.why;
 }
 
-template <typename List>
-bool has_named(List const& all, std::string const& name) {
-  return std::ranges::any_of(all, [&](auto const& each) { return each.name == name; });
-}
-
 // `write` gets the jobs' files.
 template <typename Write>
 http::response written(console_desk& at, Write write) {
@@ -258,8 +253,7 @@ http::response test_channel_from_page(console_desk& at, http::request const& ask
       std::to_array<std::string_view>({"sent", "try_again", "refused"});  // as the receipt's
   auto const got = at.whose.test_channel(asked.captures.at(0));
   return got ? told_console(
-                   json::object{{"outcome", enum_entry(kOutcomes, got->is)},
-                                {"said", got->said}})
+                   json::object{{"outcome", enum_entry(kOutcomes, got->is)}, {"said", got->said}})
              : not_told(refusal_code::not_found);
 }
 

@@ -193,11 +193,6 @@ void apply_channel_options(json::object const& body, toml::table& entry) {
   }
 }
 
-template <typename List>
-bool lists_name(List const& all, std::string const& name) {
-  return std::ranges::any_of(all, [&](auto const& each) { return each.name == name; });
-}
-
 }  // namespace
 
 http::response add_account(console_desk& at, http::request const& request) {
@@ -209,7 +204,7 @@ http::response add_account(console_desk& at, http::request const& request) {
     auto const text = entry_text("account", entry);
     upstream::read_watch_text(text, name);  // before anything is written
     keep_default_account(at, name);
-    if (!lists_name(at.whose.plan().accounts, name)) {
+    if (!has_named(at.whose.plan().accounts, name)) {
       drop_session(at, name);
     }
     at.whose.account_files().add(name, text);
@@ -218,7 +213,7 @@ http::response add_account(console_desk& at, http::request const& request) {
 
 http::response update_account(console_desk& at, http::request const& request) {
   auto const& name = request.captures.at(0);
-  if (!lists_name(at.whose.plan().accounts, name)) {
+  if (!has_named(at.whose.plan().accounts, name)) {
     return not_told(refusal_code::unknown_account);
   }
   auto conflict = std::string{};
@@ -248,7 +243,7 @@ http::response update_account(console_desk& at, http::request const& request) {
 
 http::response delete_account(console_desk& at, http::request const& request) {
   auto const& name = request.captures.at(0);
-  if (!lists_name(at.whose.plan().accounts, name)) {
+  if (!has_named(at.whose.plan().accounts, name)) {
     return not_told(refusal_code::unknown_account);
   }
   // From the files: a job that was added a moment ago is not in the plan yet.
@@ -292,7 +287,7 @@ http::response add_channel(console_desk& at, http::request const& request) {
 
 http::response update_channel(console_desk& at, http::request const& request) {
   auto const& name = request.captures.at(0);
-  if (!lists_name(at.whose.plan().channels, name)) {
+  if (!has_named(at.whose.plan().channels, name)) {
     return not_told(refusal_code::not_found);
   }
   return write_from_body(at, request, [&](json::object const& body) {
@@ -316,7 +311,7 @@ http::response update_channel(console_desk& at, http::request const& request) {
 
 http::response delete_channel(console_desk& at, http::request const& request) {
   auto const& name = request.captures.at(0);
-  return lists_name(at.whose.plan().channels, name)
+  return has_named(at.whose.plan().channels, name)
              ? write_settings(at,
                               [&] {
                                 require_version(at, request, &upstream::watch_plan::channels);

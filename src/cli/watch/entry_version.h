@@ -16,6 +16,11 @@ std::string entry_version(console_desk const&, upstream::wanted_journey const&);
 std::string entry_version(console_desk const&, upstream::account_settings const&);
 std::string entry_version(console_desk const&, channels::channel_settings const&);
 
+template <typename List>
+bool has_named(List const& all, std::string const& name) {
+  return std::ranges::any_of(all, [&](auto const& each) { return each.name == name; });
+}
+
 // Throws outdated_version if the request has If-Match, and the entry that its path names has
 // another version in the files or is gone. Call it within write_settings.
 template <typename Entry>

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "identity/accounts/customer.h"
 #include "identity/accounts/decision.h"
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/field_reasons.h"
@@ -23,10 +24,6 @@ constexpr auto kMinutes = "30";  // as letter_proofs says
 constexpr auto kAskers = peer_limit::settings{.burst = 20, .interval = seconds{30}};
 // Nobody's letter box is filled by others.
 constexpr auto kLettersEach = peer_limit::settings{.burst = 3, .interval = seconds{600}};
-
-std::string text_of_id(account_id account) {
-  return fmt::format("{:016x}", std::to_underlying(account));
-}
 
 cell place_of_address(account_id account) {
   return {"accounts.email", std::to_underlying(account)};
@@ -108,7 +105,7 @@ void account_desk::with_password(account_id account,
                                  std::string password,
                                  visitor const& from,
                                  std::move_only_function<void(result<account_secret>)> then) {
-  auto const attempt = attempt_limit::key_of(text_of_id(account), from.peer);
+  auto const attempt = attempt_limit::key_of(customer_id_text(account), from.peer);
   if (!with_.attempts.admit(attempt, with_.time.now())) {
     then(refuse(refusal_code::too_many_attempts));
     return;
@@ -199,7 +196,7 @@ void account_desk::ask_recovery(std::string name_or_email,
         for (auto const& each : named(db, who)) {
           auto const to = email_of(each);
           if (to && each.recovers_password &&
-              readers_.admit(text_of_id(each.account), with_.time.now())) {
+              readers_.admit(customer_id_text(each.account), with_.time.now())) {
             auto const said =
                 proofs_.write(db, receipt, proof_purpose::recover_password, each.account, "");
             out.push_back(
@@ -265,11 +262,11 @@ account_desk::outcome account_desk::renewed(identity_db& db,
   auto out = outcome{.gone = session_book::erase_others(db, account, kept), .told = {}};
   auto const reached = db.contacts.find(account);
   if (auto to = reached ? email_of(*reached) : std::nullopt) {
-    out.told.push_back({.to = *std::move(to),
-                        .in = reached->speaks,
-                        .kind = outbound::letter_kind::password_changed,
-                        .facts = {{"time", time_text(with_.time.now(), reached->speaks)},
-                                  {"peer", from.peer}}});
+    out.told.push_back(
+        {.to = *std::move(to),
+         .in = reached->speaks,
+         .kind = outbound::letter_kind::password_changed,
+         .facts = {{"time", time_text(with_.time.now(), reached->speaks)}, {"peer", from.peer}}});
   }
   return out;
 }
@@ -301,7 +298,7 @@ void account_desk::ask_confirmation(account_id account,
     }
     email = *std::move(normal);
   }
-  if (!readers_.admit(text_of_id(account), with_.time.now())) {
+  if (!readers_.admit(customer_id_text(account), with_.time.now())) {
     answer(refuse(refusal_code::too_many_attempts));
     return;
   }

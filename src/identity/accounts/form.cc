@@ -54,9 +54,7 @@ std::string below(std::string_view prefix, std::string_view field) {
 }  // namespace
 
 std::string normal_username(std::string_view username) {
-  auto normal = std::string{username};
-  std::ranges::transform(normal, normal.begin(), to_lower);
-  return normal;
+  return lower_case(username);
 }
 
 result<std::string> normal_name(std::string_view typed, std::string_view field) {

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/token.h"
-#include "platform/base/check.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
 
@@ -17,12 +16,6 @@ constexpr auto kCodes = std::uint64_t{100'000'000};
 
 cell place_of_email(digest256 const& link) {
   return {"proofs.email", first_u64(link)};
-}
-
-digest256 digest_of_own(std::string_view token) {
-  auto const digest = digest_of_token(token);
-  CHECK(digest);
-  return *digest;
 }
 
 }  // namespace
@@ -38,9 +31,9 @@ letter_proofs::written letter_proofs::write(identity_db& db,
                                             std::string_view email) const {
   auto out = written{.token = new_token(with_.random),
                      .code = fmt::format("{:08}", with_.random.next_u64() % kCodes)};
-  auto const id = digest_of_own(receipt.id);
+  auto const id = digest_of_token(receipt.id).value();
   db.proofs.erase_some_expired(with_.time.now());
-  auto const link = digest_of_own(out.token);
+  auto const link = digest_of_token(out.token).value();
   db.proofs.insert({.link = link,
                     .id = id,
                     .code = digest_of_code(id, out.code),

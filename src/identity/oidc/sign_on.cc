@@ -1,7 +1,6 @@
 #include "identity/oidc/sign_on.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <mutex>
 #include <optional>
@@ -12,6 +11,7 @@
 #include <boost/json.hpp>
 
 #include "identity/accounts/refusals.h"
+#include "identity/accounts/token.h"
 #include "identity/oidc/pending_sign_ins.h"
 #include "identity/oidc/provider_errors.h"
 #include "identity/oidc/provider_facts.h"
@@ -35,12 +35,6 @@ constexpr auto kKeysLastAtMost = std::chrono::minutes{10};
 
 template <typename Value>
 using on_done = std::move_only_function<void(result<Value>)>;
-
-std::string random_text(rng& chance) {
-  auto bytes = std::array<std::byte, 32>{};
-  chance.fill(bytes);
-  return to_base64url(bytes);
-}
 
 std::string challenge_of(std::string_view verifier) {
   return to_base64url(sha256{}.update(verifier).finish());
@@ -144,10 +138,10 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
   }
 
   beginning send_away(provider_facts const& to) {
-    auto const state = random_text(chance);
-    auto const secret = random_text(chance);
-    auto const one = pending_sign_in{.nonce = random_text(chance),
-                                     .verifier = random_text(chance),
+    auto const state = new_token(chance);
+    auto const secret = new_token(chance);
+    auto const one = pending_sign_in{.nonce = new_token(chance),
+                                     .verifier = new_token(chance),
                                      .browser = sha256{}.update(secret).finish(),
                                      .until = time.now() + kTimeToSignIn};
     auto const query = to_form_skipping_empty({{"response_type", "code"},
@@ -304,7 +298,7 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
 
   // A provider that accepts the client refuses an invented code with invalid_grant.
   void check_client(provider_facts const& from, on_done<std::vector<std::string>> done) {
-    out.send(exchange(from, random_text(chance), random_text(chance)),
+    out.send(exchange(from, new_token(chance), new_token(chance)),
              [self = shared_from_this(), from, done = std::move(done)](auto answer) mutable {
                if (!is_code_refused(answer)) {
                  return done(self->fail(token_failure(answer)));

@@ -13,10 +13,6 @@ namespace {
 
 constexpr auto kWholeYuanMax = std::int64_t{1'000'000'000'000};
 
-bool is_digits(std::string_view text) {
-  return std::ranges::all_of(text, is_digit);
-}
-
 }  // namespace
 
 std::string to_yuan(minor_units amount) {
@@ -27,7 +23,8 @@ std::optional<minor_units> from_yuan(std::string_view text) {
   auto const point = std::min(text.find('.'), text.size());
   auto const whole = text.substr(0, point);
   auto const part = text.substr(std::min(point + 1, text.size()));
-  if (whole.empty() || !is_digits(whole) || !is_digits(part) || part.size() > 2 ||
+  if (whole.empty() || !std::ranges::all_of(whole, is_digit) ||
+      !std::ranges::all_of(part, is_digit) || part.size() > 2 ||
       (point < text.size() && part.empty())) {
     return std::nullopt;
   }
