@@ -78,8 +78,24 @@ product const* extra_with_seats(product_book const& products, ticket_offer const
 
 product const* extra_away_from(product_book const& products, held_ticket const& t) {
   auto const* const extra = extra_with_seats(products, *t.offer);
+  if (t.place == ticket_place::lap) return nullptr;
   auto const is_own = [&](auto const& name) { return is_seat_called(name, t.coach, t.label); };
   return extra != nullptr && std::ranges::none_of(extra->seats, is_own) ? extra : nullptr;
+}
+
+bool is_any_holder_away(product_book const& products, std::span<held_ticket const> tickets) {
+  return std::ranges::any_of(tickets, [&](auto const& t) { return extra_away_from(products, t); });
+}
+
+bool has_seats_for(product const& what, timetable const& schedule, offered_leg const& leg) {
+  return what.seats.empty() || std::ranges::any_of(schedule.formations, [&](auto const& vehicle) {
+           auto const is_named = [&](seat const& each, std::string const& name) {
+             return is_seat_called(name, vehicle.coaches[each.coach].number, each.label);
+           };
+           auto const& seats = leg.seats->seats;
+           return vehicle.find(leg.place_class) == leg.seats &&
+                  std::ranges::find_first_of(seats, what.seats, is_named) != seats.end();
+         });
 }
 
 std::vector<extra_seat> extra_seats(product_book const& products,

@@ -22,6 +22,9 @@ product const* extra_with_seats(product_book const&, passenger_ref const&, std::
 product const* extra_with_seats(product_book const&, ticket_offer const&);
 // That extra, if the ticket's seat is not one of its own.
 product const* extra_away_from(product_book const&, held_ticket const&);
+bool is_any_holder_away(product_book const&, std::span<held_ticket const>);
+// Whether the vehicle has one of the product's seats in the leg's class, if it names any.
+bool has_seats_for(product const&, timetable const&, offered_leg const&);
 
 // In one class of a vehicle. With a ride, only of the extras that are for it.
 std::vector<extra_seat> extra_seats(product_book const&,

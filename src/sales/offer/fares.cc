@@ -8,6 +8,7 @@
 #include "catalog/fare/type_code.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
@@ -92,7 +93,8 @@ bool is_offered_on(point_of_sale const& at,
                    offered_leg const& leg,
                    std::string_view passenger_type) {
   return is_offered(what, ride_of(at.rules.schedule, leg),
-                    {at.today, leg.travel_day, channel_name(at.channel), passenger_type});
+                    {at.today, leg.travel_day, channel_name(at.channel), passenger_type}) &&
+         has_seats_for(what, at.rules.schedule, leg);
 }
 
 minor_units fare_price(tariff const& prices,

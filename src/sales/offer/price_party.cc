@@ -8,6 +8,7 @@
 #include "sales/command/product_refusals.h"
 #include "sales/inventory/party.h"
 #include "sales/offer/discounts.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/fares.h"
 #include "sales/offer/order_size.h"
 #include "sales/offer/product_uses.h"
@@ -151,9 +152,8 @@ bool has_room_for_extras(selling_rules const& rules,
     for (auto const& each : who.extras) {
       auto const* const extra = rules.products->find(each.code, product_kind::extra);
       if (extra == nullptr || extra->category == extra_category::seat_choice) continue;
-      if (!is_in_scope(extra->conditions.rides, ride_of(rules.schedule, leg))) {
-        return false;
-      }
+      if (!is_in_scope(extra->conditions.rides, ride_of(rules.schedule, leg))) return false;
+      if (!has_seats_for(*extra, rules.schedule, leg)) return false;
       uses.add(extra, {leg.id, leg.counts, leg.stops}, each.quantity);
     }
   }

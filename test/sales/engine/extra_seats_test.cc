@@ -112,9 +112,36 @@ TEST_F(wheelchair_seat, frees_its_party_of_their_terms_if_a_new_vehicle_lacks_it
   auto const saver = leg(0, 0, 2, "saver");
   buy(with_chair(hold_of(1, {saver}, 2)));
   buy(hold_of(2, {on_seat("09A", saver)}));
+  EXPECT_EQ(cost_of(change_of(1, {0}, 3, {on_seat("09B", saver)})), 50);
   ASSERT_EQ(ask(restock_departure{saver.departure, "G3", {}}), "ok");
-  EXPECT_EQ(refunded(1), 2000);
+  EXPECT_EQ(refunded(1), 1000);
+  EXPECT_EQ(refunded(3), 1050);
   EXPECT_FALSE(order(2).routes.front().fee_free);
+}
+
+TEST_F(wheelchair_seat, is_needed_in_the_vehicle_for_a_sale_a_change_or_a_move) {
+  world.products.products.back().seats = {"07A"};
+  auto const small = leg(1, 0, 2);
+  EXPECT_EQ(ask(with_chair(hold_of(1, {small}))), "product_not_offered");
+  buy(with_chair(hold_of(1, {leg(0, 0, 2)})));
+  EXPECT_EQ(ask(change(1, 2, small)), "product_not_offered");
+  ASSERT_EQ(
+      ask(cancel_departure{leg(0, 0, 2).departure, {small.departure, leg(3, 0, 2).departure}}),
+      "ok");
+  wait(seconds{1});
+  EXPECT_EQ(ask(with_chair(hold_of(2, {on_seat("07A", leg(3, 0, 2))}))), "seat_taken");
+}
+
+TEST_F(wheelchair_seat, frees_of_fees_whom_a_change_or_the_waitlist_seats_elsewhere) {
+  buy(hold_of(1, {leg(1, 0, 2)}, 3));
+  buy(hold_of(2, {leg(1, 0, 2)}));
+  join(waiting_for(leg(1, 0, 2), with_chair(hold_of(3, {}))));
+  refund(1);
+  EXPECT_TRUE(order(3).routes.front().fee_free);
+  refund(3);
+  buy(with_chair(hold_of(4, {leg(0, 0, 2, "saver")})));
+  EXPECT_EQ(cost_of(change(4, 5, leg(1, 0, 2))), 500);
+  EXPECT_EQ(refunded(5), 1000);
 }
 
 TEST_F(wheelchair_seat, goes_to_a_holder_on_the_waitlist) {

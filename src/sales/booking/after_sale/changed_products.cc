@@ -9,6 +9,7 @@
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/orders/passes.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/extra_seats.h"
 #include "sales/offer/fares.h"
 #include "sales/offer/sale_terms.h"
 
@@ -88,7 +89,8 @@ result<void> changed_products::add_extra(sold_extra const& old,
                                          held_ticket& ticket) const {
   auto const* const extra = at_.rules.products->find(old.name.code, product_kind::extra);
   if (extra != nullptr &&
-      !is_in_scope(extra->conditions.rides, ride_of(at_.rules.schedule, *ride.leg))) {
+      (!is_in_scope(extra->conditions.rides, ride_of(at_.rules.schedule, *ride.leg)) ||
+       !has_seats_for(*extra, at_.rules.schedule, *ride.leg))) {
     return refuse(refusal_code::product_not_offered, "extras." + old.name.code);
   }
   auto const today = extra != nullptr ? extra_price(at_.rules.prices, *extra, ride) : old.price;

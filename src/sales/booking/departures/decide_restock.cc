@@ -40,9 +40,7 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
   // Opened only now, it has the coaches of the timetable.
   auto const run_now = formation_run(schedule, *train, row);
-  if (run_now == coaches) {
-    return refuse(refusal_code::same_formation, "formation");
-  }
+  if (run_now == coaches) return refuse(refusal_code::same_formation, "formation");
   auto const classes = stock_of(s.rules, schedule.formations[*coaches]);
   auto seated = new_seating{};
   if (row != nullptr) {

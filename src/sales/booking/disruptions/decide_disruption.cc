@@ -174,7 +174,7 @@ void drop_seat_fee(held_ticket& t) {
 }
 
 // The tickets as they would be on another departure: the same people, class and fare. Nothing when
-// one of them finds no seat there, or no room for an extra.
+// one of them finds no seat there, or no room or seat for an extra.
 struct moved {
   std::vector<held_ticket> tickets;
   std::vector<event> openings;
@@ -253,7 +253,7 @@ std::optional<moved> move_to(
       t.label = seat.label;
     }
   }
-  if (!check_capacity(b, s.rules, people, party)) {
+  if (!check_capacity(b, s.rules, people, party) || is_any_holder_away(*s.rules.products, people)) {
     return std::nullopt;
   }
   out.tickets = std::move(people);

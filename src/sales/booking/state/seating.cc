@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "catalog/fare/seat_names.h"
-#include "sales/booking/disruptions/lost_tickets.h"
+#include "sales/booking/orders/booking_orders.h"
 #include "sales/offer/extra_seats.h"
 
 namespace chepiao {
@@ -80,18 +80,17 @@ class seating {
         stock_{service_day{}, coaches.segments, shapes(coaches)} {}
 
   // First those whose seats are there by their names, so that as few as possible have to move.
-  new_seating seat_all(std::vector<party_on_board> parties, std::vector<seat_block> const& blocks) {
+  new_seating seat_all(std::vector<ticket_to_seat> const& tickets,
+                       std::vector<seat_block> const& blocks) {
+    auto parties = parties_of(book_, tickets);
     std::erase_if(parties, [&](party_on_board const& party) { return keep(party); });
-    for (auto const& block : blocks) {
-      keep(block);
-    }
+    for (auto const& block : blocks) keep(block);
     // Otherwise an extra's seats could go to others as the last free ones.
     std::ranges::stable_partition(parties, [&](party_on_board const& party) {
       return std::ranges::any_of(holders_in(party), std::identity{});
     });
-    for (auto const& party : parties) {
-      find_places(party);
-    }
+    for (auto const& party : parties) find_places(party);
+    free_displaced_of_fees(tickets);
     return std::move(out_);
   }
 
@@ -209,11 +208,11 @@ class seating {
       auto const on = seat_chooser{stock_, *position, way, places, sale_.rules.policy, kept, own};
       if (auto const found = on.choose(who)) {
         sit(party, *position, {found->begin(), found->end()});
-        auto const is_away = [&](std::size_t i) {
+        for (auto i = std::size_t{0}; i < people; ++i) {
           auto const at = std::ranges::find(kept, (*found)[i], &extra_seat::seat);
-          return own[i] != nullptr && (at == kept.end() || at->extra != own[i]);
-        };
-        if (std::ranges::any_of(std::views::iota(0UZ, people), is_away)) grant_fee_free(party);
+          auto const is_away = own[i] != nullptr && (at == kept.end() || at->extra != own[i]);
+          if (is_away) displaced_.insert(booking_id(book_, party.order));
+        }
         return;
       }
     }
@@ -227,14 +226,17 @@ class seating {
     }
   }
 
-  void grant_fee_free(party_on_board const& party) {
-    auto const all =
-        ticket_indices(with_companions(book_, party.order, ticket_mask(party.tickets)));
-    out_.rights.push_back({.order = book_.order(party.order).id,
-                           .change = order_change::schedule_changed,
-                           .tickets = all,
-                           .fee_free = all,
-                           .notifies = false});
+  // A change may have left their party in several orders.
+  void free_displaced_of_fees(std::vector<ticket_to_seat> const& tickets) {
+    for (auto const& [ticket, stops] : tickets) {
+      if (displaced_.empty() || !displaced_.contains(booking_id(book_, ticket.order))) continue;
+      auto const order = book_.order(ticket.order).id;
+      if (out_.rights.empty() || out_.rights.back().order != order) {
+        out_.rights.push_back({order, order_change::schedule_changed, {}, {}, /*notifies=*/false});
+      }
+      out_.rights.back().tickets.push_back(ticket.index);
+      out_.rights.back().fee_free.push_back(ticket.index);
+    }
   }
 
   void sit(party_on_board const& party,
@@ -269,6 +271,7 @@ class seating {
   bool is_one_coach_;  // before and after
   departure_stock stock_;
   new_seating out_;
+  std::set<order_id> displaced_;  // bookings in which somebody is moved off their extra's seats
 };
 
 // The ticket of a pending change of extras goes where the ticket goes whose place it borrows.
@@ -295,8 +298,8 @@ new_seating reseat(book const& b,
                    new_coaches const& coaches,
                    std::vector<ticket_to_seat> const& tickets,
                    std::vector<seat_block> const& blocks) {
-  auto out = seating{b, s, coaches, had_one_coach(b, s, coaches, tickets, blocks)}.seat_all(
-      parties_of(b, tickets), blocks);
+  auto const was_one_coach = had_one_coach(b, s, coaches, tickets, blocks);
+  auto out = seating{b, s, coaches, was_one_coach}.seat_all(tickets, blocks);
   add_borrowers(b, out.places);
   return out;
 }

@@ -30,7 +30,7 @@ struct ticket_to_seat {
 struct new_seating {
   std::vector<departure_restocked::new_place> places;  // only those that change
   std::vector<seat_block> blocks;
-  std::vector<order_affected> rights;  // of parties in which somebody is moved off an extra's seats
+  std::vector<order_affected> rights;  // of bookings in which somebody loses an extra's seat
 };
 
 // Passengers keep seats that are there by name, and so do blocks where nobody sits. The others get

@@ -181,17 +181,19 @@ order_granted grant(book const& b,
   return out;
 }
 
-// Nobody chose a train that is this late, so the tickets get the right of those bought earlier.
-outcome with_delay_rights(sale const& s, departure_row const& at, order_granted const& granted) {
+// Nobody chose a train that is this late, or a seat away from their extra, so no fee binds them.
+outcome with_rights(sale const& s, departure_row const& at, order_granted const& granted) {
   auto out = outcome{.events = {granted}, .answer = {}};
   auto const& ticket = granted.tickets.front();
   auto const late =
       at.status ? std::max(at.status->delay_at(ticket.from), at.status->arrival_delay_at(ticket.to))
                 : seconds{0};
-  if (late > seconds{0} && late >= s.rules.limits.fee_free_delay) {
+  auto const is_late = late > seconds{0} && late >= s.rules.limits.fee_free_delay;
+  if (is_late || is_any_holder_away(*s.rules.products, granted.tickets)) {
     auto const all = ticket_indices((std::uint64_t{1} << granted.tickets.size()) - 1);
+    auto const change = is_late ? order_change::delayed : order_change::schedule_changed;
     out.events.emplace_back(order_affected{.order = granted.order,
-                                           .change = order_change::delayed,
+                                           .change = change,
                                            .tickets = all,
                                            .fee_free = all,
                                            .notifies = false,
@@ -215,7 +217,7 @@ result<outcome> decide(book const& b, sale const& s, serve_waitlist const& asked
   if (auto const* const train = train_of(s, at); train != nullptr) {
     if (auto const next =
             find_next_in_line(b, {.rules = s.rules, .train = *train, .at = *at, .now = now})) {
-      return with_delay_rights(s, *at, grant(b, s, *train, *at, *next, now));
+      return with_rights(s, *at, grant(b, s, *train, *at, *next, now));
     }
   }
   return outcome{.events = {waitlist_served{*departure}}, .answer = {}};
