@@ -1,10 +1,14 @@
 // What has gone wrong on a journey, one sentence for each cause. Passengers and staff read the same sentences.
 import type { Booking, BookingJourney, JourneyLeg, Order, OrderLeg } from '@/api/types'
 import { delayMinutes } from '@/features/order/orderLegs'
+import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { i18n } from '@/i18n'
 import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
+import { nameOf } from '@/i18n/serverTexts'
+import { ticketsOf } from './bookingTickets'
+import { actionsOf } from './openTickets'
 
 const sentence = (cause: string, leg: OrderLeg, before?: OrderLeg): string =>
   i18n.global.t(`remedy.causes.${cause}`, {
@@ -27,17 +31,28 @@ function causesOnLeg(leg: JourneyLeg, before: JourneyLeg | undefined): string[] 
 
 const holds = ({ tickets }: Order, leg: OrderLeg, ids: string[]): boolean => tickets.some((ticket) => ticket.leg === leg.leg && ids.includes(ticket.ticket_id))
 
-// The cancelled trains that this leg has taken the place of.
-function cancelledBefore({ orders }: Booking, { ticket_ids }: JourneyLeg): OrderLeg[] {
+// The legs that this one has taken the place of.
+function replacedBy({ orders }: Booking, { ticket_ids }: JourneyLeg): OrderLeg[] {
   const replaced = orders.flatMap(({ replaces, tickets }) => (replaces && tickets.some(({ ticket_id }) => ticket_ids.includes(ticket_id)) ? replaces.ticket_ids : []))
-  return orders.flatMap((order) => order.legs.filter((leg) => leg.status === 'cancelled' && holds(order, leg, replaced)))
+  return orders.flatMap((order) => order.legs.filter((leg) => holds(order, leg, replaced)))
 }
 
+// Passengers are also moved off a train that runs, if its new vehicle is smaller.
+function moves(booking: Booking, leg: JourneyLeg): string[] {
+  const old = replacedBy(booking, leg).filter((each) => each.status === 'cancelled' || (leg.fee_free && each.departure_id !== leg.departure_id))
+  const cancelled = old.filter(({ status }) => status === 'cancelled')
+  return old.length ? [...cancelled.map((each) => sentence('not_running', each)), sentence('moved', leg)] : []
+}
+
+const seatsAway = (booking: Booking, leg: JourneyLeg): string[] => ticketsOf(booking, leg.ticket_ids).flatMap((ticket) => {
+  const extra = actionsOf(booking, ticket)?.seat_away_from
+  return extra ? i18n.global.t('remedy.causes.seatAway', { name: ticket.passenger.name || ticketTypeName(ticket), extra: nameOf(extra) }) : []
+})
+
 export function disruptionCauses(booking: Booking, { legs, status, remedies }: BookingJourney): string[] {
-  const moves = legs.flatMap((leg) => {
-    const cancelled = status === 'disrupted' ? cancelledBefore(booking, leg) : []
-    return cancelled.length ? [...cancelled.map((old) => sentence('not_running', old)), sentence('moved', leg)] : []
-  })
-  const causes = new Set([...moves, ...legs.flatMap((leg, index) => causesOnLeg(leg, legs[index - 1]))])
+  const causes = new Set([
+    ...legs.flatMap((leg) => (status === 'disrupted' ? [...moves(booking, leg), ...seatsAway(booking, leg)] : [])),
+    ...legs.flatMap((leg, index) => causesOnLeg(leg, legs[index - 1])),
+  ])
   return causes.size || !remedies ? [...causes] : [i18n.global.t('remedy.causes.over')]
 }

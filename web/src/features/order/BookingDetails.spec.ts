@@ -5,7 +5,7 @@ import { shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Booking, Order } from '@/api/types'
 import { useOrderStore } from '@/stores/orders'
-import { sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
+import { sampleActions, sampleBooking, sampleJourney, sampleJourneyLeg, sampleOrder, sampleOrderLeg, sampleTicket, yuan } from '@/test-samples'
 import BookingDetails from './BookingDetails.vue'
 
 const booking = shallowRef<Booking>()
@@ -37,6 +37,14 @@ it('warns of a broken journey before payment, and wishes no good trip after it',
 it('shows a broken journey before one that was moved, and names the cancelled and the new train', () => {
   const journeys = [sampleJourney({ status: 'disrupted' }), missed].map((each) => ({ ...each, remedies: { first_open_leg: 1 } }))
   expect(page({ orders: [oldOrder('CHANGED', cancelledTrain), sampleOrder({ replaces })], journeys }).text()).toMatch(/can’t reach.*is affected.*G9 is cancelled.*now for train G101, which leaves .* on 31 Dec at 06:15/)
+})
+
+it('names a lost wheelchair seat, and a move off a train that runs, as the reason for rights', () => {
+  const journeys = [sampleJourney({ status: 'disrupted', remedies: { first_open_leg: 1 }, legs: [sampleJourneyLeg({ fee_free: true })] })]
+  const actions = [sampleActions(sampleTicket(1), { seat_away_from: { code: 'chair', name: '', name_en: 'Wheelchair place' } })]
+  expect(page({ journeys, actions }).text()).toContain('is not on a seat for “Wheelchair place”')
+  const orders = [oldOrder('CHANGED', [sampleOrderLeg({ departure_id: 'earlier' })]), sampleOrder({ replaces })]
+  expect(page({ journeys, orders }).text()).toContain('now for train G101')
 })
 
 it('says that the rights remain when the trains run again', () => {

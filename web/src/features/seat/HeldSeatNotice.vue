@@ -8,7 +8,7 @@ import { useProductStore } from '@/features/product/productStore'
 import { nameOf } from '@/i18n/serverTexts'
 import UiNotice from '@/ui/UiNotice.vue'
 
-const { ticket } = defineProps<{ ticket: Ticket }>()
+const { ticket, textKey = 'seat.heldAwayFrom' } = defineProps<{ ticket: Ticket; textKey?: string }>()
 
 const products = useProductStore()
 const { data: extra, loadQuietly } = useLoad(async () => {
@@ -25,5 +25,5 @@ watch(() => `${ticket.coach} ${ticket.seat}`, loadQuietly, { immediate: true })
 </script>
 
 <template>
-  <UiNotice v-if="extra" tone="warn">{{ $t('seat.heldAwayFrom', { seat: ticket.seat, service: ticket.service, extra: nameOf(extra) }) }}</UiNotice>
+  <UiNotice v-if="extra" tone="warn">{{ $t(textKey, { seat: ticket.seat, service: ticket.service, extra: nameOf(extra) }) }}</UiNotice>
 </template>

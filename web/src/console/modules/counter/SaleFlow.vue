@@ -3,6 +3,7 @@
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useSessionStorage } from '@vueuse/core'
 import type { Money, Order, Schemas } from '@/api/types'
+import HeldSeatNotice from '@/features/seat/HeldSeatNotice.vue'
 import { money } from '@/i18n/format'
 import { useSessionStore } from '@/stores/session'
 import { useResource } from '../../composables/useResource'
@@ -83,6 +84,7 @@ defineExpose({ reset, isUnfinished })
         <p v-if="data.discount" class="mt-4 text-muted">{{ $t('c.counter.promoTaken', { code: data.promo_code, amount: money(data.discount) }) }}</p>
       </PageSection>
       <PageSection :heading="$t('c.counter.payment')">
+        <HeldSeatNotice v-for="ticket in data.tickets" :key="ticket.ticket_id" :ticket="ticket" text-key="c.counter.seatAway" class="mb-4" />
         <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="(tendered, change) => Object.assign(sale, { tendered, change })" @changed="changed" />
         <SaleResult v-else :order="data" :tendered="sale.tendered" :change="sale.change" :just-paid="justPaid" @next="reset()" />
       </PageSection>

@@ -31,6 +31,7 @@ export default {
   discard: 'Do not retry',
   joinQueue: 'Join the queue in the shop, then come back in this tab',
   promoCode: 'Promo code',
+  seatAway: 'Seat {seat} on {service} isn’t one of those for “{extra}”. Ask whether the passenger can use it, or offer another departure.',
   promoTaken: 'Prices include a discount of {amount} from promo code {code}.',
   return: { plain: 'Add return', add: 'Add return, {percent}% off', remove: 'One way only', heading: 'Return trip' },
   options: { extras: 'Extras', pass: 'Pass', both: 'Extras, pass' },

@@ -29,6 +29,7 @@ export default {
   discard: '不再重试',
   joinQueue: '到购票网站排队，轮到后在本标签页返回',
   promoCode: '优惠码',
+  seatAway: '{service} 的 {seat} 座不是“{extra}”对应的座位。请询问旅客能否乘坐，或改售其他班次。',
   promoTaken: '以上票价已按优惠码 {code} 减免 {amount}。',
   return: { plain: '添加返程', add: '添加返程，优惠 {percent}%', remove: '仅单程', heading: '返程' },
   options: { extras: '附加服务', pass: '通票', both: '附加服务、通票' },
