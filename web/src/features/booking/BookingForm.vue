@@ -8,6 +8,7 @@ import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { atFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
 import { productText as pt } from '@/features/product/productText'
+import UnofferedExtras from '@/features/product/UnofferedExtras.vue'
 import PromoCodeField from '@/features/promo/PromoCodeField.vue'
 import SeatSection from '@/features/seat/SeatSection.vue'
 import TermsSection from '@/features/terms/TermsSection.vue'
@@ -124,6 +125,13 @@ async function focusError(): Promise<void> {
           </template>
         </template>
       </JourneySection>
+      <UnofferedExtras
+        v-for="(codes, journey) in products.extras.unoffered.value"
+        :key="journey"
+        :codes="codes"
+        :products="catalog.products"
+        :direction="draft.chosenJourneys.length > 1 ? $t(journey ? 'booking.inbound' : 'booking.outward') : undefined"
+      />
       <PassSection v-if="products.passes.usable.value.length" :passes="products.passes"><FormProblem :problem="problemAt('pass')" /></PassSection>
       <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" :problem="problemAt('passenger')">
         <p v-if="groupDiscount && !waitlist.active" class="mb-2 text-sm text-rail-deep">{{ pt('group.discount', { count: groupDiscount.passengers_min, percent: groupDiscount.percent }) }}</p>

@@ -2,7 +2,8 @@ import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import type { Problem } from '@/api/problem'
 import type { ExtraOffer, NewPassenger, Order, Schemas } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
-import { chosenExtras, isSelectable } from '@/features/product/extraChoice'
+import { chosenExtras, isSelectable, unofferedExtras } from '@/features/product/extraChoice'
+import { useProductStore } from '@/features/product/productStore'
 import { extrasOfJourney, extrasOn, seatFeeIn, sellsExtras } from '@/features/product/rideExtras'
 import { useDraftStore } from '@/stores/draft'
 import type { BookingLeg } from './useBookingLegs'
@@ -10,6 +11,8 @@ import type { BookingLeg } from './useBookingLegs'
 export interface BookingExtras {
   // For each direction.
   offers: ComputedRef<ExtraOffer[][]>
+  // For each direction: the codes of chosen extras that its trains lack.
+  unoffered: ComputedRef<string[][]>
   problem: Ref<Problem | undefined>
   load: () => Promise<void>
   // False while extras are chosen and it is not known whether the trains have them.
@@ -41,11 +44,17 @@ export function useBookingExtras(legs: () => readonly BookingLeg[], hold: () => 
   const positionsOf = (journey: number): number[] => legs().flatMap(({ journeyIndex }, position) => (journeyIndex === journey ? position : []))
   const offers = computed(() => draft.chosenJourneys.map((_, journey) => extrasOfJourney(positionsOf(journey).map((position) => offersOn(legs()[position]!))).filter(isSelectable)))
 
+  const unoffered = computed(() =>
+    data.value?.rides === rides.value ? offers.value.map((own, journey) => unofferedExtras(draft.passengers.map((who) => who.extraCounts?.[journey] ?? {}), own)) : [],
+  )
+  const products = useProductStore()
+  watch(() => unoffered.value.flat().length > 0, (needsNames) => needsNames && !products.catalog && void products.load())
+
   const chosenBy = (who: NewPassenger, journey: number): ReturnType<typeof chosenExtras> => chosenExtras(who, journey, offers.value[journey] ?? [])
   const hasChosen = (): boolean => draft.passengers.some(({ extraCounts = {} }) => Object.values(extraCounts).some((counts) => Object.values(counts).some(Boolean)))
 
   return {
-    offers, problem, load,
+    offers, unoffered, problem, load,
     isReady: computed(() => data.value?.rides === rides.value || !hasChosen()),
     seatFeeOn: (leg) => seatFeeIn(offersOn(leg)),
     unitsOn: (leg, who) => chosenBy(who, leg.journeyIndex).flatMap(({ code, quantity }) => offersOn(leg).flatMap((offer) => (offer.code === code ? Array<ExtraOffer>(quantity).fill(offer) : []))),

@@ -77,10 +77,12 @@ it('says at the fares that one has sold out, and does not move to a dearer one',
 
 it('sends extras for the legs of their direction, and none that a train lacks', async () => {
   useDraftStore().chooseInbound(journeyOf('2-20261231'), ['second'])
-  await open({ ...person('A'), extraCounts: { 1: { bicycle: 1 } } })
+  const { products } = await open({ ...person('A'), extraCounts: { 1: { bicycle: 1 } } })
   expect((await quoted()).passengers).toEqual([{ ...person('A'), extras: [{ code: 'bicycle', quantity: 1, legs: [1] }] }])
+  expect(products.extras.unoffered.value).toEqual([[], []])
   useDraftStore().chooseInbound(journeyOf('no-bikes'), ['second'])
   expect((await quoted()).passengers).toEqual([person('A')])
+  expect(products.extras.unoffered.value).toEqual([[], ['bicycle']])
 })
 
 it('fills in the holder of a valid pass, who can decline it', async () => {

@@ -37,17 +37,18 @@ function replacedBy({ orders }: Booking, { ticket_ids }: JourneyLeg): OrderLeg[]
   return orders.flatMap((order) => order.legs.filter((leg) => holds(order, leg, replaced)))
 }
 
-// Passengers are also moved off a train that runs, if its new vehicle is smaller.
-function moves(booking: Booking, leg: JourneyLeg): string[] {
-  const old = replacedBy(booking, leg).filter((each) => each.status === 'cancelled' || (leg.fee_free && each.departure_id !== leg.departure_id))
-  const cancelled = old.filter(({ status }) => status === 'cancelled')
-  return old.length ? [...cancelled.map((each) => sentence('not_running', each)), sentence('moved', leg)] : []
-}
-
 const seatsAway = (booking: Booking, leg: JourneyLeg): string[] => ticketsOf(booking, leg.ticket_ids).flatMap((ticket) => {
   const extra = actionsOf(booking, ticket)?.seat_away_from
   return extra ? i18n.global.t('remedy.causes.seatAway', { name: ticket.passenger.name || ticketTypeName(ticket), extra: nameOf(extra) }) : []
 })
+
+// Passengers are also moved off a train that runs, if its new vehicle is smaller. That never takes the seat of an extra.
+function moves(booking: Booking, leg: JourneyLeg): string[] {
+  const isMoved = leg.fee_free && seatsAway(booking, leg).length === 0
+  const old = replacedBy(booking, leg).filter((each) => each.status === 'cancelled' || (isMoved && each.departure_id !== leg.departure_id))
+  const cancelled = old.filter(({ status }) => status === 'cancelled')
+  return old.length ? [...cancelled.map((each) => sentence('not_running', each)), sentence('moved', leg)] : []
+}
 
 export function disruptionCauses(booking: Booking, { legs, status, remedies }: BookingJourney): string[] {
   const causes = new Set([

@@ -25,6 +25,10 @@ export const chosenExtras = (who: NewPassenger, journey: number, offers: readonl
     return quantity && !who.on_lap && isForType(offer, who.type) ? { code: offer.code, quantity } : []
   })
 
+// The codes that somebody has chosen, and `offers` lack.
+export const unofferedExtras = (chosen: readonly ExtraCounts[], offers: readonly ExtraOffer[]): string[] =>
+  [...new Set(chosen.flatMap(extrasBody).map(({ code }) => code))].filter((code) => !offers.some((offer) => offer.code === code))
+
 // The codes that each passenger gets of `units`. They are spread over those who may have them, because each ticket has a limit.
 export function spreadExtras(types: readonly string[], units: readonly Pick<ExtraOffer, 'code' | 'passenger_types'>[]): string[][] {
   const given = types.map((): string[] => [])

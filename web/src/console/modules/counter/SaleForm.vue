@@ -7,7 +7,9 @@ import type { Order, Schemas, SeatChoice, Station } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
 import { isBlank, passengerErrors, passengerField } from '@/features/passenger/passengerRules'
+import { unofferedExtras } from '@/features/product/extraChoice'
 import { extrasOfJourney } from '@/features/product/rideExtras'
+import UnofferedExtras from '@/features/product/UnofferedExtras.vue'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -78,6 +80,7 @@ const ridesWithExtras = computed(() => (products.value.some(({ kind }) => kind =
 const extras = useResource(async (signal) => extrasOfJourney(await Promise.all(ridesWithExtras.value.map((ride) => counterApi.extras(ride, signal)))), {
   watch: () => JSON.stringify(ridesWithExtras.value),
 })
+const unoffered = computed(() => (rides.value.length && extras.data && !extras.pending ? unofferedExtras(passengers.value.map((who) => who.extras), extras.data) : []))
 const passSearch = useAsyncAction(() => Promise.all(passengers.value.map(findPass)))
 const lacksTrain = computed(() => !offer.value || (returnStart.value !== undefined && !returnOffer.value))
 
@@ -190,6 +193,7 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
           </UiButton>
         </template>
         <PassengerRows ref="rows" v-model="passengers" :errors="errors" :extras="extras.data" :loads-options="extras.pending || termsRequest.pending" :takes-pass="store.settings?.passes || terms?.passes_sold" :names-optional="namesOptional" />
+        <UnofferedExtras :codes="unoffered" :products="products" class="mt-3" />
         <p v-if="seatLabels" class="mt-3 font-medium">{{ $t('c.counter.seats.chosen', { seats: seatLabels }) }}</p>
         <UiProblem :problem="termsRequest.problem" :retry="termsRequest.reload" class="mt-3" />
         <UiProblem :problem="extras.problem" :retry="extras.reload" class="mt-3" />

@@ -134,6 +134,17 @@ it('prices an extra for both ways of a return', async () => {
   expect(view.get('[data-options]').text()).toBe('Bicycle · ¥18')
 })
 
+it('warns that a ticked extra is not sold if the return lacks it', async () => {
+  const { view, chooseTrain, pressKey } = await openSale()
+  await pressKey('F7')
+  await view.get('[data-options] input[type=checkbox]').setValue(true)
+  expect(view.text()).not.toContain('will not be booked')
+  vi.mocked(counterApi.extras).mockResolvedValue([])
+  await pressKey('F8')
+  await chooseTrain()
+  expect(view.text()).toContain('“Bicycle” isn’t offered on the chosen journey')
+})
+
 it('takes a pass that the counter does not sell, whose holder needs no fare', async () => {
   const { view, pressKey } = await openSale()
   vi.spyOn(counterApi, 'search').mockResolvedValue({ orders: [pass], truncated: false, up_to_date: true })
