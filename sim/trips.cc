@@ -102,8 +102,9 @@ bool holds_for_leg_of(booking_trips const& trips, ticket_id ticket, Test const& 
 
 bool cannot_connect(ride const& feeder, ride const& onward) {
   auto const wait = onward.departs - feeder.arrives;
-  return feeder.departure != onward.departure &&
-         (wait < milliseconds{0} || (wait < kTimeToChange && wait < sold_wait(feeder, onward)));
+  auto const sold = sold_wait(feeder, onward);
+  return feeder.departure != onward.departure && wait < kTimeToChange &&
+         (sold < milliseconds{0} || wait < sold);
 }
 
 bool is_one_journey(std::span<ride const> route) {

@@ -40,7 +40,8 @@ bool continues_journey(timetable const& schedule, leg_ends const& feeder, leg_en
 }
 
 bool is_gap_too_short(sale_limits const& limits, milliseconds sold, milliseconds expected) {
-  return expected < std::clamp<milliseconds>(sold, milliseconds{0}, limits.connection_min);
+  auto const usual = milliseconds{limits.connection_min};
+  return expected < (sold < milliseconds{0} ? usual : std::min(sold, usual));
 }
 
 bool misses_connection(timetable const& schedule,

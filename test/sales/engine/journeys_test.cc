@@ -231,6 +231,14 @@ TEST_F(journeys, refund_tickets_of_two_orders_or_none) {
   EXPECT_TRUE(booking().journeys.empty());
 }
 
+TEST_F(journeys, need_the_usual_time_for_a_connection_that_only_a_delay_makes_possible) {
+  buy({"AB08", "BC09"});
+  delay("BC09", 644);
+  EXPECT_EQ(refusal_of(change({"AB08"}, {"AB19"})), refusal_code::connection_broken);
+  delay("BC09", 645);
+  EXPECT_TRUE(d.ask(change({"AB08"}, {"AB19"})));
+}
+
 TEST_F(journeys, refuse_what_cannot_be_travelled) {
   EXPECT_EQ(refusal_of(test::hold_of(1, legs({"AB19", "BA18"}))),
             refusal_code::return_before_outward);
