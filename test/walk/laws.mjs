@@ -62,7 +62,7 @@ const oneAnswer = {
     eachBooking(event, { tally }) {
       if (!isFirstSale(event)) return undefined
       const { request: { rides, party, promo }, via, rate, tickets, view } = event.booking
-      const wanted = ticketsFor(rides, party, via === 'waitlist' ? rate : tally.edition.rate)
+      const wanted = ticketsFor(rides, party, via === 'waitlist' ? { ...tally.edition, rate } : tally.edition)
       const [total, price] = [view.orders[0].total.amount, directPrice(wanted, promo)]
       return differs('tickets', tickets.map(describe).sort(), wanted.map(describe).sort())
         || above(`total by ${via}`, total, price) || below(`total by ${via}`, total, price)

@@ -9,9 +9,9 @@ const fareShare = (fare, percent) => Math.floor(fare * percent / 100)
 export const extrasPrice = (codes) => sum(codes, (code) => extras[code].amount)
 export const termsOf = (ticket) => fares[ticket.fare] ?? pass
 
-/** The tickets that a party needs for some rides, at the price list `rate`. One that a pass pays in full has no fare. */
-export const ticketsFor = (rides, party, rate) => rides.flatMap((ride) => party.map((person) => ({
-  ...ride, ...person, rate, pass: person.hasPass && passDistance(ride) > 0,
+/** The tickets that a party needs for some rides, at the price list `rate` and the timetable's `shifts`. One that a pass pays in full has no fare. */
+export const ticketsFor = (rides, party, { rate, shifts }) => rides.flatMap((ride) => party.map((person) => ({
+  ...ride, ...person, rate, shift: shifts[ride.service] ?? 0, pass: person.hasPass && passDistance(ride) > 0,
   fare: person.hasPass && passDistance(ride) === distance(ride.from, ride.to) ? undefined : ride.fare ?? 'standard',
   extras: [...person.extras, ...(ride.seats && !person.lap ? ['seat'] : [])],
 })))
@@ -24,7 +24,7 @@ export function listPrice(ticket) {
 
 const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && !ticket.pass && fares[ticket.fare].product.discounts !== false
 
-const minutesAt = ({ service, day }, station) => day * 1440 + services[service].find((call) => call.station === station).minutes
+const minutesAt = ({ service, day, shift }, station) => day * 1440 + shift + services[service].find((call) => call.station === station).minutes
 
 /** Whether one passenger's tickets lead back to where they began. They turn at the longest stay, and each way must pay a fare. */
 function isRoundTrip(tickets) {

@@ -29,7 +29,7 @@ function lacksRides(world, { party, buyer, rides }) {
   return world.ticketsOnPass(passId).length + Math.max(1, rides.length) > pass.product.rides
 }
 
-const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition.rate)
+const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition)
 
 const reasons = {
   sold_out: noSeats,

@@ -140,6 +140,7 @@ export class World {
       const isOriginal = (old) => old && isSameRide(isMoved ? { ...old, service: ticket.service, day: ticket.day } : old, ticket)
       const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find(isOriginal)
       ticket.rate = original?.rate ?? (order.waits_for ? booking.rate : this.tally.edition.rate)
+      ticket.shift = known.get(ticket.id)?.shift ?? this.tally.edition.shifts[ticket.service] ?? 0
       ticket.isOwed = original?.isOwed
       ticket.takesNoRide = original?.takesNoRide
       known.set(ticket.id, ticket)
