@@ -90,7 +90,7 @@ TEST_F(rush, keeps_a_result_that_came_too_late_under_its_lease) {
   auto const taken = publish_and_take("r-1");
   home_.time.advance(seconds{31});
   EXPECT_EQ(home_.report(1, taken, outcome::done, "too late"), agency::report_standing::late);
-  EXPECT_EQ(home_->tasks().result_part(taken.task, 0), "too late");
+  EXPECT_EQ(home_.stored_result(taken.task, taken.lease), "too late");
 }
 
 TEST_F(rush, is_entered_when_the_journal_has_no_more_room) {

@@ -4,7 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include "agency/tasks/papers.h"
 #include "catalog/timetable/zone_time.h"
+#include "platform/db/open_database.h"
 
 namespace chepiao::bureau::test {
 
@@ -192,6 +194,12 @@ result<agency::report_standing> house::report(std::uint32_t terminal,
                             .result = std::move(text)};
     bureau_->terminals().report(std::move(said), std::move(tell));
   });
+}
+
+std::string house::stored_result(agency::task_id task, agency::lease_id lease) {
+  wait_for_books();
+  auto db = open_reader(folder.path() / "bureau.db");
+  return papers{db, seal_}.read({task, paper_kind::result, lease}, 0, kInlineMax);
 }
 
 agency::task_state house::state_of(agency::task_id task) {

@@ -168,6 +168,8 @@ class house {
                                          agency::report_task::outcome,
                                          std::string result = "{}");
   agency::task_state state_of(agency::task_id);
+  // What is stored of a terminal's report under this lease, also of a late one.
+  std::string stored_result(agency::task_id, agency::lease_id);
 
   bureau_options options;
   milliseconds books_lag = std::chrono::hours{1};  // always as in a rush, however slow the machine

@@ -96,6 +96,7 @@ TEST(result_of_a_task, too_late_is_kept_and_changes_nothing) {
   EXPECT_EQ(home.report(2, quick, outcome::done, "quick"), report_standing::counted);
   EXPECT_EQ(home.report(1, quick, outcome::done, "not mine"), report_standing::repeated);
   EXPECT_EQ(home->tasks().result_part(task, 0), "quick");
+  EXPECT_EQ(home.stored_result(task, slow.lease), "slow");
   EXPECT_EQ(home->money().balance(kAlice).cash, agency::fine_units{900});
 }
 
@@ -108,7 +109,7 @@ TEST(result_of_a_task, of_another_terminals_lease_does_not_stand_for_it) {
   auto const task = home.publish(home.wish(kAlice, "r-1"));
   auto const taken = home.take_one(1).lease;
   EXPECT_EQ(home.report(2, taken, outcome::done, "not mine"), report_standing::late);
-  EXPECT_EQ(home->tasks().result_part(task, 0), "");
+  EXPECT_EQ(home.stored_result(task, taken.lease), "");
   EXPECT_EQ(home.report(1, taken, outcome::done, "mine"), report_standing::counted);
   EXPECT_EQ(home->tasks().result_part(task, 0), "mine");
 }
