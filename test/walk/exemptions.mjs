@@ -45,6 +45,11 @@ export const exemptions = [
     margin: ({ request, given, settlement }) => request.kind === 'change' && settlement.fees > sum(given, (ticket) => ticket.price) && settlement.reclaimed,
   },
   {
+    rule: 'The next step returns a reclaimed discount that has waited.',
+    checks: [floor],
+    margin: ({ settlement }) => Math.min(settlement.surplus, settlement.reclaimed),
+  },
+  {
     rule: 'Nothing is taken back for what a disruption, a waiver or a fee-free right caused.',
     checks: [floor, floorAfterDisruption, rest],
     margin: ({ booking, settlement }) => (booking.isDisturbed || settlement.hasRight)
