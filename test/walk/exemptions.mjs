@@ -40,12 +40,12 @@ export const exemptions = [
       - sum(given, (ticket) => ticket.price) + sum(received, (ticket) => extrasPrice(ticket.extras)),
   },
   {
-    rule: "A reclaimed discount waits for the next step if a change's fees exceed the price of its old tickets.",
+    fault: "A change whose fees exceed its old tickets' price does not set a reclaimed discount against them.",
     checks: [ceiling],
     margin: ({ request, given, settlement }) => request.kind === 'change' && settlement.fees > sum(given, (ticket) => ticket.price) && settlement.reclaimed,
   },
   {
-    rule: 'The next step returns a reclaimed discount that has waited.',
+    fault: 'The next step then returns all of that discount, though a part of it should have paid the fees.',
     checks: [floor],
     margin: ({ settlement }) => Math.min(settlement.surplus, settlement.reclaimed),
   },
