@@ -56,6 +56,10 @@ void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
            what.reference, is_withdrawn ? what.amount : minor_units{},
            is_completed ? what.amount : minor_units{});
   if (auto const payment = provider_payment(e.payment)) {
+    if (e.reopens) {
+      provider_days_.add({payment->money, when.day.days, payment->method},
+                         {0, -count(what.amount)});
+    }
     update_loss(*payment, 0, when);
   }
 }
