@@ -271,6 +271,7 @@ schemas:
     properties:
       pass_id: {type: string, description: The order that bought it.}
       barcode: {type: string, description: "`CP1...`, see docs/reference/barcode-format.md."}
+      blocked: {type: boolean, description: "Present if it reserves no more seats, because its payment was reversed or is disputed."}
 
   InvoiceBuyer:
     type: object

@@ -1,9 +1,12 @@
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "contract/booking_documents.h"
 #include "contract/documents.h"
+#include "platform/base/await_result.h"
 #include "platform/base/order_reference.h"
 #include "platform/render/aztec.h"
 #include "platform/render/qr_code.h"
@@ -79,7 +82,12 @@ async_result<contract::PassBarcode> get_pass(request_context const& c) {
   auto const sign = [&c](order_view const& order) -> result<contract::PassBarcode> {
     auto barcode = ticket_documents(c).pass_barcode(order);
     if (barcode.empty()) return refuse(refusal_code::unknown_ticket);
-    return contract::PassBarcode{.pass_id = to_text(order.order), .barcode = std::move(barcode)};
+    auto const open = TRY(await_result<std::vector<std::optional<pass_view>>>(
+        [&](auto done) { c.sales.find_open_passes({order.order}, std::move(done)); }));
+    return contract::PassBarcode{
+        .pass_id = to_text(order.order),
+        .barcode = std::move(barcode),
+        .blocked = contract::only_if(open.at(0) && open.at(0)->is_blocked, true)};
   };
   return with_own_order(c, TRY(order_id_in_path(c)), pool_name::readers, sign);
 }

@@ -14077,6 +14077,8 @@ export interface components {
         PassBarcode: {
             /** @description `CP1...`, see docs/reference/barcode-format.md. */
             barcode: string;
+            /** @description Present if it reserves no more seats, because its payment was reversed or is disputed. */
+            blocked?: boolean;
             /** @description The order that bought it. */
             pass_id: string;
         };

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // The pass or gift card of an order, and what can be done with it.
-import { computed, ref } from 'vue'
-import { getBlob } from '@/api/client'
+import { computed, ref, watch } from 'vue'
+import { get, getBlob } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import type { Order, OrderCard } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useLoad } from '@/composables/useLoad'
 import { useGuestStore } from '@/features/guest/guestStore'
 import InvoiceDialog from '@/features/order/InvoiceDialog.vue'
 import { saveFile } from '@/features/order/saveFile'
@@ -25,7 +26,11 @@ const guest = useGuestStore()
 const dialog = ref<'refund' | 'invoice'>()
 const isPaid = computed(() => order.status === 'TICKETED')
 const isPass = computed(() => card.kind === 'pass')
-const canReserve = computed(() => isPass.value && isPaid.value && !spentText(card))
+const pass = useLoad((signal) => get('/orders/{id}/pass', { path: { id: order.order_id }, signal }))
+const isOpen = computed(() => isPass.value && isPaid.value && !spentText(card))
+watch(isOpen, (open) => open && void pass.loadQuietly(), { immediate: true })
+const isBlocked = computed(() => isOpen.value && pass.data.value?.blocked === true)
+const canReserve = computed(() => isOpen.value && !isBlocked.value)
 // The booking form knows only the passes of an account.
 const isGuest = computed(() => guest.canOpen(order.order_id))
 const canRefund = computed(() => isPaid.value && card.refund_fee_percent !== 100 && ridesLeft(card) > 0 && Date.parse(card.refundable_until) > serverNow())
@@ -35,6 +40,7 @@ const pdf = useAsyncAction(async () =>
 </script>
 
 <template>
+  <UiNotice v-if="isBlocked" tone="warn">{{ pt('card.blocked') }}</UiNotice>
   <PassCard v-if="isPass" :order="order" :card="card" />
   <OrderVoucher v-else-if="isPaid" :order="order" />
   <UiNotice v-if="canReserve && isGuest">{{ pt('card.atCounter') }}</UiNotice>
