@@ -249,6 +249,9 @@ struct record_reversal {
   currency money;
   reversal what;
   std::shared_ptr<archive_entry const> archived{};
+  // The voucher of the payment's booking as the order store has it, 0 if there is none. Without
+  // it, a payment that has outlived its order is refused as unknown_order, with the order's id.
+  std::optional<voucher_id> stored_voucher{};
 };
 
 // Staff pays something in for an account, or out. Refusal: insufficient_balance.

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 
 #include "platform/base/await_result.h"
@@ -24,18 +25,25 @@ voucher_id voucher_of_booking(order_store& orders, std::optional<order_id> order
 }
 
 // The engine's refusal was durable, so a store that has caught up has what it had archived by then.
-result<std::optional<archive_entry>> look_up_archived(payment_archive const& in, auto const& key) {
+template <typename Read>
+result<std::invoke_result_t<Read>> read_current(payment_archive const& in, Read const& read) {
   constexpr auto kTimeout = milliseconds{2'000};
   if (!in.projected.wait_for(in.sales.figures().durable_seq, kTimeout)) {
     return refuse(in.projected.reason_for_lag());
   }
   try {
-    auto found = in.orders.find_archived(key);
-    if (found) found->voucher = voucher_of_booking(in.orders, found->what.row.pays_for);
-    return found;
+    return read();
   } catch (std::exception const& e) {
     return refuse(report_failure("reading an archived payment", e));
   }
+}
+
+result<std::optional<archive_entry>> look_up_archived(payment_archive const& in, auto const& key) {
+  return read_current(in, [&] {
+    auto found = in.orders.find_archived(key);
+    if (found) found->voucher = voucher_of_booking(in.orders, found->what.row.pays_for);
+    return found;
+  });
 }
 
 // The engine refuses the copy if it has archived other payments since the lookup.
@@ -69,6 +77,15 @@ result<void> payment_archive::submit(settle_payout command) const {
 result<void> payment_archive::submit(record_reversal command) const {
   return submit_archived(*this, command, std::string_view{command.payment_reference},
                          refusal_code::unknown_payment);
+}
+
+result<void> payment_archive::submit(record_reversal command, order_id order) const {
+  command.stored_voucher =
+      TRY(read_current(*this, [&] { return voucher_of_booking(orders, order); }));
+  auto done =
+      await_result<void>([&](auto next) { sales.submit_operation(command, std::move(next)); });
+  if (done || done.error().code != refusal_code::unknown_payment) return done;
+  return submit(std::move(command));  // it was archived meanwhile
 }
 
 result<payment_view> payment_archive::find(payment_id id, account_id account, instant now) const {

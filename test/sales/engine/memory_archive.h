@@ -46,6 +46,7 @@ class memory_archive {
   record_reversal complete(record_reversal command) const {
     auto const id = ids_.find(command.payment_reference);
     command.archived = id == ids_.end() ? nullptr : find(id->second);
+    command.stored_voucher = voucher_id{};
     return command;
   }
 

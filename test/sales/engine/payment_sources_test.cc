@@ -209,6 +209,33 @@ TEST_F(payment_sources, a_chargeback_blocks_credit_that_was_taken_before) {
   EXPECT_EQ(spendable(voucher_of(id(1), false)), 0);
 }
 
+TEST_F(payment_sources, a_chargeback_asks_for_the_credit_of_a_booking_that_has_left_memory) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 1)})), "ok");
+  ASSERT_EQ(pay(1), "ok");
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
+  pay_by_card(2);
+  auto const paid = sales.machine.find_payment({9, 2}, kBuyer).value().amount;
+  ASSERT_EQ(
+      ask(refund_tickets{.order = id(2), .account = kBuyer, .tickets = {}, .as_credit = true}),
+      "ok");
+  for (auto day = 0; day < 30; ++day) {
+    wait(24h);
+  }
+  // It brings the payment back into memory, and blocks nothing.
+  reverse(2, reversal_kind::external_refund, reversal_state::cancelled, 1);
+  auto dispute = record_reversal{.method = payment_method::stripe,
+                                 .payment_reference = "pi_2",
+                                 .money = {},
+                                 .what = {.kind = reversal_kind::dispute,
+                                          .state = reversal_state::completed,
+                                          .reference = "dispute",
+                                          .amount = paid}};
+  EXPECT_EQ(ask(dispute), "unknown_order");
+  dispute.stored_voucher = voucher_of(id(1), false);
+  ASSERT_EQ(ask(dispute), "ok");
+  EXPECT_EQ(sales.machine.find_voucher(*dispute.stored_voucher).blocked, paid);
+}
+
 TEST_F(payment_sources, a_dispute_blocks_a_pass_but_a_small_refund_does_not) {
   for (auto const n : {1U, 2U}) {
     order_pass(n);

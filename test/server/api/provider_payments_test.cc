@@ -6,6 +6,7 @@
 #include "platform/base/await_result.h"
 #include "platform/db/sql.h"
 #include "retail/payment/pipeline_till.h"
+#include "server/jobs/guest_retention.h"
 #include "test/retail/payment/pay_world.h"
 #include "test/server/api/contract.h"
 #include "test/server/api/shop.h"
@@ -47,6 +48,12 @@ class shop_till final : public payment::till {
   std::optional<api::pipeline_till> till_;
 };
 
+sale_limits limits_with_guests() {
+  auto out = shop::generous();
+  out.guest_checkout = sale_limits::guest_rule::on;
+  return out;
+}
+
 // A shop with real providers, emulated. Both clocks go alike.
 struct paying_shop {
   pay_world_of<shop_till> town;
@@ -54,10 +61,15 @@ struct paying_shop {
   std::string wei = world.sign_up("wei");
   http_client client = world.connect();
 
-  explicit paying_shop(small_world network = shop_world())
-      : world{shop::generous(), std::move(network)} {
+  // With an email address, a guest buys.
+  explicit paying_shop(small_world network = shop_world(), std::string const& guest = "")
+      : world{limits_with_guests(), std::move(network)} {
     town.till.open(world.backend());
     world.use({town.all, *town.cashier, api::payment_counter::sandbox::shut});
+    if (!guest.empty()) {
+      wei = text_at(client.post("/api/v1/guest-sessions", R"({"email":")" + guest + "\"}", {}),
+                    "/token");
+    }
   }
   void advance(milliseconds by) {
     world.advance(by);
@@ -330,13 +342,17 @@ TEST(payouts, are_due_again_when_their_refund_fails_and_staff_see_why) {
   EXPECT_EQ(text_at(due, "/reversals/0/reason"), "expired_or_canceled_card");
   EXPECT_EQ(text_at(due, "/reversals/0/order_id"), order);
   EXPECT_EQ(difference_from("Payouts", due), "");
+  EXPECT_EQ(
+      text_at(s.client.get("/api/v1/admin/reports/tenders", as(staff)), "/totals/paid_out/amount"),
+      "0");
   EXPECT_EQ(text_at(listed("?reversals_cursor=1"), "/reversals"), "[]");
   EXPECT_EQ(text_at(listed("?reversals_cursor=x"), "/code"), "invalid_field");
 }
 
 // A ticket of 20.00 that was paid by card.
 struct card_sale : paying_shop {
-  explicit card_sale(small_world network = shop_world()) : paying_shop{std::move(network)} {
+  explicit card_sale(small_world network = shop_world(), std::string const& guest = "")
+      : paying_shop{std::move(network), guest} {
     EXPECT_TRUE(town.card.pay(payment));
     EXPECT_EQ(tell(notice_of(brand::stripe, payment)).status, 200);
   }
@@ -408,6 +424,25 @@ TEST(unpaid_refund, is_paid_by_hand_only_within_the_limit_and_guards_its_account
               "/status"),
       "done");
   EXPECT_EQ(text_at(s.client.get("/api/v1/admin/payouts", as(owner)), "/payouts"), "[]");
+}
+
+TEST(unpaid_refund, keeps_its_guest_until_it_is_paid) {
+  auto s = card_sale{shop_world(), "kim@example.org"};
+  s.town.card.spoil.refunds_refused = 1000;
+  ASSERT_EQ(s.refund().status, 200);
+  s.let_cashier_work();
+  auto const guests_after = [&](std::chrono::days time) {
+    s.advance(time);
+    s.staff = s.world.sign_in("staff");
+    auto& server = s.world.backend();
+    app::review_guests(server.accounts.service, *server.read_model.orders, server.sales.writer,
+                       server.env.time.now(), 1, [](account_id) {});
+    auto const guests = s.client.get("/api/v1/admin/customers?kind=guest", as(s.staff));
+    return parsed(guests).at("customers").as_array().size();
+  };
+  EXPECT_EQ(guests_after(std::chrono::days{120}), 1);
+  ASSERT_EQ(s.settle().status, 204);
+  EXPECT_EQ(guests_after(std::chrono::days{2}), 0);
 }
 
 TEST(unpaid_refund, is_shown_in_its_booking_until_the_provider_pays_it) {
@@ -562,14 +597,14 @@ TEST(archived_payment, gets_a_reversal_that_polling_finds) {
     return s.world.backend().read_model.orders->find_archived(parse_payment_id(s.payment).value());
   }();
   auto const& row = entry.value().what.row;
-  auto const report = [&](std::string const& reference) {
+  auto const report = [&](std::string const& reference, std::string const& dispute = "dp_1") {
     return await_result<void>([&](auto next) {
       s.town.till.report(brand::stripe,
                          {.payment_reference = reference,
                           .money = row.money,
                           .what = {.kind = reversal_kind::dispute,
                                    .state = reversal_state::open,
-                                   .reference = "dp_1",
+                                   .reference = dispute,
                                    .amount = row.amount}},
                          std::move(next));
     });
@@ -577,6 +612,7 @@ TEST(archived_payment, gets_a_reversal_that_polling_finds) {
   EXPECT_EQ(report("pi_foreign").error().code, refusal_code::unknown_payment);
   EXPECT_TRUE(report(row.reference));
   EXPECT_TRUE(s.is_in_memory());
+  EXPECT_TRUE(report(row.reference, "dp_2")) << "while its order is not in memory";
 }
 
 TEST(archived_payment, is_not_taken_for_a_foreign_one_while_the_store_fails) {

@@ -66,8 +66,11 @@ result<outcome> decide_reversal(book const& b,
     }
   } else {
     recorded.voucher = voucher_bought_by(b, row);
-    if (recorded.voucher == voucher_id{} && request.archived) {
-      recorded.voucher = request.archived->voucher;
+    if (recorded.voucher == voucher_id{} && row.pays_for &&
+        b.slot_of(*row.pays_for) == book::kNone) {
+      auto const stored = request.archived ? request.archived->voucher : request.stored_voucher;
+      if (!stored) return refuse(refusal_code::unknown_order, to_text(*row.pays_for));
+      recorded.voucher = *stored;
     }
   }
   return outcome{.events = {std::move(recorded)}, .answer = {}};
