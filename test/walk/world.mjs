@@ -225,8 +225,10 @@ export class World {
     // A job that its pass has hindered tries again by the clock, so its owner stops it. A quote does not see the holder's other tickets.
     const hindrance = [refusal?.code, found.news.at(-1).why?.code].find((code) => passRefusals.includes(code))
     if (hindrance) {
+      // The buyer may have a newer pass by now.
+      const party = fields.request.party.map((person, i) => ({ ...person, pass: order.passengers[i].pass_id }))
       // Another job's order, which is not read yet, may have taken the ride.
-      if (!isExplained(this, fields.request, { code: hindrance })) return false
+      if (!isExplained(this, { ...fields.request, party }, { code: hindrance })) return false
       await this.stage.http.call('DELETE', `/api/v1/watch-jobs/${watchId}`, { token: await this.stage.token(owner) })
       return false
     }
