@@ -41,7 +41,7 @@ const pdf = useAsyncAction(async () =>
 
 <template>
   <UiNotice v-if="isBlocked" tone="warn">{{ pt('card.blocked') }}</UiNotice>
-  <PassCard v-if="isPass" :order="order" :card="card" />
+  <PassCard v-if="isPass" :order="order" :card="card" :is-blocked="isBlocked" />
   <OrderVoucher v-else-if="isPaid" :order="order" />
   <UiNotice v-if="canReserve && isGuest">{{ pt('card.atCounter') }}</UiNotice>
   <div class="flex flex-wrap gap-3 empty:hidden">

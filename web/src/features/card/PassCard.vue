@@ -11,7 +11,7 @@ import { shownStatus } from '@/features/trip/bookingSummary'
 import UiDialog from '@/ui/UiDialog.vue'
 import { refundText, ridesText, scopeRows, spentText, validityText } from './cardText'
 
-const { order, card } = defineProps<{ order: Order; card: OrderCard }>()
+const { order, card } = defineProps<{ order: Order; card: OrderCard; isBlocked?: boolean }>()
 
 const isPaid = computed(() => order.status === 'TICKETED')
 const isLive = computed(() => isPaid.value || order.status === 'RESERVED')
@@ -33,7 +33,7 @@ const rows = computed(() => [
   <article class="overflow-hidden rounded-2xl border bg-card" :class="isPaid ? 'border-rail/40' : 'border-line'" :aria-label="nameOf(card)">
     <header v-if="isLive" class="flex items-center justify-between gap-3 bg-rail-soft px-5 py-2 text-rail-deep">
       <span class="text-lg font-semibold">{{ ridesText(card) }}</span>
-      <span class="text-sm font-medium">{{ spentText(card) ?? $t(`ticket.status.${shownStatus(order)}`) }}</span>
+      <span v-if="!isBlocked" class="text-sm font-medium">{{ spentText(card) ?? $t(`ticket.status.${shownStatus(order)}`) }}</span>
     </header>
     <p v-if="card.test" class="bg-warn-soft px-5 py-1 text-sm font-semibold text-warn">{{ pt('card.test') }}</p>
     <div class="flex gap-5 p-5 max-sm:flex-col">
@@ -52,7 +52,7 @@ const rows = computed(() => [
           <CodePicture :svg="svg ?? ''" :label="codeLabel" class="aspect-square p-2" />
           <span class="mt-1 block">{{ $t('ticket.enlarge') }}</span>
         </button>
-        <p class="text-sm text-muted">{{ pt('card.passHint') }}</p>
+        <p v-if="!isBlocked" class="text-sm text-muted">{{ pt('card.passHint') }}</p>
       </div>
     </div>
     <UiDialog v-if="large && svg" :heading="$t('ticket.atGate')" @close="large = false">

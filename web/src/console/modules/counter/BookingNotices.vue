@@ -8,7 +8,7 @@ import WishList from '@/features/waitlist/WishList.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useFormat } from '../../composables/useFormat'
 import PageSection from '../../ui/PageSection.vue'
-import { bookingStatus, cardOrder, currentTickets, isReissued, unpaidOrder } from './bookingState'
+import { cardOrder, currentOrder, currentTickets, isReissued, unpaidOrder } from './bookingState'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
@@ -17,7 +17,7 @@ const format = useFormat()
 const waiting = computed(() => (allTickets(booking).length ? undefined : booking.orders[0]?.waits_for))
 
 const sentences = computed(() => {
-  const status = bookingStatus(booking)
+  const { status } = currentOrder(booking)
   const unpaid = unpaidOrder(booking)
   const changed = allTickets(booking).filter((ticket) => ticket.status === 'CHANGED')
   const replaced = new Set(changed.filter((ticket) => !isReissued(booking, ticket)).map(({ service }) => service))
