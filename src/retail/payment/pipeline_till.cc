@@ -125,15 +125,10 @@ void pipeline_till::report(payment::brand by, payment::reversal_report const& re
   auto const next = std::make_shared<done>(std::move(tell));
   sales_.submit_operation(
       command, [archive = archive_, reader = archive_reader_, command, next](result<void> outcome) {
-        if (outcome) return (*next)(std::move(outcome));
-        auto const& why = outcome.error();
-        auto const order =
-            why.code == refusal_code::unknown_order ? parse_order_id(why.field) : std::nullopt;
-        if (!order && why.code != refusal_code::unknown_payment) return (*next)(std::move(outcome));
-        auto const again = [=] {
-          (*next)(order ? archive.submit(command, *order) : archive.submit(command));
-        };
-        if (!reader->run(urgency::money, again)) {
+        if (outcome || outcome.error().code != refusal_code::unknown_payment) {
+          return (*next)(std::move(outcome));
+        }
+        if (!reader->run(urgency::money, [=] { (*next)(archive.submit(command)); })) {
           (*next)(refuse(refusal_code::overloaded));
         }
       });

@@ -250,7 +250,7 @@ struct record_reversal {
   reversal what;
   std::shared_ptr<archive_entry const> archived{};
   // The voucher of the payment's booking as the order store has it, 0 if there is none. Without
-  // it, a payment that has outlived its order is refused as unknown_order, with the order's id.
+  // it, a payment that has outlived its order is refused as unknown_payment, with the order's id.
   std::optional<voucher_id> stored_voucher{};
 };
 

@@ -75,17 +75,18 @@ result<void> payment_archive::submit(settle_payout command) const {
 }
 
 result<void> payment_archive::submit(record_reversal command) const {
+  auto const ask_engine = [&] {
+    return await_result<void>([&](auto next) { sales.submit_operation(command, std::move(next)); });
+  };
+  auto done = ask_engine();
+  if (auto const order = done ? std::nullopt : parse_order_id(done.error().field)) {
+    command.stored_voucher =
+        TRY(read_current(*this, [&] { return voucher_of_booking(orders, order); }));
+    done = ask_engine();
+  }
+  if (done || done.error().code != refusal_code::unknown_payment) return done;
   return submit_archived(*this, command, std::string_view{command.payment_reference},
                          refusal_code::unknown_payment);
-}
-
-result<void> payment_archive::submit(record_reversal command, order_id order) const {
-  command.stored_voucher =
-      TRY(read_current(*this, [&] { return voucher_of_booking(orders, order); }));
-  auto done =
-      await_result<void>([&](auto next) { sales.submit_operation(command, std::move(next)); });
-  if (done || done.error().code != refusal_code::unknown_payment) return done;
-  return submit(std::move(command));  // it was archived meanwhile
 }
 
 result<payment_view> payment_archive::find(payment_id id, account_id account, instant now) const {

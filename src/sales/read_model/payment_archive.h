@@ -16,9 +16,8 @@ struct payment_archive {
   // Submits the command again, with the archived payment.
   result<void> submit(take_payment) const;
   result<void> submit(settle_payout) const;
+  // Or with the stored voucher, if only the payment's order has left the engine.
   result<void> submit(record_reversal) const;
-  // Submits it again with the voucher of that order's booking, for a payment that is in the engine.
-  result<void> submit(record_reversal, order_id) const;
   // Refusal: unknown_payment, also for another account's.
   result<payment_view> find(payment_id, account_id, instant now) const;
 

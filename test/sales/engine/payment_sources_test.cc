@@ -230,7 +230,7 @@ TEST_F(payment_sources, a_chargeback_asks_for_the_credit_of_a_booking_that_has_l
                                           .state = reversal_state::completed,
                                           .reference = "dispute",
                                           .amount = paid}};
-  EXPECT_EQ(ask(dispute), "unknown_order");
+  EXPECT_EQ(ask(dispute), "unknown_payment");
   dispute.stored_voucher = voucher_of(id(1), false);
   ASSERT_EQ(ask(dispute), "ok");
   EXPECT_EQ(sales.machine.find_voucher(*dispute.stored_voucher).blocked, paid);

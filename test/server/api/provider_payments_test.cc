@@ -590,6 +590,16 @@ TEST(archived_payment, owes_a_failed_refund_once_after_its_store_was_rebuilt) {
   EXPECT_EQ(text_at(shown, "/due_back"), text_at(shown, "/total"));
 }
 
+TEST(archived_payment, takes_a_second_notice_once_it_is_in_memory_without_its_order) {
+  auto s = archived_sale{};
+  ASSERT_TRUE(s.town.card.fail_refund(s.payment));
+  ASSERT_EQ(s.tell(s.town.card.last_webhook).status, 200);
+  ASSERT_TRUE(s.town.card.open_dispute(s.payment));
+  EXPECT_EQ(s.tell(s.town.card.last_webhook).status, 200);
+  auto const due = s.client.get("/api/v1/admin/payouts", as(s.world.hire("staff")));
+  EXPECT_EQ(text_at(due, "/reversals/0/kind"), "dispute");
+}
+
 TEST(archived_payment, gets_a_reversal_that_polling_finds) {
   auto s = archived_sale{};
   auto const entry = [&] {

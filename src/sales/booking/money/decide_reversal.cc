@@ -69,7 +69,7 @@ result<outcome> decide_reversal(book const& b,
     if (recorded.voucher == voucher_id{} && row.pays_for &&
         b.slot_of(*row.pays_for) == book::kNone) {
       auto const stored = request.archived ? request.archived->voucher : request.stored_voucher;
-      if (!stored) return refuse(refusal_code::unknown_order, to_text(*row.pays_for));
+      if (!stored) return refuse(refusal_code::unknown_payment, to_text(*row.pays_for));
       recorded.voucher = *stored;
     }
   }
