@@ -261,13 +261,17 @@ chepiao_library(server/storage
   PRIVATE agency/service back_office/records platform/cluster
     retail/waiting_room retail/watch server/event_relay
   EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+chepiao_library(server/offsite
+  PUBLIC platform/crypto platform/db platform/http_client platform/journal platform/runtime
+  PRIVATE server/storage
+  EXTERNAL spdlog::spdlog)
 chepiao_library(server/settings
   PUBLIC identity/abuse identity/oidc planning/catalog_drafts planning/realtime server/common
     server/event_relay
   PRIVATE server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/connections
-  PUBLIC back_office/records server/settings
+  PUBLIC back_office/records server/offsite server/settings
   PRIVATE server/endpoint server/storage
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/jobs
@@ -311,6 +315,7 @@ chepiao_library(cli/demo
 chepiao_library(cli/commands
   PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/demo cli/watch
     platform/cluster platform/render sales/engine server/cluster server/control server/listeners
+    server/offsite
   EXTERNAL Boost::json CLI11::CLI11 spdlog::spdlog)
 
 include("${PROJECT_SOURCE_DIR}/cmake/grpc.cmake")

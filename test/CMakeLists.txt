@@ -47,7 +47,7 @@ chepiao_shared_program(back_office back_office/counter back_office/dashboard bac
 chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/reports agency/service agency/signing
   agency/tasks)
 chepiao_shared_program(server server/contract server/endpoint
-  server/cluster server/connections server/event_relay server/listeners server/settings server/storage
+  server/cluster server/connections server/event_relay server/listeners server/offsite server/settings server/storage
   server/telemetry server/wiring)
 chepiao_shared_program(cli cli/agent cli/commands cli/demo)
 

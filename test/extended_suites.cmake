@@ -57,6 +57,7 @@ set(extended_suites
   "console/gate                     console/driver server/api"
   "console/gate-pass                console/driver drill/products"
   "console/live                     drill/go-live"
+  "console/offsite                  drill/disk-loss server/offsite"
   "console/opening-day              console/journey drill/go-live"
   "console/orders                   drill/order-search"
   "console/people                   server/api"

@@ -119,7 +119,7 @@ schemas:
     required: [name, active, stored, fields, warnings]
     additionalProperties: false
     properties:
-      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups]}
+      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups, offsite]}
       active: {type: boolean, description: It is in use.}
       stored: {type: boolean, description: It was saved in the console.}
       fields: {type: array, items: {$ref: ConnectionField}}
@@ -131,6 +131,16 @@ schemas:
       overridden_by: {type: string, description: The flag that takes precedence over the stored values.}
       problem: {type: string, description: Why the stored values could not be put in force.}
       callback_url: {type: string, description: The webhook or redirect address for the provider.}
+      copy: {$ref: OffsiteCopy}
+
+  OffsiteCopy:
+    type: object
+    description: The state of the off-site copy, while it is on.
+    additionalProperties: false
+    properties:
+      copied_until: {type: string, format: date-time, description: "A restore would have everything up to this moment. Absent until the server has copied all its data once since its start."}
+      error: {type: string, description: Why the last attempt failed.}
+      damage: {type: string, description: "What the last check found missing or damaged, and the server replaces."}
 
   ConnectionField:
     type: object

@@ -32,6 +32,7 @@ import * as departures from './departures.mjs'
 import * as dashboard from './dashboard.mjs'
 import * as dialects from './dialects.mjs'
 import * as disk from './disk.mjs'
+import * as diskLoss from './disk-loss.mjs'
 import * as durableRequests from './durable-requests.mjs'
 import * as expiry from './expiry.mjs'
 import * as failureDrill from './failures.mjs'
@@ -59,6 +60,7 @@ import * as newcomer from './newcomer.mjs'
 import * as modes from './modes.mjs'
 import * as importGuard from './import-guard.mjs'
 import * as realtime from './realtime.mjs'
+import * as offsiteFaults from './offsite-faults.mjs'
 import * as operations from './operations.mjs'
 import * as orderHistory from './order-history.mjs'
 import * as orderSearch from './order-search.mjs'
@@ -88,7 +90,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, services, counter, crowd, feeds, editions, 'import-guard': importGuard, modes, realtime, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'durable-requests': durableRequests, emails, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
+const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, services, counter, crowd, feeds, editions, 'import-guard': importGuard, modes, realtime, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {

@@ -10,7 +10,7 @@ import { importLine, newFolder, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'tickets: read by an independent reader, checked offline, used once'
 
-const read = (image) =>
+export const read = (image) =>
   [...execFileSync('ZXingReader', [image], { encoding: 'utf8' }).matchAll(/^Text:\s+"?(CP1[\w-]+)"?$/gm)].map((m) => m[1])
 
 // The squares of a drawing as a picture, eight dots wide each.
@@ -30,7 +30,7 @@ export function draw(svg, file) {
 }
 
 // docs/reference/barcode-format.md: CP1, then what it says and 64 bytes of signature in base64url.
-function isGood(key, barcode) {
+export function isGood(key, barcode) {
   const bytes = Buffer.from(barcode.slice(3), 'base64url')
   return verify(null, bytes.subarray(0, -64), key, bytes.subarray(-64))
 }

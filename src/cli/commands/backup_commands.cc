@@ -183,6 +183,15 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
     require_segments(copy.path(), kIncompleteRestore);
     return kDone;
   }
+  if (is_offsite_copy(arguments.source)) {
+    must_be_empty(arguments.data);
+    auto const got =
+        restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
+    std::filesystem::remove(arguments.data / kUnfinishedRestore);
+    fmt::print("restored to {}: up to {} {}\n", arguments.data.string(), to_rfc3339_utc(got.until),
+               got.shortfall);
+    return kDone;
+  }
   auto const end = restore_folder(arguments, options.until);
   fmt::print("restored to {}: journal up to row {}\n", arguments.data.string(), end.seq);
   require_segments(arguments.data, kIncompleteRestore);

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "cli/commands/database_options.h"
+#include "cli/commands/offsite_restore.h"
 #include "server/settings/commands.h"
 
 // `backup`, `verify` and `restore`, on a data folder or, if the arguments name one, on a database.
@@ -12,6 +13,7 @@ namespace chepiao::app {
 struct restore_options {
   database_arguments database;
   std::string until;  // a row of the sales journal or an RFC 3339 time; empty: all
+  offsite_arguments offsite;
 };
 
 int backup(backup_arguments const&, database_arguments const&);

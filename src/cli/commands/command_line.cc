@@ -198,11 +198,15 @@ void add_keeping(CLI::App& app,
 
   auto& restore_command = *app.add_subcommand("restore", "verify and restore a backup");
   add_data(restore_command, r.data);
-  restore_command.add_option("source", r.source, "backup folder")->required();
+  restore_command
+      .add_option("source", r.source,
+                  "backup folder, or an off-site copy: its folder or s3://BUCKET/PREFIX")
+      ->required();
   add_database_options(restore_command, cluster->database);
   add_archive_option(restore_command, cluster->database);
   restore_command.add_option("--until", cluster->until,
                              "restore the sales journal only up to this row or RFC 3339 time");
+  add_offsite_options(restore_command, cluster->offsite);
   restore_command.callback(
       [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });
 

@@ -5,6 +5,7 @@
 
 #include "platform/db/backend.h"
 #include "platform/db/lazy_file.h"
+#include "platform/db/page_capture.h"
 #include "platform/db/sql.h"
 
 namespace chepiao::sql {
@@ -30,6 +31,11 @@ void create_private_file(std::filesystem::path const& path) {
 void count_no_memory() {
   static auto const done = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
   static_cast<void>(done);
+}
+
+char const* vfs_for(std::filesystem::path const& path) {
+  auto const* const lazy = lazy_file::vfs_for(path);
+  return lazy != nullptr ? lazy : page_capture::vfs_for(path);
 }
 
 class sqlite_statement final : public statement_backend {
@@ -117,8 +123,8 @@ class sqlite_connection final : public connection_backend {
     if (m == connection::mode::read_write_create && vfs.empty()) {
       create_private_file(path);
     }
-    auto const code = sqlite3_open_v2(path.c_str(), &handle_, flags,
-                                      vfs.empty() ? lazy_file::vfs_for(path) : vfs.c_str());
+    auto const code =
+        sqlite3_open_v2(path.c_str(), &handle_, flags, vfs.empty() ? vfs_for(path) : vfs.c_str());
     if (code != SQLITE_OK) {
       auto const reason = std::string{handle_ != nullptr ? sqlite3_errmsg(handle_) : "no memory"};
       auto const system_error = sqlite3_system_errno(handle_);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -14,6 +15,14 @@
 
 namespace chepiao::outbound {
 
+// The credentials of AWS Signature Version 4.
+struct aws_signer {
+  std::string region;
+  std::string service;
+  std::string access_key;
+  std::string secret_key;
+};
+
 struct call {
   std::string method = "GET";
   std::string url;  // https://..., or http:// where that is allowed
@@ -21,6 +30,9 @@ struct call {
   std::string body = {};
   seconds timeout{10};                    // for all of it
   std::size_t answer_bytes_max = 65'536;  // a longer one is a failure
+  // A signed call must be safe to repeat. Older libcurl signs the URL as it is, so sort and escape
+  // its query.
+  std::optional<aws_signer> signer = {};
 };
 
 struct answer {

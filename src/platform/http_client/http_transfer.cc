@@ -64,9 +64,9 @@ class exchange final : public transfer {
 
 void exchange::set_headers(curl_handle handle) {
   // Without a value: the library leaves out what it would add by itself.
-  append(headers_, "Expect:");
-  if (!has_header(call_, "content-type")) {
-    append(headers_, "Content-Type:");
+  if (!call_.signer) {  // older versions would sign them all the same
+    append(headers_, "Expect:");
+    if (!has_header(call_, "content-type")) append(headers_, "Content-Type:");
   }
   for (auto const& [name, value] : call_.headers) {
     append(headers_, value.empty() ? name + ";" : name + ": " + value);
@@ -86,8 +86,14 @@ void exchange::set_up(curl_handle handle) {
     curl_easy_setopt(handle, CURLOPT_CUSTOMREQUEST, call_.method.c_str());
   }
   set_headers(handle);
+  if (auto const& signer = call_.signer) {
+    auto const scope = "aws:amz:" + signer->region + ":" + signer->service;
+    curl_easy_setopt(handle, CURLOPT_AWS_SIGV4, scope.c_str());
+    curl_easy_setopt(handle, CURLOPT_USERNAME, signer->access_key.c_str());
+    curl_easy_setopt(handle, CURLOPT_PASSWORD, signer->secret_key.c_str());
+  }
   // libcurl sends a request again if a reused connection ends without a response.
-  if (has_header(call_, "idempotency-key")) {
+  if (call_.signer || has_header(call_, "idempotency-key")) {
     curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 0L);
     curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 0L);
     curl_easy_setopt(handle, CURLOPT_MAXAGE_CONN, kIdleSecondsMax);

@@ -105,6 +105,8 @@ class overview {
         return !services_.provider_en.empty();
       case section_id::backups:
         return plan_.daily_at.has_value();
+      case section_id::offsite:
+        return copy_.is_on;
     }
     std::unreachable();
   }
@@ -150,6 +152,11 @@ class overview {
         .warnings = warnings(of, !flag.empty()),
         .overridden_by = contract::unless_empty(flag)};
     if (state_.problems.contains(of.id)) out.problem = state_.problems.at(of.id);
+    if (of.id == section_id::offsite && copy_.is_on) {
+      out.copy = {.copied_until = c_.local(copy_.copied_until),
+                  .error = contract::unless_empty(copy_.error),
+                  .damage = contract::unless_empty(copy_.damage)};
+    }
     if (of.needs_site() && flag.empty() && settings_.has_site()) {
       auto const brand = of.brand();
       out.callback_url =
@@ -163,6 +170,9 @@ class overview {
   service::state const state_ = settings_.current();
   std::string const site_{trim_end(settings_.config().site.get(), "/")};
   api::connected_services const services_ = c_.version.facts.connected.get();
+  offsite::copy_status const copy_ = settings_.offsite_copy() != nullptr
+                                         ? settings_.offsite_copy()->status()
+                                         : offsite::copy_status{};
   backup_plan const plan_ = settings_.backups.get();
   job_history const backup_ = c_.jobs.view_of("backup").value_or(job_view{}).history;
 };

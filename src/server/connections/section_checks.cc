@@ -96,6 +96,19 @@ test_failure test_folder(std::filesystem::path const& folder) {
   }
 }
 
+test_failure test_offsite(offsite::destination const& to, bool claims, reader_context const& with) {
+  if (with.offsite_copy == nullptr) {
+    return "a cluster or a rehearsal keeps no off-site copy (集群或演练不保存异地副本)";
+  }
+  try {
+    with.offsite_copy->test(to);
+    if (claims) with.offsite_copy->claim(to);
+    return std::nullopt;
+  } catch (std::runtime_error const& e) {
+    return e.what();
+  }
+}
+
 // Throws for values that do not parse.
 test_failure run_test(section const& of,
                       field_values const& values,
@@ -127,6 +140,8 @@ test_failure run_test(section const& of,
       return test_sign_on(read_sign_on(values, with.config.site.get()), blocking, with);
     case section_id::backups:
       return test_folder(read_backups(&values, with.config).folder);
+    case section_id::offsite:
+      return test_offsite(read_offsite(values, with.config).to, options.is_saved, with);
   }
   std::unreachable();
 }

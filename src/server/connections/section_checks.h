@@ -10,6 +10,7 @@ namespace chepiao::app::connections {
 struct test_options {
   bool calls_service = true;  // false: a site or a payment provider is only parsed
   std::string send_to = {};   // the recipient of a test email
+  bool is_saved = false;      // next, if the test passes
 };
 
 // Test of a section's values against the service that they name. Blocks, and logs a failure.

@@ -115,6 +115,22 @@ int number_between(std::string_view text, int least, int most, char const* compl
   return *number;
 }
 
+int read_days_kept(field_values const& values) {
+  return number_between(value_of(values, "days_kept"), 1, 1000,
+                        "days_kept must be between 1 and 1000");
+}
+
+// Inside it, a copy could be copied into the next one.
+std::filesystem::path outside_data_folder(std::filesystem::path folder,
+                                          server_config const& config) {
+  if (!folder.is_absolute() ||
+      *weakly_canonical(folder).lexically_relative(weakly_canonical(config.folder)).begin() !=
+          "..") {
+    throw std::invalid_argument{"folder must be an absolute path outside the data folder"};
+  }
+  return folder;
+}
+
 }  // namespace
 
 field_values const* in_force(section_id id,
@@ -187,6 +203,25 @@ oidc::settings read_sign_on(field_values const& values, std::string const& site)
                                                          toml_string(redirect_uri_of(site)));
 }
 
+offsite::plan read_offsite(field_values const& values, server_config const& config) {
+  auto out = offsite::plan{
+      .to = {.place = {}, .key = offsite::parse_recovery_key(value_of(values, "recovery_key"))},
+      .days_kept = read_days_kept(values)};
+  if (auto const storage = value_of(values, "storage"); storage == "folder") {
+    out.to.place = outside_data_folder(value_of(values, "folder"), config);
+  } else if (storage == "s3") {
+    out.to.place = offsite::s3_address{.endpoint = value_of(values, "endpoint"),
+                                       .bucket = value_of(values, "bucket"),
+                                       .prefix = value_of(values, "prefix"),
+                                       .region = value_of(values, "region"),
+                                       .access_key = value_of(values, "access_key"),
+                                       .secret_key = value_of(values, "secret_key")};
+  } else {
+    throw std::invalid_argument{"storage must be s3 or folder"};
+  }
+  return out;
+}
+
 backup_plan read_backups(field_values const* values, server_config const& config) {
   auto const& given = config.arguments;
   auto const data = std::filesystem::weakly_canonical(config.folder);
@@ -199,16 +234,10 @@ backup_plan read_backups(field_values const* values, server_config const& config
   auto rest = std::string_view{daily_at};
   auto const hour = std::chrono::hours{number_between(take_field(rest, ':'), 0, 23, kNoTime)};
   plan.daily_at = hour + std::chrono::minutes{number_between(rest, 0, 59, kNoTime)};
-  plan.days_kept = number_between(value_of(*values, "days_kept"), 1, 1000,
-                                  "days_kept must be between 1 and 1000");
+  plan.days_kept = read_days_kept(*values);
   if (auto const folder = std::filesystem::path{value_of(*values, "folder")};
       !folder.empty() && folder != plan.folder) {
-    // Elsewhere in the data folder, a backup could be copied into the next one.
-    if (!folder.is_absolute() ||
-        *weakly_canonical(folder).lexically_relative(data).begin() != "..") {
-      throw std::invalid_argument{"folder must be an absolute path outside the data folder"};
-    }
-    plan.folder = folder;
+    plan.folder = outside_data_folder(folder, config);
   }
   return plan;
 }

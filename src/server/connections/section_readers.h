@@ -9,6 +9,7 @@
 #include "retail/payment/payment_counter.h"
 #include "sales/live_catalog/live_catalog.h"
 #include "server/connections/sections.h"
+#include "server/offsite/service.h"
 #include "server/settings/backup_plan.h"
 #include "server/settings/server_config.h"
 
@@ -22,6 +23,7 @@ struct reader_context {
   live_catalog const& catalog;
   clock const& time;
   rng& random;
+  offsite::service* offsite_copy = nullptr;  // null if this server can have none
 };
 
 // Null if the section is not stored, or if a flag overrides it.
@@ -46,6 +48,8 @@ oidc::settings read_sign_on(field_values const&, std::string const& site);
 
 // With null, the plan of the flags.
 backup_plan read_backups(field_values const*, server_config const&);
+
+offsite::plan read_offsite(field_values const&, server_config const&);
 
 // Why stored sections could not be put in force.
 using section_problems = std::map<section_id, std::string>;

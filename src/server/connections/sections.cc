@@ -88,7 +88,19 @@ std::vector<section> make_sections() {
            "backups",
            {{"daily_at", type::time, 0, "03:00"},
             {"days_kept", type::number, 0, "7"},
-            {"folder", type::text, kAdvanced}}}};
+            {"folder", type::text, kAdvanced}}},
+          {section_id::offsite,
+           "offsite",
+           {{"storage", type::choice, 0, "s3", {"s3", "folder"}},
+            {"folder", type::text},
+            {"endpoint", type::url, kDestination},
+            {"bucket", type::text},
+            {"access_key", type::text},
+            {"secret_key", type::text, kSecret},
+            {"recovery_key", type::text, kRequired | kSecret},
+            {"prefix", type::text, kAdvanced},
+            {"region", type::text, kAdvanced},
+            {"days_kept", type::number, kAdvanced, "7"}}}};
 }
 
 // Keys must not cross a network unencrypted.
@@ -149,6 +161,8 @@ std::string_view overriding_flag(section_id id, serve_arguments const& given) {
       return given.sign_on ? "--sign-on" : "";
     case section_id::backups:
       return given.backups ? "--backups" : "";
+    case section_id::offsite:
+      return "";
   }
   std::unreachable();
 }

@@ -28,7 +28,8 @@ enum class section_id : std::uint8_t {
   wechat_pay,
   sandbox,
   sign_on,
-  backups
+  backups,
+  offsite
 };
 
 enum class field_type : std::uint8_t { text, url, lines, flag, choice, number, time };

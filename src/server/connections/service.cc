@@ -82,8 +82,9 @@ checked<std::vector<std::string_view>> service::save(section const& of,
   // Stopping new payments must work while the provider is down.
   auto const only_stops =
       names.size() == 1 && names[0] == "only_refunds" && value_of(values, names[0]) == "true";
-  auto const options =
-      test_options{.calls_service = of.id != section_id::site && !only_stops, .send_to = send_to};
+  auto const options = test_options{.calls_service = of.id != section_id::site && !only_stops,
+                                    .send_to = send_to,
+                                    .is_saved = true};
   TRY(test_section(of, values, options, deps_.client, deps_.with));
   if (auto const old = of.brand() ? deps_.payments.find(*of.brand()) : nullptr) {
     auto const changes_mode =
@@ -179,6 +180,9 @@ void service::use(section_id id, field_values const* values) {
     config().site.set(values != nullptr ? read_site(*values) : listen_address_);
   } else if (id == section_id::backups) {
     backups.set(read_backups(values, config()));
+  } else if (id == section_id::offsite && with.offsite_copy != nullptr) {
+    with.offsite_copy->use(values != nullptr ? std::optional{read_offsite(*values, config())}
+                                             : std::nullopt);
   } else if (id == section_id::sign_on) {
     deps_.sign_on.set(values == nullptr
                           ? nullptr

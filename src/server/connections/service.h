@@ -46,6 +46,7 @@ class service {
   state current() const { return state_.get(); }
   server_config const& config() const { return deps_.with.config; }
   bool has_site() const;
+  offsite::service const* offsite_copy() const { return deps_.with.offsite_copy; }
   // Refusal: public_demo, where everybody knows the administrator's password.
   result<void> require_private() const;
 

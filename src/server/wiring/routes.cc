@@ -191,6 +191,16 @@ api::middleware_chain chain_of(server& s, api::worker_pool& audit_writer) {
           .denials = shared.denials};
 }
 
+void add_offsite_metrics(telemetry::metric_list& list,
+                         offsite::copy_status const& copy,
+                         instant now) {
+  list.gauge("chepiao_offsite_lag_seconds",
+             "Age of the last moment that the off-site copy can restore; 0 while it is off.",
+             copy.is_on ? std::chrono::duration<double>{copy.lag(now)}.count() : 0.0);
+  list.counter("chepiao_offsite_uploaded_bytes_total", "Bytes written to the off-site copy.",
+               copy.uploaded_bytes);
+}
+
 }  // namespace
 
 std::vector<http::route> api_routes(server& s) {
@@ -212,6 +222,7 @@ std::vector<http::route> api_routes(server& s) {
                              of_events = event_metrics(s.events)](telemetry::metric_list& list) {
     of_events(list);
     s.store_sizes.add_metrics(list);
+    add_offsite_metrics(list, s.offsite_copy.status(), s.env.time.now());
   };
   api::ops::add_leader_endpoints(table,
                                  {s.metrics, shared.shedder, shared.http_figures, more_metrics});

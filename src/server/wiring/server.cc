@@ -106,14 +106,16 @@ server::server(server_config settings, server_overrides overrides)
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
               failures},
       payments{env, {sales.writer, read_model.projection, *read_model.orders}, failures},
-      connected{{.with = {config, catalog, env.time, env.random},
-                 .store = {back_office.records, back_office.note_cipher},
-                 .client = console_client.dialer,
-                 .failures = failures,
-                 .payments = payments.counter,
-                 .sign_on = sign_in.provider,
-                 .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
-                 .wake_jobs = [this] { jobs.wake(); }}},
+      connected{
+          {.with = {config, catalog, env.time, env.random,
+                    own_journal_ && !postgres::find_mount(config.folder) ? &offsite_copy : nullptr},
+           .store = {back_office.records, back_office.note_cipher},
+           .client = console_client.dialer,
+           .failures = failures,
+           .payments = payments.counter,
+           .sign_on = sign_in.provider,
+           .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
+           .wake_jobs = [this] { jobs.wake(); }}},
       agencies{env,           sales.writer,
                read_model,    accounts,
                notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},
@@ -161,6 +163,11 @@ void server::start() {
        module_list{&jobs, &waiting_rooms, &realtime, &handlers, &drafts, &events, &store_sizes}) {
     each->start();
   }
+  offsite_source_.journals["journal.db"] = own_journal_.get();
+  if (auto* const service = agencies.service()) {
+    offsite_source_.journals["agency/journal.db"] = &service->task_journal();
+  }
+  offsite_copy.start();
 }
 
 // A module stops after those that call it. That is not the reverse of the start order: callbacks of
@@ -177,6 +184,7 @@ void server::stop() {
     each->stop();
   }
   trips.stop();
+  offsite_copy.stop();
   agencies.close();
   for (auto* const each :
        module_list{&external_client, &read_model, &trusted_client, &console_client}) {

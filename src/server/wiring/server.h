@@ -78,6 +78,7 @@ class server {
   // Opened first: its lock keeps a second server away from the other files.
   std::unique_ptr<journal::archived_log> const own_journal_;  // null if overridden
   journal::log& journal_;
+  offsite::source offsite_source_{config.folder};
 
  public:
   // Opened in this order, destroyed in reverse. Each uses only those above it.
@@ -99,6 +100,7 @@ class server {
   order_notices_module order_notices;
   sign_in_module sign_in;
   payments_module payments;
+  offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time};
   connections::service connected;
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,

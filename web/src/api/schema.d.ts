@@ -10957,9 +10957,10 @@ export interface components {
             active: boolean;
             /** @description The webhook or redirect address for the provider. */
             callback_url?: string;
+            copy?: components["schemas"]["OffsiteCopy"];
             fields: components["schemas"]["ConnectionField"][];
             /** @enum {string} */
-            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups";
+            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups" | "offsite";
             /** @description The flag that takes precedence over the stored values. */
             overridden_by?: string;
             /** @description Why the stored values could not be put in force. */
@@ -13658,6 +13659,18 @@ export interface components {
         OfferedLanguages: {
             /** @description Each once. The first is the default. */
             languages: ("zh" | "en" | "de" | "fr" | "es")[];
+        };
+        /** @description The state of the off-site copy, while it is on. */
+        OffsiteCopy: {
+            /**
+             * Format: date-time
+             * @description A restore would have everything up to this moment. Absent until the server has copied all its data once since its start.
+             */
+            copied_until?: string;
+            /** @description What the last check found missing or damaged, and the server replaces. */
+            damage?: string;
+            /** @description Why the last attempt failed. */
+            error?: string;
         };
         OnBoardQuote: {
             /** @description In the order of their passengers. */

@@ -12,6 +12,7 @@ import { useSettingsStore } from '@/stores/settings'
 import LanguageChoice from '../wording/LanguageChoice.vue'
 import type { Connections, Section } from './api'
 import BackupList from './BackupList.vue'
+import OffsiteState from './OffsiteState.vue'
 import SectionCard from './SectionCard.vue'
 import SectionForm from './SectionForm.vue'
 
@@ -73,6 +74,7 @@ watch(missing, (steps) => {
       </PageSection>
       <SectionCard v-for="section in data.sections" :key="section.name" v-model:open="opened[section.name]" :section="section">
         <p v-if="section.name === 'site' && section.overridden_by" class="font-mono wrap-anywhere">{{ data.site }}</p>
+        <OffsiteState v-if="section.copy && opened[section.name]" :copy="section.copy" @outdated="connections.reload" />
         <SectionForm :section="section" @changed="show" />
         <BackupList v-if="section.name === 'backups' && access.may('listBackups')" :section="section" @finished="connections.reload" />
       </SectionCard>

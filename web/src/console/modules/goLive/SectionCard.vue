@@ -15,7 +15,7 @@ const { copy, copied } = useClipboard({ legacy: true })
 const stripeEvents = 'payment_intent.succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.created, charge.dispute.updated, charge.dispute.closed'
 
 const state = computed(() => {
-  if (section.problem || section.warnings.includes('wrong_currency')) return { name: 'broken', tone: 'danger' } as const
+  if (section.problem || section.copy?.error || section.warnings.includes('wrong_currency')) return { name: 'broken', tone: 'danger' } as const
   if (!section.active) return { name: 'off', tone: 'neutral' } as const
   if (section.warnings.includes('only_refunds')) return { name: 'onlyRefunds', tone: 'warn' } as const
   if (section.name === 'sandbox' || section.warnings.includes('test_keys')) return { name: 'test', tone: 'warn' } as const

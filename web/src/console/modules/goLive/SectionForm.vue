@@ -10,6 +10,8 @@ import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Connections, Section } from './api'
+import { isUnusedField } from './offsite'
+import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
 
 type Action = 'test' | 'save'
@@ -36,8 +38,9 @@ const attempted = ref<Action>()
 const succeeded = ref(false)
 
 const isEditable = computed(() => !section.overridden_by && !section.warnings.some((each) => each === 'provider_connected' || each === 'site_required'))
-const mainFields = computed(() => section.fields.filter((each) => !each.advanced && (section.stored || each.name !== 'only_refunds')))
-const advancedFields = computed(() => section.fields.filter((each) => each.advanced))
+const usedFields = computed(() => section.fields.filter(({ name }) => section.name !== 'offsite' || !isUnusedField(name, values.value)))
+const mainFields = computed(() => usedFields.value.filter((each) => !each.advanced && (section.stored || each.name !== 'only_refunds')))
+const advancedFields = computed(() => usedFields.value.filter((each) => each.advanced))
 const emptyFields = computed(() => section.fields.filter(({ name, required, secret, is_set }) => required && !(secret && is_set) && !values.value[name]?.trim()).map(({ name }) => name))
 
 async function showChange(next: Connections): Promise<void> {
@@ -97,7 +100,10 @@ watch(() => JSON.stringify(section.fields), () => (values.value = storedValues()
   <form v-if="isEditable || (section.stored && section.name !== 'sandbox')" ref="form" class="space-y-4" novalidate @submit.prevent="submit('save')">
     <template v-if="isEditable">
       <div class="grid gap-4 sm:grid-cols-2">
-        <SectionField v-for="field in mainFields" :key="field.name" v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
+        <template v-for="field in mainFields" :key="field.name">
+          <RecoveryKeyField v-if="field.name === 'recovery_key'" v-model="values[field.name]" :field="field" :values="values" :error="errorAt(field.name)" />
+          <SectionField v-else v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
+        </template>
         <FormField v-if="section.name === 'mail'" v-model="sendTo" type="email" :label="t('c.goLive.sendTo')" :error="errorAt('send_to')" />
       </div>
       <details v-if="advancedFields.length" ref="advanced">

@@ -1,0 +1,116 @@
+#include "cli/commands/offsite_restore.h"
+
+#include <cstdlib>
+#include <optional>
+#include <stdexcept>
+#include <string_view>
+
+#include <CLI/CLI.hpp>
+
+#include "platform/base/io.h"
+#include "platform/http_client/dialer.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/scan.h"
+#include "server/offsite/destination.h"
+#include "server/offsite/folder_store.h"
+#include "server/offsite/writer_claim.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_check.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kBucketScheme = std::string_view{"s3://"};
+
+std::string environment_text(char const* name) {
+  auto const* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing sets one
+  return value != nullptr ? value : "";
+}
+
+[[noreturn]] void refuse_offsite_arguments(std::string_view why) {
+  throw storage_error{
+      "offsite_arguments", why,
+      "请提供恢复密钥；存储桶还需要 --endpoint、AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY"};
+}
+
+// The console's file has the key in its first line, and then says how to use it.
+digest256 read_recovery_key(std::filesystem::path const& file) {
+  constexpr auto kBytesMax = 65'536;
+  auto const bytes = file.empty() ? std::nullopt : system_io{}.read(file, kBytesMax);
+  auto const text =
+      bytes ? std::string{chars_of(*bytes)} : environment_text("CHEPIAO_RECOVERY_KEY");
+  if (!bytes && (text.empty() || !file.empty())) {
+    refuse_offsite_arguments(
+        "give the recovery key in an existing --recovery-key-file, or in CHEPIAO_RECOVERY_KEY");
+  }
+  auto lines = std::string_view{text};
+  return offsite::parse_recovery_key(take_field(lines, '\n'));
+}
+
+offsite::destination destination_of(std::filesystem::path const& source,
+                                    offsite_arguments const& given) {
+  auto out =
+      offsite::destination{.place = source, .key = read_recovery_key(given.recovery_key_file)};
+  if (auto path = std::string_view{source.native()}; path.starts_with(kBucketScheme)) {
+    path.remove_prefix(kBucketScheme.size());
+    auto const bucket =
+        offsite::s3_address{.endpoint = given.endpoint,
+                            .bucket = std::string{take_field(path, '/')},
+                            .prefix = std::string{path},
+                            .region = given.region,
+                            .access_key = environment_text("AWS_ACCESS_KEY_ID"),
+                            .secret_key = environment_text("AWS_SECRET_ACCESS_KEY")};
+    if (bucket.endpoint.empty() || bucket.access_key.empty() || bucket.secret_key.empty()) {
+      refuse_offsite_arguments(
+          "a bucket needs --endpoint, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+    }
+    out.place = bucket;
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_offsite_options(CLI::App& command, offsite_arguments& to) {
+  command.add_option("--recovery-key-file", to.recovery_key_file,
+                     "file with the off-site copy's key; or set CHEPIAO_RECOVERY_KEY");
+  command.add_option("--endpoint", to.endpoint,
+                     "URL of the S3 service; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  command.add_option("--region", to.region,
+                     "region of the bucket, if the endpoint does not name it");
+  command.add_option("--endpoint-certificates", to.trusted,
+                     "PEM file with the certificates to trust for the endpoint");
+}
+
+bool is_offsite_copy(std::filesystem::path const& source) {
+  return source.native().starts_with(kBucketScheme) || offsite::folder_store::is_marked(source);
+}
+
+offsite::restored_copy restore_offsite_copy(std::filesystem::path const& source,
+                                            offsite_arguments const& given,
+                                            std::filesystem::path const& data_folder,
+                                            std::string const& until) {
+  auto const time = parse_rfc3339(until);
+  if (!time && !until.empty()) {
+    throw storage_error{"position_not_in_backup",
+                        "for an off-site copy, --until takes an RFC 3339 time",
+                        "对异地副本，--until 应为 RFC 3339 时间"};
+  }
+  auto resolver = outbound::system_resolver{};
+  auto client = outbound::dialer{{.rules = {.anywhere = true}, .trusted = given.trusted}, resolver};
+  try {
+    auto const from = destination_of(source, given);
+    auto const store = offsite::open_store(from, client);
+    auto const repository = offsite::repository{*store, from.key};
+    auto restored = offsite::restore_copy(repository, data_folder, time);
+    require_sound_copy(data_folder, data_folder);
+    offsite::claim_repository(data_folder, repository.bases());
+    return restored;
+  } catch (std::invalid_argument const& e) {
+    refuse_offsite_arguments(e.what());
+  } catch (offsite::store_unavailable const& e) {
+    throw storage_error{"offsite_unavailable", e.what(), "无法读取异地副本"};
+  }
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,220 @@
+#include "server/offsite/copier.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <stdexcept>
+#include <utility>
+
+#include <spdlog/spdlog.h>
+
+#include "platform/db/remove_with_wal.h"
+#include "server/storage/catalogue.h"
+
+namespace chepiao::app::offsite {
+namespace {
+
+constexpr auto kChangeBytes = std::size_t{4} << 20U;
+// A restore fetches each of them.
+constexpr auto kChangesPerBaseMax = std::size_t{10'000};
+
+// Visits the rows from `first` to `last` in batches.
+void for_row_batches(journal::log& log, journal::row_range range, auto const& visit) {
+  for (auto next = range.first; next <= range.last;) {
+    auto rows = log.some_after(next - 1, kChunkBytes);
+    std::erase_if(rows, [&](journal::row const& each) { return each.seq > range.last; });
+    if (rows.empty()) throw journal::corrupt_journal{next, "rows are missing"};
+    next = rows.back().seq + 1;
+    visit(std::move(rows));
+  }
+}
+
+}  // namespace
+
+copier::copier(source& from,
+               repository& repo,
+               clock const& time,
+               std::function<void(instant)> on_copied)
+    : to{repo},
+      chunks{repo, time},
+      from_{from},
+      time_{time},
+      on_copied_{std::move(on_copied)},
+      claim_{read_claim(from.folder)} {
+  auto const bases = own_bases();
+  run_ = {.number = bases.empty() ? 1 : bases.back().run.number + 1,
+          .token = system_rng{}.next_u64()};
+  try {
+    if (!bases.empty()) archives_ = decode(to.read(to_text(bases.back()))).snapshots;
+  } catch (bad_object const& e) {
+    spdlog::warn("off-site copy: {}, so the archive is read again", e.what());
+  }
+  from_.start_capture();
+  for (auto const& [name, log] : from_.journals) {
+    copied_rows_[name] = log->end().seq;
+  }
+}
+
+copier::~copier() {
+  from_.stop_capture();
+}
+
+std::vector<base_name> copier::own_bases() const {
+  auto bases = to.bases();
+  claim_.require_right(bases);
+  return bases;
+}
+
+void copier::copy_changes() {
+  copy_changes(false);
+}
+
+void copier::copy_changes_if_due() {
+  if (time_.now() >= cut_at_ + kInterval) copy_changes(false);
+}
+
+// The files are those of the cut only if they are the same before and after it.
+void copier::copy_changes(bool must_write) {
+  auto const has_new_files = upload_changed_files(from_.plain_files());
+  cut_at_ = time_.now();
+  auto cut = from_.cut();
+  if (must_write || has_new_files || !last_.is_point || !cut.databases.empty() ||
+      cut.journal_ends != copied_rows_) {
+    auto const is_point = cut.is_consistent && from_.plain_files() == versions_;
+    upload(std::move(cut), has_new_files, cut_at_, is_point);
+  }
+  if (base_ && last_.is_point) on_copied_(cut_at_);
+}
+
+bool copier::upload_changed_files(file_versions const& now) {
+  if (now == versions_) return false;
+  auto files = file_set{};
+  for (auto const& [name, version] : now) {
+    auto const known = versions_.find(name);
+    auto const is_same =
+        known != versions_.end() && known->second == version && files_.contains(name);
+    auto stored = is_same ? files_.at(name) : chunks.write_file(from_.folder / name, [] {});
+    if (stored) files[name] = *std::move(stored);
+  }
+  versions_ = now;
+  return std::exchange(files_, files) != files;
+}
+
+void copier::upload(source_cut cut, bool has_new_files, instant at, bool is_point) {
+  auto part = contents{.files = has_new_files ? std::optional{files_} : std::nullopt};
+  auto bytes = std::size_t{0};
+  auto const write = [&](bool is_last) {
+    last_ = {run_, last_.number + 1, at, is_last && is_point, part.files.has_value()};
+    to.write(to_text(last_), encode(std::exchange(part, {})));
+    since_base_.push_back(last_);
+    bytes = 0;
+  };
+  for (auto& [name, changes] : cut.databases) {
+    while (!changes.pages.empty()) {
+      auto page = changes.pages.extract(changes.pages.begin());
+      bytes += page.mapped().size();
+      part.databases[name].file_bytes = changes.file_bytes;
+      part.databases[name].pages.insert(std::move(page));
+      if (bytes >= kChangeBytes) write(false);
+    }
+  }
+  for (auto const& end : cut.journal_ends) {
+    auto const first = std::exchange(copied_rows_.at(end.first), end.second) + 1;
+    for_row_batches(*from_.journals.at(end.first), {first, end.second}, [&](auto rows) {
+      for (auto& row : rows) {
+        bytes += sizeof row + row.payload.size();
+        part.journals[end.first].push_back(std::move(row));
+      }
+      if (bytes >= kChangeBytes) write(false);
+    });
+  }
+  write(true);
+}
+
+bool copier::is_base_due() const {
+  return !base_ || is_damaged_ || since_base_.size() >= kChangesPerBaseMax ||
+         (last_.number > base_->ready && time_.now() >= base_->at + std::chrono::days{1});
+}
+
+// Each part is read at another moment. The changes since the first of them make it consistent.
+void copier::write_base() {
+  copy_changes(false);
+  auto const after = last_.number;
+  since_base_.clear();
+  auto base = contents{.files = files_};
+  for (auto const& [name, log] : from_.journals) {
+    add_journal(base, name, *log);
+  }
+  archives_ = base.snapshots;
+  for (auto const& name : from_.databases()) {
+    add_database(base, name);
+  }
+  constexpr auto kTries = 10;
+  for (auto tries = 0; tries == 0 || !last_.is_point; ++tries) {
+    if (tries == kTries) throw std::runtime_error{"the data folder's files keep changing"};
+    copy_changes(true);
+  }
+  auto const name = base_name{
+      run_,         after, last_.number, last_.at, claim_.installation, to.key_fingerprint(),
+      claim_.writer};
+  to.write(to_text(name), encode(base));
+  base_ = name;
+  base_chunks_ = base.chunks();
+  is_damaged_ = false;
+  on_copied_(last_.at);
+}
+
+// In this order, each row is in a listed segment or among the rows, and none is after the last.
+void copier::add_journal(contents& base, std::string const& name, journal::archived_log& log) {
+  auto const first = log.before_table().seq + 1;
+  auto const archive = from_.archive_files(name);
+  auto const last = log.end().seq;
+  for (auto const& [path, version] : archive) {
+    auto const known = archives_.find(path);
+    auto stored = known != archives_.end() && known->second.bytes == version.bytes &&
+                          chunks.reuse(known->second)
+                      ? known->second
+                      : chunks.write_file(from_.folder / path, [this] { copy_changes_if_due(); });
+    if (!stored) throw std::runtime_error{path + " was deleted while it was copied"};
+    base.snapshots[path] = *std::move(stored);
+  }
+  for_row_batches(log, {first, last}, [&](auto rows) {
+    auto batch = contents{};
+    batch.journals[name] = std::move(rows);
+    base.row_chunks.push_back(chunks.write(encode(batch)));
+    copy_changes_if_due();
+  });
+}
+
+// Through a local file, because a reader that waited for the network would hold up checkpoints.
+void copier::add_database(contents& base, std::string const& name) {
+  auto const file = from_.folder / kScratchFolder / "offsite.db";
+  create_directories(file.parent_path());
+  remove_with_wal(file);
+  try {
+    from_.snapshot(name, file);
+    base.snapshots[name] = chunks.write_file(file, [this] { copy_changes_if_due(); }).value();
+  } catch (...) {
+    remove_with_wal(file);
+    throw;
+  }
+  remove_with_wal(file);
+}
+
+std::vector<std::string> copier::needed_objects() const {
+  auto out = std::vector{to_text(base_.value())};
+  std::ranges::transform(base_chunks_, std::back_inserter(out), chunk_name);
+  std::ranges::transform(contents{.files = files_}.chunks(), std::back_inserter(out), chunk_name);
+  for (auto const& each : since_base_) {
+    out.push_back(to_text(each));
+  }
+  return out;
+}
+
+void copier::replace(std::string const& bad_name) {
+  if (auto const id = parse_chunk_name(bad_name)) chunks.forget(*id);
+  versions_.clear();
+  is_damaged_ = true;
+}
+
+}  // namespace chepiao::app::offsite

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <filesystem>
+#include <utility>
+
+#include "server/offsite/object_store.h"
+
+namespace chepiao::app::offsite {
+
+// The name of an object that tells a store's folder from a mount point without its disk. A bucket
+// has it too, so that it can be downloaded and restored as a folder.
+inline constexpr auto kStoreMarker = "chepiao-off-site-copy";
+
+// An object store in a folder.
+class folder_store final : public object_store {
+ public:
+  explicit folder_store(std::filesystem::path folder) : folder_{std::move(folder)} {}
+
+  static bool is_marked(std::filesystem::path const&);
+  // Creates the folder and its marker.
+  void mark() const;
+
+  // All but get() need the marker.
+  void put(std::string const& name, std::string_view bytes) override;
+  std::optional<std::string> get(std::string const& name) override;
+  void remove(std::string const& name) override;
+  void list(std::string const& folder, name_visitor const&) override;
+
+ private:
+  void require_marker() const;
+
+  std::filesystem::path folder_;
+};
+
+}  // namespace chepiao::app::offsite

@@ -1,0 +1,151 @@
+#include "server/offsite/s3_store.h"
+
+#include <algorithm>
+#include <condition_variable>
+#include <expected>
+#include <memory>
+#include <mutex>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "platform/crypto/hash.h"
+#include "platform/http_client/destination.h"
+#include "platform/http_client/no_answer_text.h"
+#include "platform/text/ascii.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/form.h"
+#include "platform/text/hex.h"
+#include "platform/text/scan.h"
+#include "platform/text/utf8.h"
+
+namespace chepiao::app::offsite {
+namespace {
+
+using s3_outcome = std::expected<outbound::answer, outbound::no_answer>;
+
+// Other characters are escaped in different ways by libcurl's versions and by the services.
+std::string plain_name(std::string_view field, std::string_view value, std::string_view others) {
+  if (value.contains("..") || value.contains("//") ||
+      !std::ranges::all_of(value, [&](char c) { return is_alnum(c) || others.contains(c); })) {
+    throw std::invalid_argument{fmt::format("{} may have letters, digits and {}", field, others)};
+  }
+  return std::string{value};
+}
+
+// As in s3.eu-central-1.amazonaws.com, which Backblaze, Wasabi and Scaleway follow.
+std::string region_in(std::string const& host) {
+  auto const dotted = "." + host;
+  auto const label = between(dotted, ".s3.", ".");
+  return std::string{label.contains('-') ? label : "us-east-1"};
+}
+
+s3_outcome send_and_wait(outbound::caller& client,
+                         outbound::call request,
+                         std::stop_token const& stop) {
+  struct pending {
+    std::mutex mutex;
+    std::condition_variable_any answered;
+    std::optional<s3_outcome> outcome;
+  };
+  auto const shared = std::make_shared<pending>();
+  client.send(std::move(request), [shared](s3_outcome got) {
+    auto const lock = std::lock_guard{shared->mutex};
+    shared->outcome = std::move(got);
+    shared->answered.notify_one();
+  });
+  auto lock = std::unique_lock{shared->mutex};
+  shared->answered.wait(lock, stop, [&] { return shared->outcome.has_value(); });
+  return std::move(shared->outcome).value_or(std::unexpected{outbound::no_answer::stopping});
+}
+
+}  // namespace
+
+s3_store::s3_store(s3_address const& at, outbound::caller& client, std::stop_token stop)
+    : bucket_url_{trim_end(at.endpoint, "/")},
+      prefix_{plain_name("prefix", trim(at.prefix, "/"), "-_./")},
+      client_{client},
+      stop_{std::move(stop)} {
+  auto const server = outbound::destination_in(bucket_url_);
+  if (!server || std::ranges::count(bucket_url_, '/') != 2 || bucket_url_.contains('?')) {
+    throw std::invalid_argument{"endpoint must be a URL without a path"};
+  }
+  for (auto const& [field, value] : {std::pair{"bucket", at.bucket},
+                                     {"access_key", at.access_key},
+                                     {"secret_key", at.secret_key}}) {
+    if (value.empty()) throw std::invalid_argument{fmt::format("{} is required", field)};
+  }
+  if (!server->host.starts_with(at.bucket + ".")) {
+    bucket_url_ += "/" + plain_name("bucket", at.bucket, "-_.");
+  }
+  if (!prefix_.empty()) prefix_ += '/';
+  signer_ = {
+      .region = at.region.empty() ? region_in(server->host) : plain_name("region", at.region, "-"),
+      .service = "s3",
+      .access_key = at.access_key,
+      .secret_key = at.secret_key};
+}
+
+std::optional<std::string> s3_store::call(char const* method,
+                                          std::string const& target,
+                                          std::string_view body) {
+  constexpr auto kSlowestBytesPerSecond = std::size_t{16'384};
+  constexpr auto kQuotedBytesMax = std::size_t{200};
+  auto const is_read = std::string_view{method} == "GET";
+  auto const got =
+      send_and_wait(client_,
+                    {.method = method,
+                     .url = bucket_url_ + "/" + target,
+                     .headers = {{"Content-Type", "application/octet-stream"},
+                                 {"x-amz-content-sha256", to_hex(sha256_of(bytes_of(body)))}},
+                     .body = std::string{body},
+                     .timeout = seconds{is_read ? 120 : 20 + body.size() / kSlowestBytesPerSecond},
+                     .answer_bytes_max = kObjectBytesMax,
+                     .signer = signer_},
+                    stop_);
+  if (!got) throw store_unavailable{std::string{outbound::cause_of(got.error())}};
+  if (got->status / 100 == 2) return got->body;
+  auto const code = between(got->body, "<Code>", "</Code>");
+  if (got->status == 404 && code == "NoSuchKey" && body.empty()) return std::nullopt;
+  auto const said = fmt::format("{} {}", code, between(got->body, "<Message>", "</Message>"));
+  throw store_unavailable{fmt::format("the storage answered {} with status {}: {}", method,
+                                      got->status,
+                                      shortened(repaired_utf8(said), kQuotedBytesMax))};
+}
+
+void s3_store::put(std::string const& name, std::string_view bytes) {
+  call("PUT", prefix_ + name, bytes);
+}
+
+std::optional<std::string> s3_store::get(std::string const& name) {
+  return call("GET", prefix_ + name);
+}
+
+void s3_store::remove(std::string const& name) {
+  call("DELETE", prefix_ + name);
+}
+
+// The names that matter need no XML escapes, so no parser is needed.
+void s3_store::list(std::string const& folder, name_visitor const& visit) {
+  for (auto token = std::string{};;) {
+    auto const page =
+        call("GET", fmt::format("?{}list-type=2&prefix={}",
+                                token.empty() ? "" : "continuation-token=" + escaped(token) + "&",
+                                escaped(prefix_ + folder)));
+    if (!page) return;
+    if (!page->contains("<ListBucketResult")) {
+      throw store_unavailable{"the endpoint does not answer as S3 does"};
+    }
+    auto const text = std::string_view{*page};
+    for (auto at = text.find("<Key>"); at != text.npos; at = text.find("<Key>", at + 1)) {
+      auto const key = between(text.substr(at), "<Key>", "</Key>");
+      if (key.starts_with(prefix_ + folder)) visit(std::string{key.substr(prefix_.size())});
+    }
+    if (between(text, "<IsTruncated>", "<") != "true") return;
+    auto const next = between(text, "<NextContinuationToken>", "<");
+    if (next.empty() || next == token) throw store_unavailable{"the storage's list does not end"};
+    token = next;
+  }
+}
+
+}  // namespace chepiao::app::offsite

@@ -1,0 +1,120 @@
+#include "server/offsite/upkeep.h"
+
+#include <algorithm>
+#include <chrono>
+#include <ranges>
+#include <set>
+#include <utility>
+
+#include <spdlog/spdlog.h>
+
+namespace chepiao::app::offsite {
+namespace {
+
+// What remains waits for the next base.
+constexpr auto kDeletionsMax = std::size_t{100'000};
+
+struct kept_objects {
+  void add_chunks_of(repository const& in, std::string const& name) {
+    try {
+      auto const ids = decode(in.read(name)).chunks();
+      chunks.insert(ids.begin(), ids.end());
+    } catch (bad_object const& e) {
+      spdlog::warn("off-site copy: {}, so some earlier moments cannot be restored", e.what());
+    }
+  }
+
+  std::map<run_id, std::uint64_t> changes_after;
+  std::set<digest256> chunks;
+};
+
+}  // namespace
+
+void prune(copier& writer, int days, clock const& time) {
+  auto const began = time.now();
+  auto& repo = writer.to;
+  auto const bases = writer.own_bases();
+  // A list that lacks the base just written may lack anything.
+  if (bases.empty() || bases.back().run != writer.run()) return;
+  auto kept = kept_objects{};
+  auto expired = std::vector<std::string>{};
+  auto days_seen = std::set<std::chrono::sys_days>{};
+  for (auto const& base : bases | std::views::reverse) {
+    days_seen.insert(std::chrono::floor<std::chrono::days>(base.at));
+    if (std::cmp_greater(days_seen.size(), days)) {
+      expired.push_back(to_text(base));
+      continue;
+    }
+    kept.changes_after[base.run] = base.after;
+    kept.add_chunks_of(repo, to_text(base));
+    writer.copy_changes_if_due();
+  }
+  auto with_files = std::vector<std::string>{};
+  repo.store.list(kChanges, [&](std::string const& name) {
+    auto const change = parse_change_name(name);
+    // A later run without a base is that of a server which is taking over.
+    if (!change || change->run.number > writer.run().number) return;
+    auto const run = kept.changes_after.find(change->run);
+    if (run == kept.changes_after.end() || change->number <= run->second) {
+      if (expired.size() < kDeletionsMax) expired.push_back(name);
+    } else if (change->has_files) {
+      with_files.push_back(name);
+    }
+  });
+  for (auto const& name : with_files) {
+    kept.add_chunks_of(repo, name);
+    writer.copy_changes_if_due();
+  }
+  repo.store.list(kChunks, [&](std::string const& name) {
+    auto const id = parse_chunk_name(name);
+    if (id && !kept.chunks.contains(*id)) expired.push_back(name);
+  });
+  for (auto const& name : expired) {
+    if (auto const id = parse_chunk_name(name)) {
+      if (writer.chunks.was_used_since(*id, began)) continue;
+      writer.chunks.forget(*id);
+    }
+    repo.store.remove(name);
+    writer.copy_changes_if_due();
+  }
+}
+
+std::vector<std::string> repository_check::run(copier& writer, instant now) {
+  constexpr auto kReadBytesMax = std::size_t{64} << 20U;
+  constexpr auto kReadsMax = 1'000;
+  constexpr auto kReadAgainAfter = std::chrono::days{7};
+  auto const needed = writer.needed_objects();
+  auto listed = std::set<std::string>{};
+  for (auto const& base : writer.own_bases()) {
+    listed.insert(to_text(base));
+  }
+  for (auto const& folder : {std::string{kChunks}, changes_folder(writer.run())}) {
+    writer.to.store.list(folder, [&](std::string const& name) { listed.insert(name); });
+  }
+  auto by_last_read = std::set<std::pair<instant, std::string>>{};
+  for (auto const& name : needed) {
+    by_last_read.emplace(listed.contains(name) ? read_at_[name] : instant::min(), name);
+  }
+  read_at_.clear();
+  auto faults = std::vector<std::string>{};
+  auto bytes = std::size_t{0};
+  auto reads = 0;
+  for (auto const& [last_read, name] : by_last_read) {
+    read_at_[name] = last_read;
+    auto const is_due =
+        last_read < now - kReadAgainAfter && bytes < kReadBytesMax && reads < kReadsMax;
+    if (!is_due && listed.contains(name)) continue;
+    try {
+      ++reads;
+      bytes += writer.to.read(name).size();
+      read_at_[name] = now;
+    } catch (bad_object const& e) {
+      faults.emplace_back(e.what());
+      writer.replace(name);
+    }
+    writer.copy_changes_if_due();
+  }
+  return faults;
+}
+
+}  // namespace chepiao::app::offsite

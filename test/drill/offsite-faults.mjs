@@ -1,0 +1,104 @@
+// The off-site copy with a bucket that is away, slow, full or damaged, with wrong keys, and in a rehearsal.
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { until } from '../cluster/wait.mjs'
+import { S3Server } from '../support/s3-server.mjs'
+import { traveller } from './client.mjs'
+import { OffsiteShop } from './offsite-shop.mjs'
+import { newFolder, removeFolder } from './server.mjs'
+
+export const title = 'offsite-faults: sales go on whatever the bucket does, somebody is told, and the copy catches up'
+export const isLong = true
+
+const filesIn = (folder) => readdirSync(folder).flatMap((name) => (statSync(join(folder, name)).isDirectory() ? filesIn(join(folder, name)) : join(folder, name)))
+const megabytesOf = ({ process: { pid } }) => Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/RssAnon:\s*(\d+)/)[1]) / 1024
+
+async function checkSettings(check, shop) {
+  const refusal = async (values) => (await shop.save({ ...shop.values(), ...values })).text
+  const bases = String(filesIn(join(shop.s3.objects, shop.name, 'bases')))
+  check('a wrong recovery key is refused', /offsite_wrong_key/.test(await refusal({ recovery_key: `f${shop.recoveryKey}` })))
+  const target = join(shop.home, 'wrong')
+  const restored = await shop.restore(target, [], `f${shop.recoveryKey}`)
+  check('also by restore, which creates nothing', restored.code !== 0 && /offsite_wrong_key/.test(restored.text) && !existsSync(target), restored.text)
+  check("a wrong secret gets the service's reason", /SignatureDoesNotMatch/.test(await refusal({ secret_key: 'mistyped' })))
+  check('a missing bucket too', /NoSuchBucket/.test(await refusal({ bucket: 'other' })))
+  await shop.untilCopied()
+  check('the copy goes on as before', String(filesIn(join(shop.s3.objects, shop.name, 'bases'))) === bases)
+}
+
+async function checkOutages(check, shop, link, awaySeconds, emails) {
+  for (const [fault, seconds, error] of [['slow', 7], ['full', 7, /QuotaExceeded/], ['away', awaySeconds, /cannot be reached/]]) {
+    const [end, sold, memory, mailed] = [Date.now() + seconds * 1000, shop.sales.length, megabytesOf(shop.server), emails().length]
+    link.fault = fault
+    await shop.sell(() => Date.now() > end, 300)
+    const growth = megabytesOf(shop.server) - memory
+    check(`${fault} for ${seconds} s: ${shop.sales.length - sold} sales, and ${growth.toFixed(0)} MB more memory`, shop.sales.length > sold && growth < 200)
+    if (error) await until(`the console to say ${error}`, async () => error.test((await shop.copy()).error))
+    if (fault === 'away') await until('the alert', () => emails().length > mailed, { seconds: 300 })
+    link.fault = undefined
+    await shop.untilCopied()
+    if (fault === 'away') await until('the all-clear', () => emails().length > mailed + 1, { seconds: 600 })
+  }
+}
+
+async function checkDamage(check, shop, emails) {
+  const mailed = emails().length
+  for (const [fault, spoil] of Object.entries({ missing: rmSync, damaged: (file) => appendFileSync(file, 'x') })) {
+    await shop.sellOne()
+    await shop.untilCopied()
+    const bases = () => filesIn(join(shop.s3.objects, shop.name, 'bases')).length
+    const before = bases()
+    spoil(filesIn(join(shop.s3.objects, shop.name, 'changes')).sort().at(-1))
+    await shop.call('POST', 'admin/connections/offsite/test', { values: {} })
+    await until(`the ${fault} object to be noticed`, async () => (await shop.copy()).damage?.includes(fault))
+    await until('a new base', () => bases() > before)
+  }
+  check('damage is noticed, replaced and reported', await until('the alert', () => emails().length > mailed))
+}
+
+async function checkRehearsal(check, shop, link) {
+  await shop.sellOne()
+  await shop.untilCopied()
+  const moment = new Date().toISOString()
+  await shop.sellOne()
+  await shop.server.stop()
+  const secrets = [traveller(1).name, 'chief', shop.recoveryKey, shop.values().secret_key, 'Drill line', 'SQLite format', readFileSync(join(shop.data, 'identity.key'))]
+  check('the bucket shows no name or key', filesIn(shop.s3.objects).every((file) => secrets.every((each) => !readFileSync(file).includes(each))))
+  const writes = link.writes
+  for (const [name, flags, missing] of [['last', [], 0], ['earlier', ['--until', moment], 1]]) {
+    shop.data = join(shop.home, name)
+    const restored = await shop.restore(shop.data, ['--rehearsal', ...flags])
+    check(`the ${name} moment is restored`, restored.code === 0, restored.text)
+    await shop.start()
+    const broken = []
+    for (const sale of shop.sales) if (!(await shop.isWhole(sale))) broken.push(sale)
+    check(`and lacks ${missing} of ${shop.sales.length} orders`, String(broken.map(({ n }) => n)) === String(missing ? shop.sales.at(-1).n : ''), JSON.stringify(broken))
+    check('a rehearsal cannot take the copy over', (await shop.save(shop.values())).status >= 400)
+    await shop.server.stop()
+  }
+  check('and writes nothing to it', link.writes === writes)
+}
+
+export async function drill(check, { short }) {
+  const folder = newFolder('offsite-faults')
+  const s3 = await S3Server.start(folder)
+  const link = await s3.openLink()
+  const shop = await OffsiteShop.open(folder, 'shop', s3, link.endpoint)
+  const mail = join(folder, 'mail')
+  mkdirSync(mail)
+  const texts = () => filesIn(mail).filter((file) => file.endsWith('.eml')).map((file) => readFileSync(file, 'utf8'))
+  try {
+    await shop.start('--mail-server', mail, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
+    //CONFIRM
+    await shop.sellOne()
+    await shop.connect()
+    await checkSettings(check, shop)
+    await checkOutages(check, shop, link, short ? 7 : 3600, emails)
+    await checkDamage(check, shop, emails)
+    await checkRehearsal(check, shop, link)
+  } finally {
+    await shop.close()
+    s3.stop()
+    removeFolder(folder)
+  }
+}

@@ -1,0 +1,263 @@
+// A data folder through the copier, the upkeep and the restore, on a clock that the test moves.
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "platform/base/io.h"
+#include "platform/db/open_database.h"
+#include "platform/journal/open_journal.h"
+#include "platform/text/byte_view.h"
+#include "server/offsite/copier.h"
+#include "server/offsite/destination.h"
+#include "server/offsite/folder_store.h"
+#include "server/offsite/restore.h"
+#include "server/offsite/upkeep.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_manifest.h"
+#include "test/support/manual_clock.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao::app::offsite::copy_tests {
+namespace {
+
+using namespace std::chrono_literals;
+namespace fs = std::filesystem;
+
+constexpr auto kKey = "0123-4567-89ab-cdef-0123-4567-89ab-cdef";
+
+std::string code_of(auto const& work) {
+  try {
+    work();
+    return "ok";
+  } catch (storage_error const& e) {
+    return std::string{e.code()};
+  }
+}
+
+// A store at which the shop goes on selling during each upload of a chunk.
+class busy_store final : public object_store {
+ public:
+  explicit busy_store(fs::path const& folder) : inner_{folder} { inner_.mark(); }
+
+  void put(std::string const& name, std::string_view bytes) override {
+    if (meanwhile && name.starts_with(kChunks)) meanwhile();
+    inner_.put(name, bytes);
+  }
+  std::optional<std::string> get(std::string const& name) override { return inner_.get(name); }
+  void remove(std::string const& name) override { inner_.remove(name); }
+  void list(std::string const& folder, name_visitor const& visit) override {
+    inner_.list(folder, visit);
+  }
+
+  std::function<void()> meanwhile;
+
+ private:
+  folder_store inner_;
+};
+
+class offsite_copy : public testing::Test {
+ protected:
+  offsite_copy() {
+    write_manifest(data.path(), {.folder_id = 7, .stores = {}});
+    log->begin_epoch(time.now(), "test");
+    from.journals["journal.db"] = log.get();
+    claim_repository(data.path(), {});
+    set_catalog("first");
+    start();
+  }
+
+  void start() {
+    writer.reset();
+    writer.emplace(from, repo, time, [](instant) {});
+    writer->write_base();
+  }
+  void set_catalog(std::string const& text) const {
+    create_directories(data.path() / "catalogue");
+    system_io{}.write_atomic(data.path() / "catalogue/current", bytes_of(text));
+  }
+  // A name, and then the order that refers to it.
+  void sell() {
+    time.advance(3s);
+    names.execute("INSERT INTO names VALUES ('Kim Mayer', randomblob(3000))");
+    log->append(time.now(), 1, bytes_of("order"));
+  }
+  void sell_and_copy() {
+    sell();
+    writer->copy_changes();
+  }
+  // The numbers of orders and names, the catalog, and any shortfall.
+  std::string restored(std::optional<instant> until = {}) const {
+    auto const target = test::temporary_folder{};
+    auto const outcome = restore_copy(repo, target.path(), until);
+    auto db = sql::connection{target.path() / "identity.db"};
+    EXPECT_EQ(db.query_text("PRAGMA integrity_check"), "ok");
+    return fmt::format("{} {} {}{}", journal::open_journal(target.path())->end().seq - 1,
+                       db.query_text("SELECT count(*) FROM names"),
+                       chars_of(system_io{}.read(target.path() / "catalogue/current", 100).value()),
+                       outcome.shortfall.empty() ? "" : " short");
+  }
+  std::vector<std::string> objects(std::string const& folder) {
+    auto out = std::vector<std::string>{};
+    store.list(folder, [&](std::string const& name) { out.push_back(name); });
+    std::ranges::sort(out);
+    return out;
+  }
+
+  test::manual_clock time;
+  test::temporary_folder data;
+  test::temporary_folder place;
+  source from{data.path()};
+  sql::connection names = open_database(data.path() / "identity.db",
+                                        durability::in_order,
+                                        {{1, "CREATE TABLE names (name TEXT, more BLOB)"}});
+  std::unique_ptr<journal::archived_log> log = journal::open_journal(data.path());
+  busy_store store{place.path()};
+  repository repo{store, parse_recovery_key(kKey)};
+  std::optional<copier> writer;
+};
+
+TEST_F(offsite_copy, restores_all_stores_to_the_last_moment_or_a_chosen_one) {
+  auto const began = time.now();
+  sell_and_copy();
+  auto const between = time.now() + 1s;
+  set_catalog("second");
+  sell_and_copy();
+  start();
+  sell_and_copy();
+  sell();
+  EXPECT_EQ(restored(), "3 3 second");
+  EXPECT_EQ(restored(between), "1 1 first");
+  EXPECT_EQ(code_of([&] { restored(began - 1s); }), "position_not_in_backup");
+}
+
+TEST_F(offsite_copy, makes_a_consistent_base_while_sales_go_on) {
+  for (auto i = 0; i < 700; ++i) {
+    names.execute("INSERT INTO names VALUES ('', randomblob(3000))");
+  }
+  store.meanwhile = [this] { sell(); };
+  writer->write_base();
+  prune(*writer, 1, time);
+  fs::remove(place.path() / objects(kBases).front());
+  auto const sold = log->end().seq - 1;
+  EXPECT_GT(sold, 2);
+  EXPECT_EQ(restored(), fmt::format("{} {} first", sold, sold + 700));
+}
+
+TEST_F(offsite_copy, uploads_nothing_while_nothing_changes) {
+  auto const before = objects(kChanges);
+  time.advance(48h);
+  writer->copy_changes();
+  EXPECT_FALSE(writer->is_base_due());
+  EXPECT_EQ(objects(kChanges), before);
+}
+
+TEST_F(offsite_copy, keeps_the_moments_of_its_last_days_and_no_other_objects) {
+  auto days = std::vector<instant>{};
+  auto counts = std::vector<std::size_t>{};
+  for (auto day = 0; day < 6; ++day) {
+    time.advance(24h);
+    sell_and_copy();
+    ASSERT_TRUE(writer->is_base_due());
+    writer->write_base();
+    prune(*writer, 2, time);
+    set_catalog(fmt::format("morning{}", day));
+    sell_and_copy();
+    days.push_back(time.now());
+    set_catalog("evening");
+    sell_and_copy();
+    counts.push_back(objects(kChunks).size() + objects(kChanges).size() + objects(kBases).size());
+  }
+  EXPECT_EQ(counts[5], counts[3]);
+  EXPECT_EQ(restored(days[4]), "14 14 morning4");
+  EXPECT_EQ(code_of([&] { restored(days[3]); }), "position_not_in_backup");
+}
+
+TEST_F(offsite_copy, notices_and_replaces_any_missing_or_damaged_object) {
+  for (auto const is_missing : {true, false}) {
+    sell_and_copy();
+    for (auto i = std::size_t{0}; i < writer->needed_objects().size(); ++i) {
+      sell_and_copy();
+      auto const name = writer->needed_objects()[i];
+      if (is_missing) {
+        fs::remove(place.path() / name);
+      } else {
+        std::ofstream{place.path() / name, std::ios::app} << 'x';
+      }
+      EXPECT_EQ(repository_check{}.run(*writer, time.now()),
+                std::vector{name + (is_missing ? " is missing" : " is damaged")});
+      ASSERT_TRUE(writer->is_base_due());
+      writer->write_base();
+      EXPECT_TRUE(repository_check{}.run(*writer, time.now()).empty());
+      EXPECT_EQ(restored(), fmt::format("{0} {0} first", log->end().seq - 1));
+    }
+  }
+}
+
+TEST_F(offsite_copy, restores_up_to_a_damaged_change_and_says_so) {
+  sell_and_copy();
+  sell_and_copy();
+  std::ofstream{place.path() / objects(kChanges).back(), std::ios::app} << 'x';
+  sell_and_copy();
+  EXPECT_EQ(restored(), "1 1 first short");
+}
+
+TEST_F(offsite_copy, goes_around_a_damaged_base_by_the_one_before) {
+  sell_and_copy();
+  auto const earlier = objects(kChunks);
+  writer->write_base();
+  sell_and_copy();
+  for (auto const& name : objects(kChunks)) {
+    if (std::ranges::count(earlier, name) == 0) fs::remove(place.path() / name);
+  }
+  EXPECT_EQ(restored(), "2 2 first");
+  fs::remove_all(place.path() / kChunks);
+  auto const target = test::temporary_folder{};
+  EXPECT_EQ(code_of([&] { restore_copy(repo, target.path(), {}); }), "offsite_damaged");
+  EXPECT_TRUE(fs::is_empty(target.path()));
+}
+
+TEST_F(offsite_copy, is_written_only_by_its_installation_key_and_writer) {
+  auto const other = test::temporary_folder{};
+  auto wrong = repository{store, parse_recovery_key("f" + std::string{kKey})};
+  EXPECT_EQ(code_of([&] { restore_copy(wrong, other.path() / "new", {}); }), "offsite_wrong_key");
+  EXPECT_TRUE(fs::is_empty(other.path()));
+  write_manifest(other.path(), {.folder_id = 8, .stores = {}});
+  EXPECT_EQ(code_of([&] { claim_repository(other.path(), repo.bases()); }), "offsite_foreign");
+
+  auto const claim = data.path() / "offsite.writer";
+  fs::rename(claim, other.path() / "original");
+  EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced") << "as after the restore of a backup";
+  claim_repository(data.path(), repo.bases());
+  EXPECT_EQ(code_of([&] { start(); }), "ok");
+  fs::rename(other.path() / "original", claim);
+  EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced");
+}
+
+TEST_F(offsite_copy, writes_nothing_to_a_mount_point_without_its_disk) {
+  auto const mount_point = test::temporary_folder{};
+  EXPECT_THROW(folder_store{mount_point.path()}.put("chunks/0", "x"), store_unavailable);
+  EXPECT_TRUE(fs::is_empty(mount_point.path()));
+}
+
+TEST(recovery_key, is_taken_as_people_type_and_save_it) {
+  EXPECT_EQ(parse_recovery_key("\xEF\xBB\xBF０１２３ 4567 89AB CDEF 0123456789abcdef\r"),
+            parse_recovery_key(kKey));
+  for (auto const* const weak : {"", "correct horse battery staple and some more",
+                                 "0123456789abcdef", "0000000000000000000000000000000000000001"}) {
+    EXPECT_THROW(parse_recovery_key(weak), std::invalid_argument) << weak;
+  }
+}
+
+}  // namespace
+}  // namespace chepiao::app::offsite::copy_tests

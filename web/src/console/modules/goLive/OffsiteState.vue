@@ -1,0 +1,19 @@
+<script setup lang="ts">
+// How far the off-site copy has come.
+import { useIntervalFn } from '@vueuse/core'
+import type { Schemas } from '@/api/types'
+import { useFormat } from '@/console/composables/useFormat'
+import UiNotice from '@/ui/UiNotice.vue'
+
+defineProps<{ copy: Schemas['OffsiteCopy'] }>()
+const emit = defineEmits<{ outdated: [] }>()
+
+const format = useFormat()
+useIntervalFn(() => emit('outdated'), 5000)
+</script>
+
+<template>
+  <p data-offsite class="font-medium">{{ copy.copied_until ? $t('c.goLive.offsite.copiedUntil', { time: format.dateTime(copy.copied_until) }) : $t('c.goLive.offsite.firstCopy') }}</p>
+  <UiNotice v-if="copy.error" tone="danger" class="wrap-anywhere">{{ $t('c.goLive.offsite.failed', { reason: copy.error }) }}</UiNotice>
+  <UiNotice v-if="copy.damage" tone="warn" class="wrap-anywhere">{{ $t('c.goLive.offsite.damaged', { reason: copy.damage }) }}</UiNotice>
+</template>

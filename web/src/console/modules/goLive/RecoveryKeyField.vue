@@ -1,0 +1,34 @@
+<script setup lang="ts">
+// The recovery key of the off-site copy. A new one is made in the browser, and saved as a file at once.
+import { ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { saveFile } from '@/features/order/saveFile'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import type { Field } from './api'
+import { newRecoveryKey, restoreCommand } from './offsite'
+import SectionField from './SectionField.vue'
+
+const { values } = defineProps<{ field: Field; values: Record<string, string | undefined>; error?: string }>()
+const value = defineModel<string | undefined>({ required: true })
+
+const { t } = useI18n()
+const fileName = 'chepiao-recovery-key.txt'
+const created = ref<string>()
+
+function create(): void {
+  const key = (value.value = created.value = newRecoveryKey())
+  saveFile(new Blob([`${key}\n\n${t('c.goLive.offsite.sheet')}\n\n${restoreCommand(values, fileName)}\n`], { type: 'text/plain' }), fileName)
+}
+</script>
+
+<template>
+  <div class="space-y-2 sm:col-span-2">
+    <SectionField v-model="value" section="offsite" :field="field" :error="error" />
+    <UiNotice v-if="created && created === value" tone="warn">
+      <code class="block font-semibold wrap-anywhere">{{ created }}</code>
+      {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
+    </UiNotice>
+    <UiButton v-else-if="!field.is_set" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
+  </div>
+</template>
