@@ -6,6 +6,7 @@
 
 #include "platform/cluster/membership.h"
 #include "platform/cluster/table_locks.h"
+#include "platform/db/postgres_pooler.h"
 #include "platform/journal/open_journal.h"
 #include "server/cluster/cluster_node.h"
 #include "server/cluster/seen_rows.h"
@@ -47,7 +48,16 @@ database_findings check_cluster_database(serve_arguments const& arguments) {
   auto const options = lease_options_of(arguments);
   auto out = database_findings{};
   auto& warnings = out.warnings;
-  auto db = open_snapshot(options.where, milliseconds{10'000});
+  constexpr auto kTimeout = milliseconds{10'000};
+  // First, because a connection's settings would stay in the sessions of the pooler's other
+  // clients.
+  if (postgres::has_transaction_pooler(options.where, kTimeout)) {
+    throw storage_error{"transaction_pooler",
+                        "--database leads to a pooler in transaction mode, such as PgBouncer. A "
+                        "node needs sessions of its own, so give PostgreSQL's own address",
+                        "数据库地址指向事务模式的连接池；请直接连接 PostgreSQL"};
+  }
+  auto db = open_snapshot(options.where, kTimeout);
   // What follows would wait for such a lock.
   out.failures = cluster::describe_table_locks(db, options.where);
   if (!out.failures.empty()) {
