@@ -214,6 +214,7 @@ actions:
   testConnection: {en: "{test/tested} the {path.0:term} settings", zh: "测试{path.0:term}设置"}
   removeConnection: {en: "{remove/removed} the {path.0:term} settings", zh: "移除{path.0:term}设置"}
   startBackup: {en: "{start/started} a backup", zh: "开始备份"}
+  acceptBackupFolder: {en: "{accept/accepted} the backup folder", zh: "确认使用备份文件夹"}
   downloadBackup: {en: "{download/downloaded} the backup {path.0}", zh: "下载备份 {path.0}"}
   runJob, run-job: {en: "{start/started} the daily job “[{before.text_en}|{path.0}]”", zh: "运行每日任务“[{before.text_zh}|{path.0}]”"}
   pauseJob, pause-job: {en: "{pause/paused} the daily job “[{before.text_en}|{path.0}]”", zh: "暂停每日任务“[{before.text_zh}|{path.0}]”"}

@@ -51,6 +51,7 @@ chepiao_suite(drill/cluster PROGRAMS chepiao chepiao_providers SECONDS 150
 set_tests_properties(drill/cluster PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(cluster/archive PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/archive.mjs)
 chepiao_suite(cluster/database-start SECONDS 20 COMMAND node test/cluster/database-start.mjs)
+chepiao_suite(cluster/backups PROGRAMS chepiao SECONDS 10 COMMAND node test/cluster/backups.mjs)
 chepiao_suite(cluster/pooler PROGRAMS chepiao SECONDS 5 COMMAND node test/cluster/pooler.mjs)
 chepiao_suite(cluster/fitness PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/fitness.mjs)
 chepiao_suite(cluster/pauses PROGRAMS chepiao SECONDS 40 COMMAND node test/cluster/pauses.mjs)

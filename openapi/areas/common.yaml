@@ -494,6 +494,7 @@ schemas:
             site_required,
             provider_in_use,
             public_demo,
+            backup_folder_unwritable,
             catching_up,
             node_unfit,
             guest_checkout_off,

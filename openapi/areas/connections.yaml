@@ -64,12 +64,25 @@ operations:
   startBackup:
     route: POST /api/v1/admin/backups
     summary: Start a backup now
+    description: After the day's scheduled backup it is an extra one, which replaces no scheduled one.
     permission: {zh: 立即备份, en: Back up now, roles: []}
     audit: with_summary
     askedAgain: another
     responses:
       202: {description: "It is done when the list no longer says `running`.", schema: Backups}
     errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
+
+  acceptBackupFolder:
+    route: POST /api/v1/admin/backups/accept-folder
+    summary: Use the backup folder although it is `missing` or `foreign`, and start a backup
+    description: For a new disk, or a folder whose installation is gone. Other installations' backups stay in it.
+    permission: {zh: 确认使用新的备份磁盘, en: Accept a new backup disk, roles: []}
+    freshSignIn: true
+    audit: with_summary
+    askedAgain: another
+    responses:
+      202: {description: "The backup is done when the list no longer says `running`.", schema: Backups}
+    errors: [Unauthenticated, Forbidden, Conflict, Unavailable]
 
   downloadBackup:
     route: GET /api/v1/admin/backups/{name}/archive
@@ -158,19 +171,34 @@ schemas:
 
   Backups:
     type: object
-    required: [folder, running, backups]
+    required: [folder, folder_state, kept, running, backups]
     additionalProperties: false
     properties:
       folder: {type: string, description: "On the server; in a cluster, on the leader."}
+      folder_state:
+        type: string
+        enum: [ready, missing, foreign]
+        description: "`missing`: the disk that held the backups is not there. `foreign`: it is another installation's. Backups fail in both."
+      kept:
+        type: object
+        description: How many backups of each generation are kept.
+        required: [days, weeks, months, extra]
+        additionalProperties: false
+        properties:
+          days: {type: integer}
+          weeks: {type: integer}
+          months: {type: integer}
+          extra: {type: integer}
       running: {type: boolean}
       backups: {type: array, items: {$ref: Backup}}
       failure: {type: string, description: Why the last backup failed.}
 
   Backup:
     type: object
-    required: [name, made_at, size]
+    required: [name, made_at, generation, size]
     additionalProperties: false
     properties:
       name: {type: string}
       made_at: {type: string, format: date-time}
+      generation: {type: string, enum: [extra, daily, weekly, monthly], description: The longest reason to keep it.}
       size: {type: integer, description: "Of its archive, in bytes."}

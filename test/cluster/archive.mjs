@@ -244,12 +244,14 @@ await runCases({
   },
 
   async 'a cluster rotates its own backups, and keeps one with its key but another history'() {
-    const twoOn = (date) => ['000000', '000001'].map((time) => at(`first/backups/chepiao-${date}T${time}Z`))
-    const [foreign, own] = [twoOn(day(2)), twoOn(day(3))]
-    for (const each of foreign) succeeds('backup', each, '--data', at('earlier'))
-    for (const each of own) succeeds('backup', each, ...database(), '--archive', at('shared'))
+    const fiveOn = (date) => [0, 1, 2, 3, 4].map((second) => at(`first/backups/chepiao-${date}T01000${second}Z`))
+    const [foreign, own] = [fiveOn(day(-2)), fiveOn(day(-3))]
+    succeeds('backup', foreign[0], '--data', at('earlier'))
+    succeeds('backup', own[0], ...database(), '--archive', at('shared'))
+    for (const [first, ...later] of [foreign, own]) for (const each of later) cpSync(first, each, { recursive: true })
     assert.doesNotMatch(await runJob(leader, 'backup'), /failed/)
-    assert.deepEqual([...foreign, ...own].map(existsSync), [true, true, false, true])
+    assert.ok(foreign.every(existsSync))
+    assert.deepEqual(own.map(existsSync), [true, false, true, true, true])
   },
 
   async 'commands and nodes need the same archive'() {

@@ -171,7 +171,7 @@ async function checkSignOn({ check, accepts, refuses, call, save, settings, fold
 }
 
 async function checkBackups({ check, accepts, refuses, admin, save, server, folder }, secrets) {
-  for (const values of [{ daily_at: '24:00' }, { days_kept: '0' }, { folder: 'relative' }, { folder: join(server.data, 'catalogue') }]) {
+  for (const values of [{ daily_at: '24:00' }, { days_kept: '0' }, { weeks_kept: '-1' }, { months_kept: '121' }, { folder: 'relative' }, { folder: join(server.data, 'catalogue') }]) {
     refuses(`a wrong ${Object.keys(values)} is invalid`, await save('backups', values), 'connection_invalid')
   }
   refuses('a folder that cannot be made fails the test', await save('backups', { folder: join(folder, 'feed', 'stops.csv') }), 'connection_test_failed')
@@ -184,7 +184,7 @@ async function checkBackups({ check, accepts, refuses, admin, save, server, fold
   refuses('only backups can be downloaded', await admin('GET', 'backups/catalogue/archive'), 'not_found')
   const [page, log] = [await admin('GET', 'connections'), await admin('GET', 'logbook')]
   check('the audit log has the download once', log.body.entries.filter(({ what }) => what.endsWith('/archive')).length === 1, log.text)
-  check('only HTTPS and the second factor are missing', page.body.checklist.filter(({ done }) => !done).map(({ name }) => name).join() === 'https,second_factor')
+  check('only HTTPS, a second disk and the second factor are missing', page.body.checklist.filter(({ done }) => !done).map(({ name }) => name).join() === 'https,backups,second_factor')
   for (const secret of secrets) {
     const isShown = (page.text + log.text + server.output).includes(secret)
     check(`${secret} is in no response, log or file`, !isShown && spawnSync('grep', ['-rqF', secret, server.data]).status === 1)

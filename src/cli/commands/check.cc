@@ -156,7 +156,11 @@ class setup_check {
     }
   }
 
-  void check_sandbox() { has_sandbox(arguments_) ? warn(kSandboxWarning) : print("ok", "off"); }
+  bool starts_with_sandbox() const {
+    return has_sandbox(arguments_) && arguments_.sandbox != "opt-in";
+  }
+
+  void check_sandbox() { starts_with_sandbox() ? warn(kSandboxWarning) : print("ok", "off"); }
 
   void check_payments() {
     auto const all = arguments_.payments ? payment::load_providers(*arguments_.payments, files_,
@@ -169,7 +173,7 @@ class setup_check {
         check_provider(static_cast<payment::brand>(i), *all[i]);
       }
     }
-    if (!is_any && !has_sandbox(arguments_)) {
+    if (!is_any && !starts_with_sandbox()) {
       warn("no provider: buyers can pay only at a counter or from a balance. Set --payments.");
     } else if (!is_any) {
       print("off", "no provider is configured");

@@ -86,6 +86,16 @@ void add_daily(CLI::App& command, serve_arguments& a) {
       ->check(CLI::Range(1, 1000))
       ->capture_default_str()
       ->needs(backups);
+  command.add_option("--backup-weeks", a.backup_weeks, "weeks to keep one backup each for")
+      ->check(CLI::Range(0, 520))
+      ->capture_default_str()
+      ->needs(backups);
+  command.add_option("--backup-months", a.backup_months, "months to keep one backup each for")
+      ->check(CLI::Range(0, 120))
+      ->capture_default_str()
+      ->needs(backups);
+  command.add_option("--default-backups", a.default_backups,
+                     "folder for nightly backups, unless the console or --backups sets another");
   command.add_option("--archive", a.archive,
                      "folder for old journal rows and bases; the nodes of a cluster share it (see "
                      "docs/operations/backup-and-recovery.md)");
@@ -268,8 +278,9 @@ void add_settings(CLI::App& command, serve_arguments& a) {
       ->check(file_or_none());
   command
       .add_option("--sandbox", a.sandbox,
-                  "issue test tickets without payment; auto: on with --demo or without --payments")
-      ->check(CLI::IsMember({"auto", "off"}))
+                  "issue test tickets without payment; auto: on with --demo or without --payments; "
+                  "opt-in: off until it is turned on in the console")
+      ->check(CLI::IsMember({"auto", "off", "opt-in"}))
       ->capture_default_str();
   command
       .add_option("--io-threads", a.io_threads,

@@ -109,7 +109,8 @@ std::vector<std::unique_ptr<http::port_reservation>> reserve_leader_ports(
 }
 
 std::string shared_settings_of(serve_arguments const& arguments) {
-  auto text = fmt::format("sandbox={}\n", has_sandbox(arguments) ? "on" : "off");
+  auto const* const sandbox = arguments.sandbox == "opt-in" ? "opt-in" : "on";
+  auto text = fmt::format("sandbox={}\n", has_sandbox(arguments) ? sandbox : "off");
   if (arguments.payments) {
     text += fmt::format("payments={}\n", payments_digest(*arguments.payments));
   }

@@ -21,6 +21,8 @@ inline constexpr auto kConnections = std::to_array<refusal_row>({
      "This provider account has open payments or refunds. Stop new payments, and try again once "
      "they have ended"},
     {"public_demo", 409, "公开演示站不提供此功能", "This is not available in a public demo"},
+    {"backup_folder_unwritable", 409, "服务器无法写入备份文件夹，请检查磁盘和文件夹的权限",
+     "The server cannot write to the backup folder. Check the disk and the folder's permissions"},
 });
 
 inline constexpr auto connection_overridden = refusal_id{kConnections, "connection_overridden"};
@@ -30,5 +32,7 @@ inline constexpr auto secret_required = refusal_id{kConnections, "secret_require
 inline constexpr auto site_required = refusal_id{kConnections, "site_required"};
 inline constexpr auto provider_in_use = refusal_id{kConnections, "provider_in_use"};
 inline constexpr auto public_demo = refusal_id{kConnections, "public_demo"};
+inline constexpr auto backup_folder_unwritable =
+    refusal_id{kConnections, "backup_folder_unwritable"};
 
 }  // namespace chepiao::refusal_code

@@ -18,6 +18,7 @@
 #include "retail/payment/shop_front.h"
 #include "server/connections/service.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/storage/backup_repository.h"
 
 namespace chepiao::app::connections {
 namespace {
@@ -43,7 +44,8 @@ contract::ConnectionField field_json(field const& what, field_values const& valu
 // What is in force for one request, whether by a flag or by the console.
 class overview {
  public:
-  overview(request_context const& c, service const& settings) : c_{c}, settings_{settings} {}
+  overview(request_context const& c, service const& settings, repository_source const& backups)
+      : c_{c}, settings_{settings}, backups_{backups()} {}
 
   contract::Connections json() const {
     auto const takes_money = std::ranges::any_of(all_sections(), [this](section const& each) {
@@ -64,7 +66,7 @@ class overview {
                 {"payments", takes_money},
                 {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
                 {"backups", plan_.daily_at && !backup_.is_paused &&
-                                backup_.outcome == job_outcome::done && is_directory(plan_.folder)},
+                                backup_.outcome == job_outcome::done && backups_.protects_data()},
                 {"second_factor", keys_need_second_factor()}}};
   }
 
@@ -133,7 +135,7 @@ class overview {
              return provider_of(each) != nullptr;
            }));
     } else if (of.id == section_id::backups && plan_.daily_at) {
-      warn("backups_beside_data", plan_.folder.parent_path() == weakly_canonical(c_.data_folder));
+      warn("backups_beside_data", backups_.is_on_data_disk());
       warn("backups_paused", backup_.is_paused);
     }
     return out;
@@ -167,6 +169,7 @@ class overview {
 
   request_context const& c_;
   service const& settings_;
+  backup_repository const backups_;
   service::state const state_ = settings_.current();
   std::string const site_{trim_end(settings_.config().site.get(), "/")};
   api::connected_services const services_ = c_.version.facts.connected.get();
@@ -196,20 +199,23 @@ std::unexpected<api::api_error> with_reason(rejection const& refused) {
 
 }  // namespace
 
-void add_endpoints(api::endpoint_table& table, service& settings) {
+void add_endpoints(api::endpoint_table& table,
+                   service& settings,
+                   repository_source const& backups) {
   table.add<api::op::listConnections>(
-      [&settings](request_context const& c) -> result<contract::Connections> {
-        return overview{c, settings}.json();
+      [&settings, backups](request_context const& c) -> result<contract::Connections> {
+        return overview{c, settings, backups}.json();
       });
   table.add<api::op::saveConnection>(
-      [&settings](request_context const& c,
-                  contract::ConnectionInput const& body) -> api::api_result<contract::Connections> {
+      [&settings, backups](
+          request_context const& c,
+          contract::ConnectionInput const& body) -> api::api_result<contract::Connections> {
         auto const* const of = TRY(section_in_path(c));
         auto const changed = settings.save(*of, changes_in(body), body.send_to.value_or(""));
         if (!changed) return with_reason(changed.error());
         c.audit_summary = boost::json::serialize(
             boost::json::object{{"changed", fmt::format("{}", fmt::join(*changed, ", "))}});
-        return overview{c, settings}.json();
+        return overview{c, settings, backups}.json();
       });
   table.add<api::op::testConnection>(
       [&settings](request_context const& c,
@@ -220,10 +226,10 @@ void add_endpoints(api::endpoint_table& table, service& settings) {
         return {};
       });
   table.add<api::op::removeConnection>(
-      [&settings](request_context const& c) -> result<contract::Connections> {
+      [&settings, backups](request_context const& c) -> result<contract::Connections> {
         auto const* const of = TRY(section_in_path(c));
         TRY(settings.remove(*of));
-        return overview{c, settings}.json();
+        return overview{c, settings, backups}.json();
       });
 }
 

@@ -225,9 +225,10 @@ offsite::plan read_offsite(field_values const& values, server_config const& conf
 backup_plan read_backups(field_values const* values, server_config const& config) {
   auto const& given = config.arguments;
   auto const data = std::filesystem::weakly_canonical(config.folder);
-  auto plan =
-      backup_plan{given.backups.value_or(data / "backups"), given.backups_kept, std::nullopt};
-  if (given.backups) plan.daily_at = std::chrono::hours{3};
+  auto const nightly = given.backups ? given.backups : given.default_backups;
+  auto plan = backup_plan{nightly.value_or(data / "backups"), given.backups_kept,
+                          given.backup_weeks, given.backup_months, std::nullopt};
+  if (nightly) plan.daily_at = std::chrono::hours{3};
   if (values == nullptr) return plan;
   constexpr auto kNoTime = "daily_at must be a time such as 03:00";
   auto const daily_at = value_of(*values, "daily_at");
@@ -235,6 +236,12 @@ backup_plan read_backups(field_values const* values, server_config const& config
   auto const hour = std::chrono::hours{number_between(take_field(rest, ':'), 0, 23, kNoTime)};
   plan.daily_at = hour + std::chrono::minutes{number_between(rest, 0, 59, kNoTime)};
   plan.days_kept = read_days_kept(*values);
+  if (values->contains("weeks_kept")) {  // a section of an earlier release has neither
+    plan.weeks_kept = number_between(value_of(*values, "weeks_kept"), 0, 520,
+                                     "weeks_kept must be between 0 and 520");
+    plan.months_kept = number_between(value_of(*values, "months_kept"), 0, 120,
+                                      "months_kept must be between 0 and 120");
+  }
   if (auto const folder = std::filesystem::path{value_of(*values, "folder")};
       !folder.empty() && folder != plan.folder) {
     plan.folder = outside_data_folder(folder, config);
@@ -249,7 +256,8 @@ api::payment_counter::offer read_payments(stored_sections const& stored,
   using sandbox = api::payment_counter::sandbox;
   auto const* const choice = in_force(section_id::sandbox, stored, with.config);
   auto const is_open =
-      with.config.sandbox && (choice == nullptr || value_of(*choice, "enabled") == "true");
+      with.config.sandbox && (choice == nullptr ? with.config.arguments.sandbox != "opt-in"
+                                                : value_of(*choice, "enabled") == "true");
   auto out = api::payment_counter::offer{.play = is_open ? sandbox::open : sandbox::shut};
   if (auto const& file = with.config.arguments.payments) {
     auto files = system_io{};

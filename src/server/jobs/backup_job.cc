@@ -4,7 +4,7 @@
 
 #include <spdlog/spdlog.h>
 
-#include "server/storage/backup_folder.h"
+#include "server/storage/backup_repository.h"
 #include "server/storage/partial_backup.h"
 
 namespace chepiao::app {
@@ -28,18 +28,19 @@ std::filesystem::path back_up_under_free_name(daily_work const& with, backup_fol
 
 }  // namespace
 
-std::string make_backup(daily_work const& with, instant started) {
-  auto const plan = with.backups.get();
-  auto const all = backup_folder{plan.folder, with.is_own_backup};
+std::string make_backup(daily_work const& with) {
+  auto const repository = with.open_backups();
+  repository.claim();
+  auto const& all = repository.folder();
   if (auto const foreign = all.foreign_names(); !foreign.empty()) {
     spdlog::warn(
         "{} holds backups whose history this installation lacks ({}, the newest is {}). They are "
         "kept until you delete them. If this server has lost its data, stop it and restore one",
-        plan.folder.string(), foreign.size(), foreign.front());
+        all.path().string(), foreign.size(), foreign.front());
   }
   all.remove_unfinished();
   auto const place = back_up_under_free_name(with, all);
-  all.keep_days(plan.days_kept, place, started);
+  repository.rotate(with.time.now(), place);
   return place.filename().string();
 }
 

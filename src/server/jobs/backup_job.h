@@ -6,8 +6,8 @@
 
 namespace chepiao::app {
 
-// The daily job `backup`, of a server that has run since `started`. Makes a backup, rotates this
-// installation's older ones, and returns the new one's name.
-std::string make_backup(daily_work const&, instant started);
+// The daily job `backup`. Makes a backup, rotates this installation's older ones, and returns the
+// new one's name.
+std::string make_backup(daily_work const&);
 
 }  // namespace chepiao::app

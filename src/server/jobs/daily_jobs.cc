@@ -79,7 +79,6 @@ std::function<std::string()> logged(char const* name, std::function<std::string(
 }  // namespace
 
 std::vector<job> daily_jobs(daily_work with) {
-  auto const started = with.time.now();
   auto out = std::vector<job>{};
   out.push_back({.name = "new-day",
                  .text_zh = "检查新起售日期的班次",
@@ -125,7 +124,7 @@ std::vector<job> daily_jobs(daily_work with) {
     out.push_back({.name = "backup",
                    .text_zh = "备份数据",
                    .text_en = "Makes and verifies a backup",
-                   .work = logged("backup", [with, started] { return make_backup(with, started); }),
+                   .work = logged("backup", [with] { return make_backup(with); }),
 .schedule = [with] { return with.backups.get().daily_at; }});
   out.push_back({.name = "forecasts",
                  .text_zh = "更新收益管理的需求预测",

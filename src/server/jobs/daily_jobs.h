@@ -13,6 +13,8 @@
 
 namespace chepiao::app {
 
+class backup_repository;
+
 // What the jobs of a server work on; all of it outlives them.
 struct daily_work {
   live_catalog const& catalog;
@@ -20,7 +22,7 @@ struct daily_work {
   live_value<backup_plan> backups;
   std::function<void(std::filesystem::path const& target, std::filesystem::path const& earlier)>
       back_up;
-  std::function<bool(std::filesystem::path const&)> is_own_backup;
+  std::function<backup_repository()> open_backups;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
   std::function<std::string()> delete_expired;

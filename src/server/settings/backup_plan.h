@@ -11,6 +11,8 @@ namespace chepiao::app {
 struct backup_plan {
   std::filesystem::path folder;
   int days_kept = 0;
+  int weeks_kept = 0;
+  int months_kept = 0;
   std::optional<seconds> daily_at;  // after the operator's midnight; nothing: only on request
 };
 

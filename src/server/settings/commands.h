@@ -63,12 +63,15 @@ struct serve_arguments {
   std::optional<std::filesystem::path> sale_times;
   std::string encoding;  // of these two tables; empty: detect it
   std::optional<std::filesystem::path> backups;
+  std::optional<std::filesystem::path> default_backups;  // the console can change it
   int backups_kept = 7;
+  int backup_weeks = 0;
+  int backup_months = 0;
   std::filesystem::path archive;  // empty: in the data folder; a cluster then has none
   int archive_base_days = 7;
   int retention_years = kDefaultRetentionYears;  // 0: for ever
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
-  std::string sandbox = "auto";                   // or "off"
+  std::string sandbox = "auto";                   // or "off", "opt-in"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md
   std::filesystem::path tls_certificate;
   std::filesystem::path tls_key;

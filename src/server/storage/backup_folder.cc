@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -22,7 +23,8 @@ bool is_name(std::string_view text) {
 
 std::vector<std::string> newest_first(std::filesystem::path const& folder) {
   auto names = std::vector<std::string>{};
-  for (auto const& entry : std::filesystem::directory_iterator{folder}) {
+  auto unreadable = std::error_code{};  // the next backup reports it
+  for (auto const& entry : std::filesystem::directory_iterator{folder, unreadable}) {
     if (auto name = entry.path().filename().string(); entry.is_directory() && is_name(name)) {
       names.push_back(std::move(name));
     }
@@ -34,9 +36,7 @@ std::vector<std::string> newest_first(std::filesystem::path const& folder) {
 }  // namespace
 
 backup_folder::backup_folder(std::filesystem::path folder, owner_test is_own)
-    : folder_{std::move(folder)}, is_own_{std::move(is_own)} {
-  std::filesystem::create_directories(folder_);
-}
+    : folder_{std::move(folder)}, is_own_{std::move(is_own)} {}
 
 std::filesystem::path backup_folder::place_for(instant now) const {
   constexpr auto kToTheSecond = std::string_view{"0000-00-00T00:00:00"}.size();
@@ -46,8 +46,9 @@ std::filesystem::path backup_folder::place_for(instant now) const {
 }
 
 std::filesystem::path backup_folder::newest() const {
-  auto const all = names();
-  return all.empty() ? std::filesystem::path{} : folder_ / all.front();
+  auto const all = newest_first(folder_);
+  auto const own = std::ranges::find_if(all, [this](auto const& name) { return has(name); });
+  return own == all.end() ? std::filesystem::path{} : folder_ / *own;
 }
 
 std::vector<std::string> backup_folder::names() const {
@@ -87,23 +88,11 @@ void backup_folder::remove_unfinished() const {
   }
 }
 
-void backup_folder::keep_days(int days,
-                              std::filesystem::path const& verified,
-                              instant started) const {
-  auto day = std::string{};
-  for (auto const& name : names()) {
-    auto const is_newest_of_day = name.compare(0, kDayLength, day) != 0;
-    day = name.substr(0, kDayLength);
-    days -= is_newest_of_day ? 1 : 0;
-    auto const is_replaced =
-        !is_newest_of_day && time_of(name) >= std::chrono::floor<seconds>(started);
-    if ((is_replaced || days < 0) && name != verified.filename()) {
-      // Half deleted under its own name, it would pass for another installation's and stay.
-      auto const partial = clear_partial_backup(folder_ / name);
-      std::filesystem::rename(folder_ / name, partial);
-      std::filesystem::remove_all(partial);
-    }
-  }
+// Half deleted under its own name, it would pass for another installation's and stay.
+void backup_folder::remove(std::string const& name) const {
+  auto const partial = clear_partial_backup(folder_ / name);
+  std::filesystem::rename(folder_ / name, partial);
+  std::filesystem::remove_all(partial);
 }
 
 }  // namespace chepiao::app

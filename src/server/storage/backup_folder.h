@@ -16,8 +16,9 @@ class backup_folder {
  public:
   using owner_test = std::function<bool(std::filesystem::path const& backup)>;
 
-  backup_folder(std::filesystem::path, owner_test is_own);  // made when it is not there
+  backup_folder(std::filesystem::path, owner_test is_own);  // it need not exist
 
+  std::filesystem::path const& path() const { return folder_; }
   std::filesystem::path place_for(instant) const;
   std::filesystem::path newest() const;            // empty if there is none
   std::vector<std::string> names() const;          // of its own finished ones, newest first
@@ -26,11 +27,7 @@ class backup_folder {
   static instant time_of(std::string name);        // of one of names()
   // Removes what interrupted ones left.
   void remove_unfinished() const;
-  // The newest of each day stays, for so many days that have one: who makes many on one day does
-  // not push out those before. `verified`, the one just made, stays in any case: after a wrong
-  // clock it need not be the newest by its name. One from before `started` stays as long as its day
-  // does: this server may be a copy restored from it, beside an original that still needs it.
-  void keep_days(int, std::filesystem::path const& verified, instant started = {}) const;
+  void remove(std::string const& name) const;
 
  private:
   std::filesystem::path folder_;

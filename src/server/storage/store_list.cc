@@ -17,6 +17,7 @@
 #include "retail/waiting_room/hall_records.h"
 #include "retail/watch/watch_records.h"
 #include "server/event_relay/cursor_store.h"
+#include "server/storage/backup_repository.h"
 
 namespace chepiao::app {
 
@@ -63,6 +64,7 @@ std::span<store_definition const> all_stores() {
       {.name = "reporting.db", .kind = store_kind::read_model, .depends_on = {"journal.db"}},
       {.name = "sums.db", .kind = store_kind::read_model, .depends_on = {"journal.db"}},
       {.name = "jobs", .kind = store_kind::optional_file},
+      {.name = kClaimedBackupFolders, .kind = store_kind::optional_file},
       {.name = "quotas.toml", .kind = store_kind::optional_file},
       {.name = "invoices.toml", .kind = store_kind::optional_file},
       {.name = "wire12306.pem", .kind = store_kind::optional_file},

@@ -212,10 +212,9 @@ std::vector<http::route> api_routes(server& s) {
                            .enqueue = pools_of(s)}};
   add_passenger_endpoints(table, s);
   add_console_endpoints(table, s);
-  connections::add_endpoints(table, s.connected);
-  connections::add_backup_endpoints(
-      table, s.connected, [&s](auto const& backup) { return s.is_own_backup(backup); },
-      [&s] { s.jobs.wake(); });
+  auto const backups = [&s] { return s.open_backups(); };
+  connections::add_endpoints(table, s.connected, backups);
+  connections::add_backup_endpoints(table, s.connected, backups, [&s] { s.jobs.wake(); });
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
   api::ops::add_static_endpoints(table);
   auto const more_metrics = [&s,

@@ -12,6 +12,7 @@
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
+#include "platform/text/hex.h"
 #include "server/agency/top_up_payments.h"
 #include "server/jobs/archive_job.h"
 #include "server/jobs/daily_jobs.h"
@@ -257,6 +258,18 @@ bool server::is_own_backup(std::filesystem::path const& backup) const {
          (service == nullptr || is_earlier_state(backup / "agency", service->task_journal()));
 }
 
+backup_repository server::open_backups() {
+  auto const plan = connected.backups.get();
+  return {plan.folder,
+          {.id = to_hex(accounts.service.keys().at_start().fingerprint),
+           .data_folder = config.folder,
+           .data_files = env.files,
+           .is_own = [this](auto const& backup) { return is_own_backup(backup); }},
+          {.kept = {plan.days_kept, plan.weeks_kept, plan.months_kept},
+           .day_of = [version = catalog.current(), start = plan.daily_at.value_or(seconds{})](
+                         instant at) { return version->schedule().today(at - start); }}};
+}
+
 // A node's own folder would not do: other nodes could not read what it had pruned.
 std::function<std::string()> server::archive_job() {
   if (!own_journal_ || (postgres::find_mount(config.folder) && config.arguments.archive.empty())) {
@@ -279,7 +292,7 @@ std::vector<job> server::list_daily_jobs() {
        .time = env.time,
        .backups = connected.backups,
        .back_up = [this](auto const& target, auto const& earlier) { backup_to(target, earlier); },
-       .is_own_backup = [this](auto const& backup) { return is_own_backup(backup); },
+       .open_backups = [this] { return open_backups(); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },

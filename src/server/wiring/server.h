@@ -13,6 +13,7 @@
 #include "platform/journal/archived_log.h"
 #include "server/connections/service.h"
 #include "server/middleware/request_metrics.h"
+#include "server/storage/backup_repository.h"
 #include "server/storage/file_mirror.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"
@@ -52,6 +53,8 @@ class server {
   void backup_to(std::filesystem::path const& target, std::filesystem::path const& earlier = {});
   // Whether this server's journals hold all that those of the backup do.
   bool is_own_backup(std::filesystem::path const&) const;
+  // The folder of backups that is in force now.
+  backup_repository open_backups();
 
  private:
   void start();

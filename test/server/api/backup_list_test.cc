@@ -1,8 +1,10 @@
+#include <filesystem>
 #include <string>
 
 #include <gtest/gtest.h>
 
 #include "platform/journal/backup.h"
+#include "server/storage/folder_role.h"
 #include "test/server/api/shop.h"
 
 namespace chepiao::test {
@@ -25,6 +27,17 @@ TEST(backup_list, offers_no_backup_of_another_installation) {
   EXPECT_EQ(listed[0].at("name").as_string(), own);
   EXPECT_EQ(client.get("/api/v1/admin/backups/" + own + "/archive", admin).status, 200);
   EXPECT_EQ(client.get("/api/v1/admin/backups/" + foreign + "/archive", admin).status, 404);
+}
+
+TEST(backup_list, shows_whose_the_folder_is_until_it_is_accepted) {
+  auto here = shop{};
+  auto const admin = as(here.hire("boss"));
+  auto client = here.connect();
+  create_directory(here.folder() / "backups");
+  app::write_marker(here.folder() / "backups", app::kBackupOwnerFile, "another");
+  EXPECT_EQ(text_at(client.get("/api/v1/admin/backups", admin), "/folder_state"), "foreign");
+  auto const accept = [&] { return client.post("/api/v1/admin/backups/accept-folder", "", admin); };
+  EXPECT_EQ(text_at(accept(), "/folder_state"), "ready");
 }
 
 }  // namespace

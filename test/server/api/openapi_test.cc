@@ -95,7 +95,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern == "/api/v1/admin/driver/departures/{id}/delay" ||
         route.pattern.starts_with("/api/v1/admin/catalog") ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
-        route.pattern == "/api/v1/admin/backups" ||
+        route.pattern.starts_with("/api/v1/admin/backups") ||
         route.pattern.starts_with("/api/v1/admin/connections") ||
         route.pattern.starts_with("/api/v1/admin/promo-codes") ||
         route.pattern == "/api/v1/admin/voucher-voids" ||

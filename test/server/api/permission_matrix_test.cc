@@ -245,7 +245,7 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.contains("/connections/{name}")) {
     return {{"a section", "sandbox", "anybody"}, {"a section that is not there", "nothing", ""}};
   }
-  if (r.pattern.contains("/backups/") || (r.pattern.ends_with("/backups") && r.method == "POST")) {
+  if (r.pattern.contains("/backups/{") || (r.pattern.ends_with("/backups") && r.method == "POST")) {
     return {{"a backup, where there is no backup job", "nothing", ""}};
   }
   if (r.pattern.contains("/texts/{language}")) {

@@ -32,24 +32,13 @@ TEST_F(nightly_backups, are_named_by_when_they_were_made) {
             "chepiao-2026-12-17T190000Z");
 }
 
-TEST_F(nightly_backups, of_one_day_leave_those_of_other_days_alone) {
-  for (auto const* name :
-       {"chepiao-2026-12-14T190000Z", "chepiao-2026-12-15T190000Z", "chepiao-2026-12-17T080000Z",
-        "chepiao-2026-12-17T090000Z", "chepiao-2026-12-17T190000Z"}) {
-    make(name);
-  }
-  backups_.keep_days(2, {});
-  EXPECT_EQ(names(),
-            (std::set<std::string>{"chepiao-2026-12-15T190000Z", "chepiao-2026-12-17T190000Z"}));
-}
-
 TEST_F(nightly_backups, touch_nothing_that_is_none) {
   for (auto const* name : {"chepiao-1.4", "chepiao-data", "chepiao-2026-12-17", "photos.partial"}) {
     make(name);
   }
   auto const before = names();
   backups_.remove_unfinished();
-  backups_.keep_days(0, {});
+  EXPECT_TRUE(backups_.names().empty());
   EXPECT_EQ(names(), before);
 }
 

@@ -35,6 +35,7 @@ class shared_backups : public testing::Test {
     auto config = test::small_server_config(folder_.path() / name, world_, {});
     config.arguments.backups = backups_;
     config.arguments.backups_kept = 2;
+    config.arguments.backup_months = months_kept_;
     prepare_stores(config.folder, require_stores(config.folder));
     server_ =
         std::make_unique<server>(config, server_overrides{.time = &time_, .with_timers = false});
@@ -50,13 +51,24 @@ class shared_backups : public testing::Test {
     start("restored");
   }
 
-  std::filesystem::path back_up() {
+  job_history run_job() {
     auto& board = server_->jobs.board();
+    time_.advance(seconds{1});
     EXPECT_TRUE(board.ask_for("backup"));
     EXPECT_TRUE(board.run_next());
-    auto const history = board.view_of("backup").value().history;
+    return board.view_of("backup").value().history;
+  }
+
+  std::filesystem::path back_up() {
+    auto const history = run_job();
     EXPECT_EQ(history.outcome, job_outcome::done) << history.said;
     return backups_ / history.said;
+  }
+
+  std::string failure_code() {
+    auto const history = run_job();
+    EXPECT_EQ(history.outcome, job_outcome::failed);
+    return history.said.substr(0, history.said.find(':'));
   }
 
   std::filesystem::path back_up_next_day() {
@@ -66,6 +78,7 @@ class shared_backups : public testing::Test {
 
   test::temporary_folder folder_;
   std::filesystem::path backups_ = folder_.path() / "备份 #1?%41";
+  int months_kept_ = 0;
   test::manual_clock time_;
   test::small_world world_;
   std::unique_ptr<server> server_;
@@ -77,6 +90,8 @@ TEST_F(shared_backups, of_a_lost_installation_outlive_an_empty_one) {
   server_.reset();
   remove_all(folder_.path() / "data");
   start("data");
+  EXPECT_EQ(failure_code(), "backup_folder_foreign");
+  server_->open_backups().accept();
   auto const own = back_up();
   back_up_next_day();
   back_up_next_day();
@@ -88,12 +103,58 @@ TEST_F(shared_backups, of_another_installation_use_up_no_day) {
   start("one");
   auto const first = back_up();
   start("other");
+  server_->open_backups().accept();
   back_up_next_day();
   start("one");
-  auto const replaced = back_up_next_day();
-  back_up();
+  EXPECT_EQ(failure_code(), "backup_folder_foreign");
+  server_->open_backups().accept();
+  back_up_next_day();
   EXPECT_TRUE(exists(first));
-  EXPECT_FALSE(exists(replaced));
+}
+
+TEST_F(shared_backups, by_hand_are_few_and_replace_no_scheduled_one) {
+  start("data");
+  auto const scheduled = back_up();
+  auto const oldest_by_hand = back_up();
+  for (auto i = 0; i < kExtraBackupsKept; ++i) {
+    back_up();
+  }
+  EXPECT_TRUE(exists(scheduled));
+  EXPECT_FALSE(exists(oldest_by_hand));
+  EXPECT_EQ(server_->open_backups().list(time_.now()).size(), 1U + kExtraBackupsKept);
+}
+
+TEST_F(shared_backups, count_their_days_from_the_scheduled_time) {
+  start("data");
+  time_.advance(server_->jobs.board().view_of("backup").value().next + std::chrono::days{1} -
+                time_.now() - seconds{2});
+  back_up();  // by hand, a second before 03:00
+  back_up();
+  EXPECT_EQ(server_->open_backups().list(time_.now()).at(0).verdict.generation,
+            backup_generation::daily);
+}
+
+TEST_F(shared_backups, keep_the_first_of_the_month) {
+  months_kept_ = 2;
+  start("data");
+  auto const first = back_up();
+  auto const second = back_up_next_day();
+  back_up_next_day();
+  back_up_next_day();
+  EXPECT_TRUE(exists(first));
+  EXPECT_FALSE(exists(second));
+}
+
+TEST_F(shared_backups, fail_while_their_disk_is_not_mounted) {
+  start("data");
+  back_up();
+  std::filesystem::rename(backups_, folder_.path() / "unplugged");
+  create_directory(backups_);
+  start("data");
+  EXPECT_EQ(failure_code(), "backup_disk_missing");
+  EXPECT_TRUE(std::filesystem::is_empty(backups_));
+  std::filesystem::rename(folder_.path() / "unplugged", backups_);
+  back_up();
 }
 
 TEST_F(shared_backups, rotate_after_a_restore_unless_it_lacks_their_history) {
@@ -130,7 +191,8 @@ TEST_F(shared_backups, stay_if_they_cannot_be_read) {
 
 TEST_F(shared_backups, of_the_same_second_get_different_names) {
   start("data");
-  auto const taken = backup_folder{backups_, {}}.place_for(time_.now());
+  create_directory(backups_);
+  auto const taken = backup_folder{backups_, {}}.place_for(time_.now() + seconds{1});
   auto const other = backup_claim{taken};
   EXPECT_NE(back_up(), taken);
 }

@@ -1,5 +1,6 @@
 // An administrator connects mail and payments on the go-live page, with mistakes on the way, and downloads a backup.
 import assert from 'node:assert/strict'
+import { mkdtempSync, statSync } from 'node:fs'
 import { mockPayments } from '../../../test/drill/mock-services.mjs'
 import { newFolder, removeFolder, run } from '../../../test/drill/server.mjs'
 import { startSmtpServer } from '../../../test/support/smtp_server.mjs'
@@ -9,6 +10,8 @@ export const variants = ['en-desktop', 'zh-phone']
 
 export default async function ({ open, step, t }) {
   const folder = newFolder('live')
+  // On another file system than the server's data, which may be in memory.
+  const disk = mkdtempSync(`${statSync(folder).dev === statSync('/dev/shm').dev ? '/var/tmp' : '/dev/shm'}/chepiao-backups-`)
   const [smtp, stripe, owner] = await Promise.all([startSmtpServer(), mockPayments(folder), open({ username: 'staff' })])
   const { page, button, field } = owner
   try {
@@ -41,12 +44,25 @@ export default async function ({ open, step, t }) {
     })
     await step('a downloaded backup verifies', async () => {
       await saveSection(owner, 'backups')
-      await page.locator('[data-step=backups][data-done=true]').waitFor()
+      await page.getByText(t('c.goLive.warnings.backups_beside_data')).waitFor()
+      await page.getByText(t('c.goLive.backups.generations.monthly'), { exact: true }).waitFor()
+      await page.locator('[data-step=backups][data-done=false]').waitFor()
+      await saveSection(owner, 'backups', { folder: disk })
       await page.reload()
       const verified = run('verify', '--data', await downloadBackup(owner, folder))
       assert.equal(verified.code, 0, verified.out + verified.err)
+      await page.locator('[data-step=backups][data-done=true]').waitFor()
       await openSection(owner, 'stripe')
       await owner.inspect('done')
+    })
+    await step('a new backup disk has to be accepted', async () => {
+      removeFolder(disk)
+      await page.reload()
+      await page.getByText(t('c.goLive.backups.states.missing')).waitFor()
+      await owner.inspect('disk-missing')
+      await button(t('c.goLive.backups.accept'), await openSection(owner, 'backups')).click()
+      await button(t('c.goLive.backups.accept'), page.locator('[role$=dialog], dialog')).click()
+      await page.locator('[data-step=backups][data-done=true]').waitFor()
     })
     await step('removing the provider reopens its step', async () => {
       await button(t('c.goLive.remove'), await openSection(owner, 'stripe')).click()
@@ -55,6 +71,7 @@ export default async function ({ open, step, t }) {
     })
   } finally {
     smtp.stop()
+    removeFolder(disk)
     removeFolder(folder)
   }
 }

@@ -29,7 +29,10 @@ const path = { name: section.name }
 
 function storedValues(): Values {
   if (section.name === 'site' && !section.stored) return { address: location.origin }
-  return Object.fromEntries(section.fields.map(({ name, secret, value }) => [name, secret ? undefined : value]))
+  if (section.name === 'sandbox' && !section.stored) return { enabled: String(section.active) }
+  const stored = Object.fromEntries(section.fields.map(({ name, secret, value }) => [name, secret ? undefined : value]))
+  // Only a suggestion: as a default of the server, it would make existing schedules keep more.
+  return section.name === 'backups' && !section.stored ? { ...stored, weeks_kept: '4', months_kept: '6' } : stored
 }
 
 const values = ref(storedValues())
