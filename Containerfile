@@ -18,7 +18,7 @@ RUN --mount=type=bind,from=build,source=/out,target=/out \
     && apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /out/chepiao.deb curl \
     && rm -rf /var/lib/apt/lists/* \
-    && install -d -m 750 -o chepiao -g chepiao /var/backups/chepiao
+    && install -d -m 750 -o chepiao -g chepiao /var/backups/chepiao /var/lib/chepiao-archive
 COPY deploy/container/serve.toml /etc/chepiao/serve.toml
 
 USER 990:990

@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readFileSync, statSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { read, root } from '../../tools/reference/repository.mjs'
 import { reservePorts } from '../cluster/ports.mjs'
 import { runCases } from '../dev/cases.mjs'
-import { newFolder, program, removeFolder } from '../drill/server.mjs'
+import { Client } from '../drill/client.mjs'
+import { importLine, newFolder, program, removeFolder, run, Server } from '../drill/server.mjs'
 import { POSTGRES_BIN } from '../support/postgres-bin.mjs'
 
 // A copy, so that no secrets are made in the source tree.
@@ -39,18 +40,54 @@ try {
     },
     'docker-compose accepts both stacks, and what they mount and build exists'() {
       stacks = { single: services('single'), cluster: services('cluster') }
-      for (const [name, { volumes = [], build, restart }] of Object.values(stacks).flatMap(Object.entries)) {
+      for (const [name, { volumes = [], build, restart, logging }] of Object.values(stacks).flatMap(Object.entries)) {
         const sources = volumes.map((volume) => volume.source ?? volume.split(':')[0]).filter((source) => source.startsWith('/'))
         for (const path of [...sources, ...(build ? [join(build.context, build.dockerfile)] : [])]) assert.ok(existsSync(path), path)
         assert.equal(restart, 'unless-stopped', name)
+        assert.ok(logging.options['max-size'] && logging.options['max-file'], name)
       }
     },
     'chepiao has every option that the image and the stacks give it'() {
       const settings = output([program, 'settings'])
       const inImage = read('deploy/container/serve.toml').match(/^[\w-]+/gm)
       const words = [stacks.single.chepiao, stacks.cluster.node1].flatMap(({ command, entrypoint = [] }) => [...command, ...entrypoint])
-      const inStacks = words.join(' ').match(/(?<=--)[\w-]+(?==)/g).filter((name) => name !== 'config')
+      const inStacks = words.join(' ').match(/(?<=--)[\w-]+/g).filter((name) => name !== 'config')
       assert.deepEqual([...inImage, ...inStacks].filter((name) => !settings.includes(`\n#${name}=`)), [])
+    },
+    'both stacks name a proxy, and an archive in a volume that the image prepares'() {
+      for (const { command, volumes } of [stacks.single.chepiao, stacks.cluster.node1, stacks.cluster.node3]) {
+        const archive = command.find((word) => word.startsWith('--archive=')).split('=')[1]
+        assert.ok(volumes.some((volume) => (volume.target ?? volume.split(':')[1]) === archive))
+        assert.ok(read('Containerfile').includes(` ${archive}`))
+        assert.ok(command.some((word) => word.startsWith('--proxy=')))
+      }
+    },
+    async 'with the flags of the stacks, backups are made, tickets are not free, and the console sets everything'() {
+      const ofConsole = ({ command }) => command.slice(command.indexOf('--site'), command.findIndex((word) => word.startsWith('--archive=')))
+      assert.deepEqual(ofConsole(stacks.cluster.node1), ofConsole(stacks.single.chepiao))
+      importLine(join(copy, 'shop'), { seats: 100 })
+      const flags = stacks.single.chepiao.command.slice(1).map((word) => word.replace('=/etc/chepiao', `=${copy}`).replace('=/var', `=${copy}/var`))
+      // The image's settings, without its ports.
+      writeFileSync(join(copy, 'serve.toml'), read('deploy/container/serve.toml').replace(/^.*listen.*$/gm, ''))
+      const server = new Server(join(copy, 'shop/data'), ...flags)
+      await server.start()
+      const client = new Client(server.port)
+      try {
+        const token = await client.signIn('chief')
+        run('staff', 'appoint', 'chief', '--data', server.data)
+        const admin = async (method, path, body) => (await client.call(method, `/api/v1/admin/${path}`, { token, body })).body
+        const active = ({ sections }) => sections.filter((each) => each.active).map(({ name }) => name)
+        const first = await admin('GET', 'connections')
+        assert.deepEqual(first.sections.filter((each) => each.overridden_by), [])
+        assert.deepEqual(active(first), ['backups'])
+        assert.deepEqual(active(await admin('PUT', 'connections/sandbox', { values: { enabled: 'true' } })), ['sandbox', 'backups'])
+        await admin('PUT', 'connections/backups', { values: { months_kept: '6' } })
+        const { folder, kept } = await admin('GET', 'backups')
+        assert.deepEqual([folder, kept.months], [join(copy, 'var/backups/chepiao'), 6])
+      } finally {
+        client.close()
+        await server.stop()
+      }
     },
     "HAProxy accepts its configuration with the stack's variables, and with gRPC"() {
       const env = { ...stacks.cluster.haproxy.environment, CHEPIAO_BIND_GRPC: ':9000' }

@@ -5,6 +5,9 @@ x-service: &service
   restart: unless-stopped
   init: true
   security_opt: ["no-new-privileges:true"]
+  logging:
+    driver: json-file
+    options: { max-size: 20m, max-file: "5" }
 
 x-node: &node
   <<: *service
@@ -22,12 +25,16 @@ x-node: &node
     - --key-file=/run/secrets/master_key
     - --peer-listen=0.0.0.0:7070
     - --proxy=172.28.6.10
-    - --site=${CHEPIAO_SITE:-http://localhost:8080}
-    - --sandbox=${CHEPIAO_SANDBOX:-off}
+    - --proxy=${CHEPIAO_PROXY:-172.28.6.1}
+    # With their defaults, the next three leave the choice to the console.
+    - --site
+    - ${CHEPIAO_SITE:-}
+    - --sandbox=${CHEPIAO_SANDBOX:-opt-in}
+    - --default-backups=/var/backups/chepiao
+    - --archive=/var/lib/chepiao-archive
     - --wire12306=0.0.0.0:8443
     - --host-lines=0.0.0.0:8023
     - --kafka=kafka:9092
-    - --backups=/var/backups/chepiao
   secrets: [master_key, pg_service]
   stop_grace_period: 60s
   read_only: true
@@ -35,6 +42,10 @@ x-node: &node
   cap_drop: [ALL]
   # A core dump would hold names and identity documents.
   ulimits: { core: 0, nofile: 65536 }
+
+x-shared-volumes:
+  - &archive archive:/var/lib/chepiao-archive
+  - &backups ${CHEPIAO_BACKUPS:-backups}:/var/backups/chepiao
 
 x-db: &db
   <<: *service
@@ -53,15 +64,15 @@ services:
     <<: *node
     build: { context: ../../.., dockerfile: Containerfile }
     hostname: node1
-    volumes: ["node1:/var/lib/chepiao", "backups:/var/backups/chepiao"]
+    volumes: ["node1:/var/lib/chepiao", *archive, *backups]
   node2:
     <<: *node
     hostname: node2
-    volumes: ["node2:/var/lib/chepiao", "backups:/var/backups/chepiao"]
+    volumes: ["node2:/var/lib/chepiao", *archive, *backups]
   node3:
     <<: *node
     hostname: node3
-    volumes: ["node3:/var/lib/chepiao", "backups:/var/backups/chepiao"]
+    volumes: ["node3:/var/lib/chepiao", *archive, *backups]
 
   db1:
     <<: *db
@@ -118,7 +129,7 @@ services:
       - ${CHEPIAO_PUBLISH:-127.0.0.1}:8023:8023
       - 127.0.0.1:8404:8404
     ulimits: { nofile: 65536 }
-    # Fixed, because the nodes believe X-Forwarded-For from this address only.
+    # Fixed, because the nodes believe X-Forwarded-For only from here and from a TLS proxy on the host.
     networks:
       default: { ipv4_address: 172.28.6.10 }
 
@@ -162,7 +173,7 @@ networks:
   default:
     ipam:
       config:
-        - { subnet: 172.28.6.0/24, ip_range: 172.28.6.128/25 }
+        - { subnet: 172.28.6.0/24, gateway: 172.28.6.1, ip_range: 172.28.6.128/25 }
 
 secrets:
   master_key: { file: secrets/master_key }
@@ -177,6 +188,7 @@ volumes:
   node1:
   node2:
   node3:
+  archive:
   backups:
   db1:
   db2:

@@ -176,7 +176,10 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   options.port = listener.port();
   auto peers = node ? node->accept_peers(backend, routes, options) : nullptr;
   auto const address = url_of({options.host, options.port}, options.tls.has_value());
-  backend.connected.set_listen_address(address);
+  // A browser opens no link to the wildcard address, on which a container listens.
+  backend.connected.set_listen_address(url_of(
+      {options.host == "0.0.0.0" ? "localhost" : options.host, options.port},
+      options.tls.has_value()));
   auto const site = backend.config.site.get();
   auto const others = other_servers{
       .wire = open_wire12306(arguments, folder.path(), backend, routes, monitor,
