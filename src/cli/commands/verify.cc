@@ -24,6 +24,7 @@
 #include "server/storage/data_folder.h"
 #include "server/storage/database_stamp.h"
 #include "server/storage/folder_role.h"
+#include "server/storage/read_only_folder.h"
 #include "server/storage/store_check.h"
 
 namespace chepiao::app {
@@ -173,14 +174,14 @@ std::optional<std::string> agencies_flaw(std::filesystem::path const& folder,
   }
 }
 
-audit_report audit_journal(data_folder const& folder,
+audit_report audit_journal(std::filesystem::path const& folder,
                            bool reads_all,
                            std::uint64_t& base_seq,
                            other_flaws& flaws) {
   auto bar = std::make_unique<progress_bar>();
   auto report = audit_report{};
   try {
-    auto const log = journal::open_checked_journal(folder.path());
+    auto const log = journal::open_checked_journal(folder);
     auto const last = log->end().seq;
     auto start = check_archive(*log, reads_all, flaws);
     report = audit_from(start, [&](auto& state) {
@@ -201,29 +202,36 @@ audit_report audit_journal(data_folder const& folder,
 
 int verify(verify_arguments const& arguments) {
   require_embedded_data(arguments.data);
-  auto const folder = data_folder{arguments.data};
+  auto const& folder = arguments.data;
+  auto exclusive = std::optional<data_folder>{};
+  auto unchanged = std::optional<read_only_folder>{};
+  if (is_writable_server_folder(folder)) {
+    exclusive.emplace(folder);
+  } else {
+    unchanged.emplace(folder);
+  }
   auto flaws = other_flaws{};
-  auto const is_routine = !arguments.reads_all &&
-                          !journal::base_folder{folder.path() / journal::kArchiveFolder}.is_empty();
+  auto const is_routine =
+      !arguments.reads_all && !journal::base_folder{folder / journal::kArchiveFolder}.is_empty();
   auto const depth = is_routine ? inspection::primary_pages : inspection::every_page;
-  flaws.stores = inspect_stores(folder.path(), depth).problems;
+  flaws.stores = inspect_stores(folder, depth).problems;
   if (!flaws.stores.empty()) {
-    fmt::print(stderr, "chepiao: {}\n", describe(folder.path(), flaws.stores));
-  } else if (!std::filesystem::exists(folder.journal())) {
+    fmt::print(stderr, "chepiao: {}\n", describe(folder, flaws.stores));
+  } else if (!std::filesystem::exists(folder / "journal.db")) {
     fmt::print(stderr, "chepiao: {} contains no journal\n", arguments.data.string());
     return kBadUsage;
   }
   // Opening a journal that is missing or empty would create one.
   auto base_seq = std::uint64_t{0};
-  auto const report = has_bytes(folder.journal())
+  auto const report = has_bytes(folder / "journal.db")
                           ? audit_journal(folder, arguments.reads_all, base_seq, flaws)
                           : audit_report{};
-  flaws.catalog = catalog_flaw(folder.path(), report);
-  if (has_bytes(folder.path() / "agency" / "journal.db")) {
-    flaws.agencies = agencies_flaw(folder.path() / "agency", arguments.reads_all, flaws);
+  flaws.catalog = catalog_flaw(folder, report);
+  if (has_bytes(folder / "agency" / "journal.db")) {
+    flaws.agencies = agencies_flaw(folder / "agency", arguments.reads_all, flaws);
   }
   try {
-    flaws.logbook = logbook_flaw(folder.path(), arguments.checkpoints,
+    flaws.logbook = logbook_flaw(folder, arguments.checkpoints,
                                  is_routine ? audit_scope::recent : audit_scope::all);
   } catch (std::runtime_error const& e) {
     if (flaws.stores.empty()) {

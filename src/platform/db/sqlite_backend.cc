@@ -1,4 +1,6 @@
 #include <memory>
+#include <string>
+#include <system_error>
 
 #include <sqlite3.h>
 #include <sys/stat.h>
@@ -6,6 +8,7 @@
 #include "platform/db/backend.h"
 #include "platform/db/lazy_file.h"
 #include "platform/db/page_capture.h"
+#include "platform/db/read_only_files.h"
 #include "platform/db/sql.h"
 
 namespace chepiao::sql {
@@ -36,6 +39,19 @@ void count_no_memory() {
 char const* vfs_for(std::filesystem::path const& path) {
   auto const* const lazy = lazy_file::vfs_for(path);
   return lazy != nullptr ? lazy : page_capture::vfs_for(path);
+}
+
+bool has_side_file(std::filesystem::path const& path, char const* suffix) {
+  auto missing = std::error_code{};
+  return std::filesystem::file_size(path.string() + suffix, missing) > 0 && !missing;
+}
+
+std::string immutable_uri(std::filesystem::path const& path) {
+  auto out = std::string{"file://"};
+  for (auto const c : absolute(path).string()) {
+    out += c == '%' ? "%25" : c == '?' ? "%3F" : c == '#' ? "%23" : std::string(1, c);
+  }
+  return out + "?immutable=1";
 }
 
 class sqlite_statement final : public statement_backend {
@@ -116,22 +132,17 @@ class sqlite_connection final : public connection_backend {
  public:
   sqlite_connection(std::filesystem::path const& path, connection::mode m, std::string const& vfs) {
     count_no_memory();
-    auto const flags =
-        (m == connection::mode::read_only ? SQLITE_OPEN_READONLY
-                                          : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE) |
-        SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE;
+    if (read_only_files::contains(path)) {
+      open_unchanged(path);
+      return;
+    }
     if (m == connection::mode::read_write_create && vfs.empty()) {
       create_private_file(path);
     }
-    auto const code =
-        sqlite3_open_v2(path.c_str(), &handle_, flags, vfs.empty() ? vfs_for(path) : vfs.c_str());
-    if (code != SQLITE_OK) {
-      auto const reason = std::string{handle_ != nullptr ? sqlite3_errmsg(handle_) : "no memory"};
-      auto const system_error = sqlite3_system_errno(handle_);
-      sqlite3_close_v2(handle_);
-      throw error{code, "open: " + reason, path.string(), system_error};
-    }
-    sqlite3_busy_timeout(handle_, kBusyMilliseconds);
+    open(path, path.string(),
+         m == connection::mode::read_only ? SQLITE_OPEN_READONLY
+                                          : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE,
+         vfs.empty() ? vfs_for(path) : vfs.c_str());
   }
   ~sqlite_connection() override { sqlite3_close_v2(handle_); }
 
@@ -152,6 +163,35 @@ class sqlite_connection final : public connection_backend {
   sqlite3* raw() const override { return handle_; }
 
  private:
+  void open(std::filesystem::path const& path,
+            std::string const& name,
+            int flags,
+            char const* vfs) {
+    auto const code = sqlite3_open_v2(name.c_str(), &handle_,
+                                      flags | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE, vfs);
+    if (code != SQLITE_OK) {
+      auto const reason = std::string{handle_ != nullptr ? sqlite3_errmsg(handle_) : "no memory"};
+      auto const system_error = sqlite3_system_errno(handle_);
+      sqlite3_close_v2(handle_);
+      throw error{code, "open: " + reason, path.string(), system_error};
+    }
+    sqlite3_busy_timeout(handle_, kBusyMilliseconds);
+  }
+
+  // An ordinary reader creates a WAL and its index. An immutable file gets neither, but SQLite then
+  // ignores a WAL or a rollback journal that a crash has left. Exclusive mode reads those, with the
+  // index in memory, and needs a VFS without locks on a file that cannot be written.
+  void open_unchanged(std::filesystem::path const& path) {
+    if (!has_side_file(path, "-wal") && !has_side_file(path, "-journal")) {
+      open(path, immutable_uri(path), SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, nullptr);
+      return;
+    }
+    open(path, path.string(), SQLITE_OPEN_READONLY, "unix-none");
+    sqlite3_db_config(handle_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+    // It reads no page, so it cannot fail.
+    sqlite3_exec(handle_, "PRAGMA locking_mode=EXCLUSIVE", nullptr, nullptr, nullptr);
+  }
+
   sqlite3* handle_ = nullptr;
 };
 

@@ -52,22 +52,25 @@ bool read_slot(int fd, std::uint64_t slot, std::span<std::byte> out) {
 
 }  // namespace
 
-mark_file::mark_file(std::filesystem::path const& path, std::uint32_t book)
-    : fd_{::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)}, book_{book} {
-  if (fd_ < 0) {
+mark_file::mark_file(std::filesystem::path const& path, std::uint32_t book, bool is_read_only)
+    : fd_{::open(path.c_str(), (is_read_only ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0600)},
+      book_{book} {
+  if (fd_ < 0 && !(is_read_only && errno == ENOENT)) {
     throw std::system_error{errno, std::generic_category(), "open " + path.string()};
   }
 }
 
 mark_file::~mark_file() {
-  ::close(fd_);
+  if (fd_ >= 0) {
+    ::close(fd_);
+  }
 }
 
 std::optional<mark_file::mark> mark_file::read() const {
   auto newest = std::optional<mark>{};
   for (auto const slot : {std::uint64_t{0}, std::uint64_t{1}}) {
     auto bytes = std::array<std::byte, kSlotSize>{};
-    if (!read_slot(fd_, slot, bytes)) {
+    if (fd_ < 0 || !read_slot(fd_, slot, bytes)) {
       continue;
     }
     if (auto const found = parse(bytes, book_); found && (!newest || found->seq > newest->seq)) {

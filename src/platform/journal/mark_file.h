@@ -17,8 +17,8 @@ class mark_file {
     digest256 hash{};
   };
 
-  // Opens or creates. Throws std::system_error.
-  mark_file(std::filesystem::path const&, std::uint32_t book);
+  // Opens it, and creates it unless it is only read. Throws std::system_error.
+  mark_file(std::filesystem::path const&, std::uint32_t book, bool is_read_only = false);
   ~mark_file();
   mark_file(mark_file const&) = delete;
   mark_file& operator=(mark_file const&) = delete;

@@ -9,6 +9,7 @@
 #include <sqlite3.h>
 
 #include "platform/base/check.h"
+#include "platform/db/read_only_files.h"
 #include "platform/db/sql.h"
 #include "platform/db/transaction.h"
 #include "platform/journal/chain.h"
@@ -58,12 +59,14 @@ int count_wal_pages(void* counter, sqlite3* /*db*/, char const* /*schema*/, int 
 struct sqlite_log::impl {
   impl(std::filesystem::path const& folder, sqlite_log_options const& options)
       : book{options.book},
+        is_read_only{sql::read_only_files::contains(folder / "journal.db")},
         db{open(folder / "journal.db", options.vfs)},
-        mark{folder / "journal.mark", options.book} {}
+        mark{folder / "journal.mark", options.book, is_read_only} {}
 
-  static sql::connection open(std::filesystem::path const& path, std::string const& vfs);
+  sql::connection open(std::filesystem::path const& path, std::string const& vfs) const;
   void prepare();
-  void create_or_check_schema();
+  void create_schema_if_new();
+  void check_schema();
   bool has_table(char const* name);
   void upgrade();
   void read_end();
@@ -81,6 +84,7 @@ struct sqlite_log::impl {
   std::uint64_t first_damaged_row();
 
   std::uint32_t book;
+  bool is_read_only;
   sql::connection db;
   mark_file mark;
   position end;
@@ -93,8 +97,10 @@ struct sqlite_log::impl {
 };
 
 sql::connection sqlite_log::impl::open(std::filesystem::path const& path,
-                                          std::string const& vfs) {
-  demand_local(path.parent_path());
+                                       std::string const& vfs) const {
+  if (!is_read_only) {
+    demand_local(path.parent_path());
+  }
   return sql::connection{path, sql::connection::mode::read_write_create, vfs};
 }
 
@@ -103,6 +109,10 @@ void sqlite_log::impl::prepare() {
     // Whoever has the lock keeps it: there is nothing to wait for.
     db.execute("PRAGMA locking_mode=EXCLUSIVE; PRAGMA busy_timeout=0");
     db.execute("PRAGMA cell_size_check=ON; PRAGMA trusted_schema=OFF");
+    if (is_read_only) {
+      check_schema();
+      return;
+    }
     db.execute("PRAGMA page_size=" + std::to_string(kPageBytes));
     if (db.query_text("PRAGMA journal_mode=WAL") != "wal") {
       throw unusable_storage{"SQLite refuses WAL mode here"};
@@ -110,7 +120,8 @@ void sqlite_log::impl::prepare() {
     db.execute("PRAGMA synchronous=FULL; PRAGMA wal_autocheckpoint=0");
     sqlite3_db_config(db.raw(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
     sqlite3_wal_hook(db.raw(), count_wal_pages, &wal_pages);
-    create_or_check_schema();
+    create_schema_if_new();
+    check_schema();
     checkpoint("TRUNCATE");
     if (!has_table("journal")) {
       append_row.emplace(db.prepare(insert_where(kFollowsOwnEpoch)));
@@ -126,7 +137,7 @@ void sqlite_log::impl::prepare() {
   }
 }
 
-void sqlite_log::impl::create_or_check_schema() {
+void sqlite_log::impl::create_schema_if_new() {
   db.execute("BEGIN IMMEDIATE");
   if (db.query_text("SELECT count(*) FROM sqlite_schema") == "0" &&
       db.query_text("PRAGMA user_version") == "0") {
@@ -136,6 +147,9 @@ void sqlite_log::impl::create_or_check_schema() {
     db.execute("PRAGMA user_version=" + std::to_string(kVersion));
   }
   db.execute("COMMIT");
+}
+
+void sqlite_log::impl::check_schema() {
   if (db.query_text("PRAGMA application_id") != std::to_string(kApplicationId)) {
     throw corrupt_journal{0, "the file is not a chepiao journal"};
   }
@@ -320,7 +334,7 @@ sqlite_log::sqlite_log(std::filesystem::path const& data_folder, sqlite_log_opti
 }
 
 sqlite_log::~sqlite_log() {
-  if (impl_->broken) {
+  if (impl_->broken || impl_->is_read_only) {
     return;
   }
   // Nothing is lost when this fails: the WAL stays and the next opening copies it.

@@ -23,7 +23,8 @@ struct sqlite_log_options {
 };
 
 // The log in DIR/journal.db, see docs/reference/journal-format.md. One connection, exclusive:
-// nobody else can open the file. Used by one thread at a time.
+// nobody else can open the file. Used by one thread at a time. One of sql::read_only_files can only
+// be read, on any file system.
 class sqlite_log final : public table_log {
  public:
   // Opens or creates, and checks the last row and the mark. The folder must exist. Throws

@@ -34,6 +34,13 @@ void remove_access_of_others(std::filesystem::path const& path) {
 
 }  // namespace
 
+void require_finished_restore(std::filesystem::path const& folder) {
+  if (std::filesystem::exists(folder / kUnfinishedRestore)) {
+    throw std::runtime_error{"a restore into " + folder.string() +
+                             " did not finish: empty the folder and restore again"};
+  }
+}
+
 void create_private_folder(std::filesystem::path const& path) {
   std::filesystem::create_directories(path);
   remove_access_of_others(path);
@@ -57,10 +64,7 @@ data_folder::data_folder(std::filesystem::path path, when_missing missing)
   } else if (!std::filesystem::is_directory(path_)) {
     throw std::runtime_error{"there is no folder " + path_.string()};
   }
-  if (std::filesystem::exists(path_ / kUnfinishedRestore)) {
-    throw std::runtime_error{"a restore into " + path_.string() +
-                             " did not finish: empty the folder and restore again"};
-  }
+  require_finished_restore(path_);
   auto const file = path_ / "lock";
   lock_ = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (lock_ < 0) {

@@ -14,6 +14,8 @@ class folder_in_use : public std::runtime_error {
 
 // A file that lies in a folder for as long as a backup is being restored into it.
 inline constexpr auto kUnfinishedRestore = "restore.unfinished";
+// Throws std::runtime_error if it is there.
+void require_finished_restore(std::filesystem::path const& folder);
 
 // Creates the folder, for its owner only, and its parents. Throws std::system_error.
 void create_private_folder(std::filesystem::path const&);
