@@ -204,7 +204,7 @@ json::object alipay_emulator::refund_trade(trade& from, json::object const& what
   auto const* const done =
       give_back(from, number, fen(text_of(what, "refund_amount")), from.reference);
   if (done == nullptr) {
-    return no("ACQ.SELLER_BALANCE_NOT_ENOUGH");
+    return no(is_new ? "ACQ.SELLER_BALANCE_NOT_ENOUGH" : "ACQ.DISCORDANT_REPEAT_REQUEST");
   }
   if (is_new) {
     latest_refund_[from.number] = now();
@@ -303,7 +303,7 @@ bool alipay_emulator::is_taken(outbound::answer const& got) const {
 
 std::string alipay_emulator::bill_csv(std::string_view day) const {
   constexpr auto kRow =
-      "{}\t,{}\t,{},x,{},{},,,,,a***@example.com,{},{},0.00,0.00,0.00,0.00,0.00,,0.00,0.00,{}\t,0."
+      "{}\t,{}\t,{},{},{},{},,,,,a***@example.com,{},{},0.00,0.00,0.00,0.00,0.00,,0.00,0.00,{}\t,0."
       "00,0.00,\r\n";
   constexpr auto kPaidInGbk = "\xBD\xBB\xD2\xD7";
   constexpr auto kRefundedInGbk = "\xCD\xCB\xBF\xEE";
@@ -311,13 +311,13 @@ std::string alipay_emulator::bill_csv(std::string_view day) const {
   for (auto const& [number, each] : trades()) {
     auto const paid = local_time(each.paid_at);
     if (each.is == trade::state::paid && paid.starts_with(day)) {
-      csv += fmt::format(kRow, each.reference, number, kPaidInGbk, paid, paid, yuan(each.amount),
-                         yuan(each.amount), "");
+      csv += fmt::format(kRow, each.reference, number, kPaidInGbk, each.subject, paid, paid,
+                         yuan(each.amount), yuan(each.amount), "");
     }
     for (auto const& [name, refund] : each.refunds) {
       auto const done = local_time(refund.done_at);
       if (done.starts_with(day)) {
-        csv += fmt::format(kRow, each.reference, number, kRefundedInGbk, done, done,
+        csv += fmt::format(kRow, each.reference, number, kRefundedInGbk, each.subject, done, done,
                            "-" + yuan(refund.amount), "-" + yuan(refund.amount), name);
       }
     }

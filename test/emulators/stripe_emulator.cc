@@ -182,6 +182,7 @@ json::object stripe_emulator::intent_text(trade const& of) const {
   auto const about = session_text(of);
   return {{"id", of.reference},
           {"object", "payment_intent"},
+          {"description", of.subject},
           {"livemode", is_live},
           {"amount", count(of.amount)},
           {"amount_received", count(of.amount)},

@@ -8,6 +8,7 @@
 #include "planning/catalog_versions/catalog_start.h"
 #include "planning/catalog_versions/version_store.h"
 #include "platform/base/io.h"
+#include "platform/journal/last_row_by.h"
 #include "platform/journal/open_journal.h"
 #include "sales/verify/audit.h"
 #include "server/storage/archive_check.h"
@@ -16,24 +17,6 @@
 
 namespace chepiao::app {
 namespace {
-
-// Log time never falls, so the rows can be bisected. 0 if all are later.
-std::uint64_t last_row_by(journal::log& log, instant time) {
-  auto low = std::uint64_t{0};
-  for (auto high = log.end().seq; low < high;) {
-    auto const middle = high - (high - low) / 2;
-    auto const row = log.find(middle);
-    if (!row) {
-      throw journal::corrupt_journal{middle, "the row is missing"};
-    }
-    if (row->at <= time) {
-      low = middle;
-    } else {
-      high = middle - 1;
-    }
-  }
-  return low;
-}
 
 std::uint64_t row_number_in(std::string const& text) {
   auto number = std::uint64_t{0};
@@ -73,7 +56,7 @@ std::uint64_t find_restore_point(std::filesystem::path const& backup, std::strin
   auto const opened = journal::open_journal(backup);
   auto& log = *opened;
   auto const time = parse_rfc3339(until);
-  auto const row = time ? last_row_by(log, *time) : row_number_in(until);
+  auto const row = time ? journal::last_row_by(log, *time) : row_number_in(until);
   if (row == 0 || row > log.end().seq) {
     throw storage_error{
         "position_not_in_backup",

@@ -257,6 +257,9 @@ void alipay::refund(payout const& p, told<payout_standing> tell) {
       [this, p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         got && !got->is_done() ? spacing_.cancel(p.payment) : spacing_.finish(p.payment);
         if (!got) return tell(std::unexpected{std::move(got).error()});
+        if (string_at(got->said, "sub_code") == "ACQ.DISCORDANT_REPEAT_REQUEST") {
+          return tell(number_taken(code_of(got->said)));
+        }
         if (!got->is_done()) return tell(alipay_error(got->said));
         // https://opendocs.alipay.com/open/02ekfk: "N" means that this call moved nothing, as one
         // that was repeated.
@@ -276,8 +279,7 @@ void alipay::find_refund(payout const& p, told<payout_standing> tell) {
           return tell(payout_standing{});
         }
         if (from_yuan(string_at(got->said, "refund_amount")) != p.amount) {
-          return tell(
-              failed_lookup(refusal_of("Alipay gave another amount back under this number")));
+          return tell(number_taken("Alipay gave another amount back under this number"));
         }
         tell(payout_standing{.is_done = true, .reference = name_of(p)});
       });

@@ -19,6 +19,7 @@ constexpr auto kUnpackedMax = zip_uint64_t{256} << 20U;
 constexpr auto kTradeNo = std::size_t{0};
 constexpr auto kOurNo = std::size_t{1};
 constexpr auto kType = std::size_t{2};
+constexpr auto kGoodsName = std::size_t{3};
 constexpr auto kAmount = std::size_t{11};
 constexpr auto kRefundNo = std::size_t{21};
 constexpr auto kColumns = std::size_t{25};
@@ -40,7 +41,8 @@ std::optional<bill_line> line_in(std::vector<std::string_view> const& cells) {
                    .payout = is_refund ? payout_number(cells[kRefundNo], *payment) : 0,
                    .amount = *amount,
                    .money = kYuan,
-                   .reference = std::string{cells[kTradeNo]}};
+                   .reference = std::string{cells[kTradeNo]},
+                   .booking = booking_in_subject(cells[kGoodsName], *payment)};
 }
 
 std::optional<std::string> unpacked(zip_t* archive, zip_uint64_t index, zip_uint64_t left) {

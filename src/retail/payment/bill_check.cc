@@ -1,7 +1,6 @@
 #include "retail/payment/bill_check.h"
 
 #include <algorithm>
-#include <chrono>
 #include <future>
 #include <iterator>
 #include <stdexcept>
@@ -10,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "retail/payment/bill_days.h"
 #include "retail/payment/compare.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/reversal_check.h"
@@ -24,19 +24,6 @@ using bill = std::expected<std::vector<bill_line>, payment::trouble>;
 constexpr auto kShown = std::size_t{10};
 // We may hear of money a day after it was moved, and an hour.
 constexpr auto kEarlierBills = 2;
-
-// Days on the bills of Chinese providers are Beijing's, on Stripe's UTC's.
-instant start_of(payment::brand by, service_day day) {
-  auto const zone = by == payment::brand::stripe ? seconds{0} : seconds{8 * 3600};
-  return instant{std::chrono::days{day.days}} - zone;
-}
-
-service_day yesterday(payment::brand by, instant now) {
-  auto const epoch = start_of(by, service_day{0});
-  return service_day{static_cast<std::int32_t>(
-             std::chrono::floor<std::chrono::days>(now - epoch).count())} +
-         -1;
-}
 
 bill fetch(payment::provider& from, service_day day) {
   auto told = std::promise<bill>{};
@@ -88,7 +75,7 @@ verdict told(std::size_t lines, std::vector<difference> const& all) {
 // or on one of the days before.
 verdict compare(bill_check const& with, payment::brand by, service_day day) {
   auto& from = *with.providers[std::to_underlying(by)];
-  auto const start = start_of(by, day);
+  auto const start = payment::bill_day_start(by, day);
   auto theirs = fetch(from, day);
   if (!theirs) {
     return {.is_good = false, .text = "no bill: " + theirs.error().said};
@@ -103,7 +90,7 @@ verdict compare(bill_check const& with, payment::brand by, service_day day) {
     }
     std::ranges::move(*earlier, std::back_inserter(*theirs));
   }
-  auto const ours = our_lines(with, by, start, start_of(by, day + 1));
+  auto const ours = our_lines(with, by, start, payment::bill_day_start(by, day + 1));
   for (auto& each : differences(ours, std::move(*theirs))) {
     if (each.is == difference::kind::only_here) {
       out.push_back(std::move(each));
@@ -122,10 +109,10 @@ std::string bill_check::run() const {
       continue;
     }
     auto const by = static_cast<payment::brand>(i);
-    auto const day = yesterday(by, time.now());
+    auto const day = payment::bill_day_of(by, time.now()) + -1;
     auto const found = compare(*this, by, day);
-    auto const reversals =
-        payment::check_reversals(*providers[i], api::method_of(by), books, start_of(by, day));
+    auto const reversals = payment::check_reversals(*providers[i], api::method_of(by), books,
+                                                    payment::bill_day_start(by, day));
     is_good = is_good && found.is_good && reversals.agrees;
     text += fmt::format("{}{} {}: {}{}", text.empty() ? "" : "; ", name_of(by), to_text(day),
                         found.text, reversals.text);

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "platform/base/ids.h"
+#include "platform/base/order_reference.h"
 
 // Bills are CSV without quotes, each with blanks of its own around the cells. Private to this room.
 
@@ -51,6 +53,15 @@ inline std::uint32_t payout_number(std::string_view name, payment_id payment) {
   auto const* const end = name.data() + name.size();
   auto const [stop, failed] = std::from_chars(name.data() + start.size(), end, number);
   return failed == std::errc{} && stop == end && number > 0 ? number : kForeign;
+}
+
+// The booking at the end of shop_front::subject(), as it stands there: up to release 0.3.0, it was
+// the start of the order's id. A top-up's subject ends with the start of the payment's id.
+inline std::string booking_in_subject(std::string_view subject, payment_id payment) {
+  auto const last_word = subject.substr(subject.rfind(' ') + 1);
+  auto const is_booking =
+      parse_order_reference(last_word) && !to_text(payment).starts_with(last_word);
+  return is_booking ? std::string{last_word} : std::string{};
 }
 
 }  // namespace chepiao::payment

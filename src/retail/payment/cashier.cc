@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 
 #include "retail/payment/back_off.h"
 #include "sales/command/refusals.h"
@@ -201,7 +202,29 @@ void cashier::ask(key k, task& t, open_payment const& p) {
   by.close(p.what, answer<std::expected<standing, trouble>>(k));
 }
 
+// A restore can lose a refund that was paid. Requested again in parts, its first part has the old
+// number, which the provider recognises, but the others have new numbers and would be paid twice.
+bool cashier::defer_behind_earlier(key k, task& t) {
+  auto const at = tasks_.find(k);
+  auto const earlier = at == tasks_.begin() ? tasks_.end() : std::prev(at);
+  t.waits_for_earlier = earlier != tasks_.end() && earlier->first.first == k.first &&
+                        earlier->first.second != 0 && !earlier->second.is_number_checked;
+  if (!t.waits_for_earlier) {
+    return false;
+  }
+  if (earlier->second.worried_since != instant{}) {
+    worry_about(k, t,
+                "not sent until an earlier refund of this payment has ended. If the provider has "
+                "paid this one already, settle it by hand first");
+  }
+  plan(k, t, time_.now() + options_.look_every);
+  return true;
+}
+
 void cashier::ask(key k, task& t, due_payout const& p) {
+  if (defer_behind_earlier(k, t)) {
+    return;
+  }
   if (!guard_.begin_attempt(k)) {
     return rest(k, t);
   }
@@ -305,6 +328,11 @@ void cashier::on(key k, task& t, std::expected<payout_standing, trouble> got) {
   t.refusals += is_refused && !got.error().is_at_provider ? 1U : 0U;
   if (got || is_refused) {
     t.is_staff_retry = false;
+    t.is_number_checked = got || !got.error().is_of_lookup;
+  }
+  if (auto const next = tasks_.upper_bound(k);
+      next != tasks_.end() && next->first.first == k.first && next->second.waits_for_earlier) {
+    plan(next->first, next->second, time_.now());
   }
   if (!got) {
     worry_about(k, t, std::move(got.error().said));

@@ -100,6 +100,8 @@ class cashier {
     bool is_closing = false;
     bool needs_check = false;     // of its amount, since its last call began
     bool is_staff_retry = false;  // until the provider has answered it
+    bool is_number_checked = false;  // the provider has no other refund under this payout's number
+    bool waits_for_earlier = false;  // of the same payment
     std::uint32_t refusals = 0;
     std::string said = {};
   };
@@ -132,6 +134,7 @@ class cashier {
   bool start_next(std::size_t lane);
   void ask(key, task&, open_payment const&);
   void ask(key, task&, due_payout const&);
+  bool defer_behind_earlier(key, task&);
   void on(key, task&, hurried);
   void on(key, task&, std::expected<standing, trouble>);
   void on(key, task&, std::expected<payout_standing, trouble>);

@@ -131,6 +131,8 @@ struct trouble {
   // Of a refund: the provider has it all the same, and pays it once the cause is removed.
   bool is_at_provider = false;
   bool is_of_lookup = false;  // of a refund: the provider did not say whether it has it
+  // Of a refund: the provider has paid another amount under its number, which a restore has lost.
+  bool is_number_taken = false;
 };
 
 template <typename T>
@@ -165,6 +167,7 @@ struct bill_line {
   minor_units amount{};
   currency money;
   std::string reference;
+  std::string booking = {};  // its reference, from the payment's subject; empty: a top-up, or none
   friend bool operator==(bill_line const&, bill_line const&) = default;
 };
 

@@ -25,7 +25,8 @@ void add_charge_line(boost::json::object const& charge, std::vector<bill_line>& 
                      .payout = 0,
                      .amount = seen->amount,
                      .money = seen->money,
-                     .reference = std::move(seen->reference)});
+                     .reference = std::move(seen->reference),
+                     .booking = booking_in_subject(string_at(charge, "description"), *payment)});
   }
 }
 
@@ -33,12 +34,14 @@ void add_refund_line(boost::json::object const& refund, std::vector<bill_line>& 
   auto const name = stripe_payout_name(refund);
   auto const payment = parse_payment_id(name.substr(0, 32));
   auto seen = stripe_money(refund, "amount", "id");
+  auto const subject = string_at(object_at(refund, "payment_intent"), "description");
   if (!stripe_refund_has_failed(refund) && payment && seen) {
     lines.push_back({.payment = *payment,
                      .payout = payout_number(name, *payment),
                      .amount = seen->amount,
                      .money = seen->money,
-                     .reference = std::move(seen->reference)});
+                     .reference = std::move(seen->reference),
+                     .booking = booking_in_subject(subject, *payment)});
   }
 }
 
@@ -80,7 +83,7 @@ void stripe::bill(service_day day, told<std::vector<bill_line>> tell) {
       [this, filter, lines, finish = std::move(finish)](std::expected<void, trouble> done) mutable {
         if (!done) return finish(std::move(done));
         read_list(
-            {.target = "/v1/refunds" + filter,
+            {.target = "/v1/refunds" + filter + "&expand[]=data.payment_intent",
              .visit = [lines](boost::json::object const& one) { add_refund_line(one, *lines); }},
             std::move(finish));
       });

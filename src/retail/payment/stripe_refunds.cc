@@ -28,6 +28,10 @@ std::expected<payout_standing, trouble> refund_standing(boost::json::object cons
                                                         stripe_scale scale) {
   auto const sent = stripe_money(refund, "amount", "id", scale);
   if (!sent) return silence("Stripe answered with a refund that cannot be read");
+  auto const may_be_less = p.credit > minor_units{} || !p.reversals.empty();
+  if (sent->amount > p.amount || (sent->amount < p.amount && !may_be_less)) {
+    return number_taken("Stripe refunded another amount under the number " + name_of(p));
+  }
   if (string_at(refund, "status") == "pending" &&
       string_at(refund, "pending_reason") == "insufficient_funds") {
     return stuck_refund("insufficient_funds Stripe pays this refund once the balance covers it");

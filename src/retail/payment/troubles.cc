@@ -66,6 +66,12 @@ std::unexpected<trouble> stuck_refund(std::string_view said) {
   return out;
 }
 
+std::unexpected<trouble> number_taken(std::string_view said) {
+  auto out = failed_lookup(refusal_of(said));
+  out.error().is_number_taken = true;
+  return out;
+}
+
 std::unexpected<trouble> failed_lookup(std::unexpected<trouble> why) {
   why.error().is_of_lookup = true;
   return why;

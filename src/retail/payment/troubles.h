@@ -18,6 +18,8 @@ std::unexpected<trouble> refusal_of(std::string_view said);
 // A refund that the provider has, and cannot pay until staff act.
 std::unexpected<trouble> stuck_refund(std::string_view said);
 std::unexpected<trouble> failed_lookup(std::unexpected<trouble>);
+// The provider has refunded another amount under this payout's number.
+std::unexpected<trouble> number_taken(std::string_view said);
 std::unexpected<trouble> silence(outbound::no_answer);
 
 // "CNY" of "cny" and "CNY"; nothing for what is no currency.

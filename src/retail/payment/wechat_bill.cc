@@ -25,6 +25,7 @@ enum column : std::size_t {
   kRefundId = 14,
   kOutRefundNo = 15,
   kRefundStatus = 19,
+  kDescription = 20,  // 商品名称
   kOrderAmount = 24,  // 订单金额
   kRefundAsked = 25,  // 申请退款金额
   kAllColumns = 27,
@@ -48,7 +49,8 @@ std::optional<wechat_bill_line> row_in(std::vector<std::string_view> const& cell
                 .payout = payout,
                 .amount = *amount,
                 .money = *money,
-                .reference = std::string{cells[is_refund ? kRefundId : kTransaction]}},
+                .reference = std::string{cells[is_refund ? kRefundId : kTransaction]},
+                .booking = booking_in_subject(cells[kDescription], *payment)},
       is_ours && cells[kRefundStatus] != "SUCCESS" ? std::string{number} : ""};
 }
 

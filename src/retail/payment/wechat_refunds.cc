@@ -117,8 +117,7 @@ void wechat_refunds::evaluate(payout const& p,
         status, number)));
   }
   if (int64_at(object_at(response.body, "amount"), "refund") != count(p.amount)) {
-    return done(
-        failed_lookup(refusal_of("WeChat Pay refunded another amount under the number " + number)));
+    return done(number_taken("WeChat Pay refunded another amount under the number " + number));
   }
   done(payout_standing{.is_done = true,
                        .reference = std::string{string_at(response.body, "refund_id")}});
