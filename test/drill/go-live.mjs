@@ -1,8 +1,9 @@
 // The site, mail, payments, sign-on and backups are set through the API of a running server.
-import { spawn, spawnSync } from 'node:child_process'
+import { execFile, spawn, spawnSync } from 'node:child_process'
 import { createHmac, randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
 import { reservePorts } from '../cluster/ports.mjs'
 import { Proxy } from '../cluster/proxy.mjs'
 import { statusOf, until } from '../cluster/wait.mjs'
@@ -194,7 +195,9 @@ async function checkBackups({ check, accepts, refuses, admin, save, server, fold
 
 async function checkRestored(scene, copy, other) {
   const { check, accepts, refuses, save, test, remove, section, settings, methods } = scene
-  check('the download restores', run('restore', copy, '--data', join(scene.folder, 'restored')).code === 0)
+  // Not run(), which would block the proxy through which it asks Stripe.
+  const { stdout } = await promisify(execFile)(program, ['restore', copy, '--data', join(scene.folder, 'restored')])
+  check('the download restores, and asks the stored providers', /stripe .*: 0 unknown here/.test(stdout), stdout)
   await scene.start('restored', '--payments', other.stripeFile)
   check('a file takes precedence', (await methods()) === 'stripe,balance' && (await section('alipay')).overridden_by === '--payments')
   refuses('and cannot be changed here', await save('stripe', { address: other.address }), 'connection_overridden')

@@ -10,10 +10,12 @@
 #include "cli/commands/load_database.h"
 #include "cli/commands/point_in_time.h"
 #include "cli/commands/temporary_folder.h"
+#include "platform/base/clock.h"
 #include "platform/base/io.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
 #include "server/control/control.h"
+#include "server/control/restore_report.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
 #include "server/storage/archive_check.h"
@@ -21,6 +23,7 @@
 #include "server/storage/database_copy.h"
 #include "server/storage/folder_role.h"
 #include "server/storage/full_journal.h"
+#include "server/storage/read_only_folder.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
@@ -82,8 +85,10 @@ journal::position restore_journal(restore_arguments const& arguments,
   }
 }
 
+// Leaves the folder marked as unfinished.
 journal::position restore_folder(restore_arguments const& arguments, std::string const& until) {
-  must_be_empty(arguments.data);
+  require_empty_restore_target(arguments.data);
+  auto const source = read_only_folder{arguments.source};
   require_sound_copy(arguments.source, arguments.source);
   auto const last = until.empty() ? 0 : find_restore_point(arguments.source, until);
   create_private_folder(arguments.data);
@@ -96,7 +101,6 @@ journal::position restore_folder(restore_arguments const& arguments, std::string
   if (last != 0) {
     rewind_to_journal(arguments.data);
   }
-  std::filesystem::remove(unfinished);
   return end;
 }
 
@@ -165,6 +169,45 @@ int verify(verify_arguments arguments, database_arguments const& given) {
   return verify(arguments);
 }
 
+void require_empty_restore_target(std::filesystem::path const& folder) {
+  if (!is_directory(folder)) {
+    return must_be_empty(folder);
+  }
+  for (auto const& each : std::filesystem::directory_iterator{folder}) {
+    if (each.path().filename() != "lost+found") {
+      throw std::runtime_error{folder.string() + " is not empty"};
+    }
+  }
+}
+
+std::string finish_restore(std::filesystem::path const& data_folder,
+                           instant restored_to,
+                           restore_options const& options) {
+  constexpr auto kProviderTimeout = seconds{15};
+  // A backup of a rehearsal holds sales that never happened.
+  auto const earlier = read_restore_record(data_folder).value_or(restore_record{});
+  auto const record = restore_record{
+      .restored_to = restored_to,
+      .restored_at = std::max({system_clock{}.now(), restored_to, earlier.restored_at}),
+      .is_rehearsal = options.is_rehearsal || earlier.is_rehearsal};
+  auto const summary = describe_restore(record);
+  write_restore_record(data_folder, record);
+  append_to_restore_report(data_folder, summary);
+  std::filesystem::remove(data_folder / kUnfinishedRestore);
+  auto payments = std::string{};
+  try {
+    payments = ask_providers(data_folder, options.providers, kProviderTimeout);
+  } catch (std::exception const& e) {  // the data is whole, and selling must be able to resume
+    payments = fmt::format(
+        "\nPayments and refunds at the providers were NOT CHECKED: {}\n"
+        "Correct that, and run `chepiao check-restore`.\n",
+        e.what());
+  }
+  append_to_restore_report(data_folder, payments);
+  return fmt::format("{}{}\nThe data folder keeps this report in {}.\n", summary, payments,
+                     kRestoreReportFile);
+}
+
 int restore(restore_arguments const& arguments, restore_options const& options) {
   if (auto const where = database_of(options.database)) {
     auto load = database_load{{*where, options.database.key_file, options.database.archive}};
@@ -173,27 +216,29 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
     auto const copy = temporary_folder{};
     auto const end =
         restore_folder({.source = arguments.source, .data = copy.path()}, options.until);
+    auto const report = finish_restore(copy.path(), end.at, options);
     load.fill_from(copy.path(), database_load::kRestore);
     load.activate();
     fmt::print(
         "restored to the database: journal up to row {}\n"
         "The old database can still sell. If it exists, stop all nodes and close it before you "
-        "start any:\n  ALTER DATABASE old_name ALLOW_CONNECTIONS false\n",
-        end.seq);
+        "start any:\n  ALTER DATABASE old_name ALLOW_CONNECTIONS false\n{}",
+        end.seq, report);
     require_segments(copy.path(), kIncompleteRestore);
     return kDone;
   }
   if (is_offsite_copy(arguments.source)) {
-    must_be_empty(arguments.data);
+    require_empty_restore_target(arguments.data);
     auto const got =
         restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
-    std::filesystem::remove(arguments.data / kUnfinishedRestore);
-    fmt::print("restored to {}: up to {} {}\n", arguments.data.string(), to_rfc3339_utc(got.until),
-               got.shortfall);
+    auto const report = finish_restore(arguments.data, got.until, options);
+    fmt::print("restored to {}: up to {} {}\n{}", arguments.data.string(),
+               to_rfc3339_utc(got.until), got.shortfall, report);
     return kDone;
   }
   auto const end = restore_folder(arguments, options.until);
-  fmt::print("restored to {}: journal up to row {}\n", arguments.data.string(), end.seq);
+  auto const report = finish_restore(arguments.data, end.at, options);
+  fmt::print("restored to {}: journal up to row {}\n{}", arguments.data.string(), end.seq, report);
   require_segments(arguments.data, kIncompleteRestore);
   return kDone;
 }

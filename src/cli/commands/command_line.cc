@@ -207,8 +207,14 @@ void add_keeping(CLI::App& app,
   restore_command.add_option("--until", cluster->until,
                              "restore the sales journal only up to this row or RFC 3339 time");
   add_offsite_options(restore_command, cluster->offsite);
+  add_provider_options(restore_command, cluster->providers);
+  restore_command.add_flag("--rehearsal", cluster->is_rehearsal,
+                           "mark the data for good, so that a server on it sends no payment, "
+                           "refund, message or event, and leaves your backups alone");
   restore_command.callback(
       [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });
+
+  add_check_restore(app, choice.run);
 
   auto& rebuild_command =
       *app.add_subcommand("rebuild", "rebuild the read models from the journal");

@@ -329,6 +329,14 @@ void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
   check.callback([&a, &run] { run = [&a] { return check_setup(a); }; });
 }
 
+serve_arguments serve_settings_in(std::filesystem::path const& file) {
+  auto out = serve_arguments{};
+  auto command = CLI::App{};
+  add_settings(command, out);
+  apply_config_file(command, file);
+  return out;
+}
+
 void read_settings(CLI::App& app, std::filesystem::path const& file) {
   apply_config_file(*app.get_subcommands().front(), file);
 }

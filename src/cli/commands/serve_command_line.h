@@ -19,4 +19,7 @@ void add_serve(CLI::App&, serve_arguments&, std::function<int()>& run);
 // setting has.
 void read_settings(CLI::App&, std::filesystem::path const&);
 
+// The settings of `serve` in a file, for another command. Throws likewise.
+serve_arguments serve_settings_in(std::filesystem::path const&);
+
 }  // namespace chepiao::app

@@ -93,6 +93,7 @@ struct identity::impl {
   impl(std::filesystem::path const& data_folder, io& f, clock& c, rng& r, identity_options o)
       : folder{data_folder},
         retention_years{o.retention_years},
+        restored_at{o.restored_at},
         files{f},
         time{c},
         random{r},
@@ -141,6 +142,7 @@ struct identity::impl {
 
   std::filesystem::path const folder;
   int const retention_years;
+  instant const restored_at;
   io& files;
   clock& time;
   rng& random;
@@ -162,7 +164,7 @@ struct identity::impl {
   session_book sessions;
   second_factors factors{means, sessions};
   device_sign_ins devices{means, sessions};
-  invoice_book invoices{means, retention_years};
+  invoice_book invoices{means, retention_years, restored_at};
   notification_book notifications{means};
   personal_data personal{means, recent, sessions};
   email_changes emails{means};

@@ -102,6 +102,7 @@ struct identity_options {
   std::uint32_t argon2_memory_kib = 19'456;
   std::uint32_t argon2_passes = 2;
   int retention_years = kDefaultRetentionYears;  // of invoices
+  instant restored_at{};  // of the latest restore, which moves invoice numbers on; 1970: none
 };
 
 class invoice_book;

@@ -1,5 +1,6 @@
 #include "identity/accounts/invoice_book.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -18,11 +19,23 @@ cell content_cell(std::int64_t number) {
 
 }  // namespace
 
+std::string invoice_number_text(std::int64_t position) {
+  return fmt::format("{}-{:06}", position / kInvoicesPerYear, position % kInvoicesPerYear);
+}
+
+std::int64_t first_invoice_after_restore(int year, instant restored_at) {
+  constexpr auto kPerSecond = 30;
+  constexpr auto kYearInAnyZone = milliseconds{std::chrono::days{368}};
+  constexpr auto kEarliestZone = std::chrono::hours{14};
+  auto const start = std::chrono::sys_days{std::chrono::year{year} / 1 / 1} - kEarliestZone;
+  auto const elapsed = std::clamp<milliseconds>(restored_at - start, {}, kYearInAnyZone);
+  return year * kInvoicesPerYear + elapsed.count() * kPerSecond / 1000 + 1;
+}
+
 std::vector<kept_invoice> invoice_book::opened(std::vector<invoice_row> const& rows) const {
   auto out = std::vector<kept_invoice>{};
   for (auto const& row : rows) {
-    out.push_back({.number = fmt::format("{}-{:06}", row.number / kInvoicesPerYear,
-                                         row.number % kInvoicesPerYear),
+    out.push_back({.number = invoice_number_text(row.number),
                    .content = with_.seals.open(row.content, content_cell(row.number)),
                    .position = row.number});
   }
@@ -53,7 +66,8 @@ void invoice_book::keep(entry e,
         }
         if (db.invoices.of(e.order).size() == e.known) {
           for (auto const& content : e.contents) {
-            auto const number = db.invoices.next_number(e.year);
+            auto const number = std::max(db.invoices.next_number(e.year),
+                                         first_invoice_after_restore(e.year, restored_at_));
             db.invoices.insert(
                 {.number = number, .content = with_.seals.seal(content, content_cell(number))},
                 e.order, e.account);

@@ -19,12 +19,20 @@ struct kept_invoice {
   std::int64_t position = 0;  // rises with the number
 };
 
-// Keeps what was invoiced, sealed, and numbers it: year by year, without gaps. Nothing of it is
-// ever changed. Any thread.
+std::string invoice_number_text(std::int64_t position);
+
+// The lowest position that an invoice of that year gets after a restore. Nothing tells how many
+// invoices were lost, nor whether the same backup was restored before, so it follows from the clock
+// alone: the year's numbers are spread evenly over its seconds, 30 to each. Only a shop that would
+// use up a year's numbers could have got further.
+std::int64_t first_invoice_after_restore(int year, instant restored_at);
+
+// Keeps what was invoiced, sealed, and numbers it: year by year, without gaps but for one after a
+// restore. Nothing of it is ever changed. Any thread.
 class invoice_book {
  public:
-  invoice_book(identity_means const& with, int retention_years)
-      : with_{with}, retention_years_{retention_years} {}
+  invoice_book(identity_means const& with, int retention_years, instant restored_at)
+      : with_{with}, retention_years_{retention_years}, restored_at_{restored_at} {}
 
   // Oldest first. Reads the database. Throws corrupt_bytes.
   std::vector<kept_invoice> of(order_id) const;
@@ -55,6 +63,7 @@ class invoice_book {
 
   identity_means const with_;
   int const retention_years_;
+  instant const restored_at_;
 };
 
 }  // namespace chepiao

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/http_client/sending_block.h"
+
 namespace chepiao::outbound {
 namespace {
 
@@ -32,6 +34,9 @@ void folder_carrier::put(mail const& what) {
 }
 
 void folder_carrier::carry(mail what, on_receipt tell) {
+  if (sending_block::is_active()) {  // a mail server may collect from the folder
+    return tell({.is = receipt::outcome::try_again, .said = "a rehearsal sends no email"});
+  }
   try {
     put(what);
     tell({.is = receipt::outcome::taken, .said = "put into the folder"});

@@ -17,6 +17,7 @@
 #include "platform/base/check.h"
 #include "platform/base/lease_deadline.h"
 #include "platform/http_client/http_transfer.h"
+#include "platform/http_client/sending_block.h"
 #include "platform/http_client/trip.h"
 #include "platform/runtime/worker_pool.h"
 
@@ -255,7 +256,7 @@ void dialer::send(call asked, on_answer tell) {
 
 void dialer::run(std::unique_ptr<transfer> what) {
   auto to = destination_in(what->url());
-  if (!to || !allows(impl_->options.rules, *to)) {
+  if (sending_block::is_active() || !to || !allows(impl_->options.rules, *to)) {
     impl_->refuse(*what, no_answer::not_allowed);
     return;
   }

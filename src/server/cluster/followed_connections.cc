@@ -1,12 +1,10 @@
 #include "server/cluster/followed_connections.h"
 
 #include <exception>
-#include <span>
 #include <utility>
 
 #include <spdlog/spdlog.h>
 
-#include "platform/crypto/rotated_keys.h"
 #include "platform/db/mount.h"
 #include "server/connections/section_readers.h"
 #include "server/connections/section_store.h"
@@ -20,9 +18,7 @@ connections::stored_sections read_leaders_sections(module_environment const& env
   // A new cluster, or one whose leader runs an earlier release, lacks the table.
   if (db.query_text("SELECT count(to_regclass('connections'))::varchar") == "0") return {};
   auto const keys = load_keys(env.files, env.config.folder / "identity.key");
-  auto const rotations = std::span{keys.ciphers}.first(keys.ciphers.size() - 1);
-  return connections::read_sections(db,
-                                    cipher{rotated_keys(store.key(keys), rotations), env.random});
+  return connections::read_sections(db, keys, env.random);
 }
 
 }  // namespace

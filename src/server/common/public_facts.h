@@ -26,6 +26,7 @@ struct public_facts {
   bool demo = false;
   std::vector<demo_account> demo_accounts;  // shown to everybody: only those of a demo
   bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
+  bool rehearsal = false;    // as server_config::is_rehearsal
   live_value<connected_services> connected = {};
 };
 

@@ -225,6 +225,9 @@ offsite::plan read_offsite(field_values const& values, server_config const& conf
 backup_plan read_backups(field_values const* values, server_config const& config) {
   auto const& given = config.arguments;
   auto const data = std::filesystem::weakly_canonical(config.folder);
+  if (config.is_rehearsal) {  // the configured folder holds the real server's backups
+    return {data / "backups", given.backups_kept, 0, 0, std::nullopt};
+  }
   auto const nightly = given.backups ? given.backups : given.default_backups;
   auto plan = backup_plan{nightly.value_or(data / "backups"), given.backups_kept,
                           given.backup_weeks, given.backup_months, std::nullopt};

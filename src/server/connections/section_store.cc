@@ -1,6 +1,7 @@
 #include "server/connections/section_store.h"
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -8,6 +9,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
+#include "platform/crypto/rotated_keys.h"
 #include "platform/db/values.h"
 #include "platform/text/json_members.h"
 
@@ -38,6 +40,11 @@ stored_sections read_sections(sql::connection& db, cipher const& keys) {
     }
   }
   return out;
+}
+
+stored_sections read_sections(sql::connection& db, key_ring const& keys, rng& random) {
+  auto const rotations = std::span{keys.ciphers}.first(keys.ciphers.size() - 1);
+  return read_sections(db, cipher{rotated_keys(back_office_store().key(keys), rotations), random});
 }
 
 stored_sections section_store::load() const {

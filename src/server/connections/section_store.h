@@ -2,6 +2,7 @@
 
 #include "back_office/records/back_office_db.h"
 #include "platform/crypto/cipher.h"
+#include "platform/crypto/key_ring.h"
 #include "server/connections/sections.h"
 
 namespace chepiao::app::connections {
@@ -18,5 +19,7 @@ struct section_store {
 
 // A section that cannot be decrypted has no values, so that it can be entered again.
 stored_sections read_sections(sql::connection&, cipher const&);
+// The same, for a process that does not run the accounts.
+stored_sections read_sections(sql::connection&, key_ring const&, rng&);
 
 }  // namespace chepiao::app::connections

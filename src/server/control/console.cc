@@ -15,6 +15,7 @@
 #include "server/control/catalog_control.h"
 #include "server/control/event_control.h"
 #include "server/control/operations.h"
+#include "server/control/restore_report.h"
 #include "server/storage/key_rotation.h"
 
 namespace chepiao::app {
@@ -85,12 +86,29 @@ std::string recorded(server& s, std::string const& line) {
   return answer;
 }
 
+std::string check_restore_while_serving(server& s) {
+  if (s.config.is_rehearsal) {
+    return "failed: a rehearsal server calls no provider; stop it first";
+  }
+  auto text = describe_lost_payments({.data_folder = s.config.folder,
+                                      .sales = s.sales_journal(),
+                                      .providers = s.payments.office().providers(),
+                                      .now = s.env.time.now(),
+                                      .timeout = kCheckRestoreTimeout});
+  append_to_restore_report(s.config.folder, text);
+  std::ranges::replace(text, '\n', '\t');
+  return "ok\t" + text;
+}
+
 }  // namespace
 
 std::string obey(server& s, std::string const& line) {
   constexpr auto kBackup = std::string_view{"backup "};
   if (line.starts_with("rotate-keys")) {
     require_new_key_on_all_nodes(s.config.folder);
+  }
+  if (line == kCheckRestoreRequest) {
+    return check_restore_while_serving(s);
   }
   if (is_catalog_request(line)) {
     return answer_catalog_request(s, line);

@@ -11,6 +11,7 @@
 #include "server/settings/demo_accounts.h"
 #include "server/settings/serve_overrides.h"
 #include "server/storage/catalogue.h"
+#include "server/storage/restore_record.h"
 
 namespace chepiao::app {
 namespace {
@@ -72,6 +73,10 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
       .demo = is_demo,
       .demo_accounts = is_demo ? demo_accounts::list() : std::vector<api::demo_account>{}};
   config.facts.agency_only = a.agency_only;
+  if (auto const restored = read_restore_record(folder)) {
+    config.accounts.restored_at = restored->restored_at;
+    config.is_rehearsal = config.facts.rehearsal = restored->is_rehearsal;
+  }
   config.demo = is_demo ? demo_policy::create : demo_policy::disarm;
   if (a.sign_on) {
     config.sign_on = oidc::settings::load(*a.sign_on);

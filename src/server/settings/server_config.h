@@ -46,6 +46,8 @@ struct server_config {
   live_value<std::string> site = {};  // the web application's address, for links in messages
   std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
   std::vector<std::uint16_t> callback_ports = outbound::egress_rules{}.ports;
+  // The folder was restored with --rehearsal: nothing is sent, and no shared backup is touched.
+  bool is_rehearsal = false;
   // For settings that are used as they were given. Only derived values need a member above.
   serve_arguments arguments = {};
 };

@@ -19,6 +19,7 @@
 #include "server/storage/folder_role.h"
 #include "server/storage/installation.h"
 #include "server/storage/node_folder.h"
+#include "server/storage/restore_record.h"
 #include "server/storage/storage_error.h"
 
 namespace chepiao::app {
@@ -161,6 +162,10 @@ void link_archive(std::filesystem::path const& link,
 void relocate_archives(std::filesystem::path const& data_folder,
                        std::filesystem::path const& shared) {
   if (shared.empty()) {
+    return;
+  }
+  if (read_restore_record(data_folder).value_or(restore_record{}).is_rehearsal) {
+    spdlog::warn("a rehearsal ignores --archive, which may be the real server's");
     return;
   }
   auto const place = resolved(shared);

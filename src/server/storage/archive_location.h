@@ -23,7 +23,8 @@ inline constexpr auto kJournalLocations = std::array{kSalesJournal, kAgencyJourn
 // The functions below take a locked data folder, and throw storage_error and std::system_error.
 
 // Links a single server's archives to `shared`, and brings there what they hold. It first checks
-// that `shared` holds nothing of another journal or owner. Does nothing if `shared` is empty.
+// that `shared` holds nothing of another journal or owner. Does nothing if `shared` is empty,
+// or in a rehearsal.
 void relocate_archives(std::filesystem::path const& data_folder,
                        std::filesystem::path const& shared);
 // Only links them, for a cluster's node.

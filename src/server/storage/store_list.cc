@@ -18,6 +18,7 @@
 #include "retail/watch/watch_records.h"
 #include "server/event_relay/cursor_store.h"
 #include "server/storage/backup_repository.h"
+#include "server/storage/restore_record.h"
 
 namespace chepiao::app {
 
@@ -65,6 +66,8 @@ std::span<store_definition const> all_stores() {
       {.name = "sums.db", .kind = store_kind::read_model, .depends_on = {"journal.db"}},
       {.name = "jobs", .kind = store_kind::optional_file},
       {.name = kClaimedBackupFolders, .kind = store_kind::optional_file},
+      {.name = kRestoreRecordFile, .kind = store_kind::optional_file},
+      {.name = kRestoreReportFile, .kind = store_kind::optional_file},
       {.name = "quotas.toml", .kind = store_kind::optional_file},
       {.name = "invoices.toml", .kind = store_kind::optional_file},
       {.name = "wire12306.pem", .kind = store_kind::optional_file},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "platform/base/await_result.h"
@@ -58,7 +59,11 @@ result<std::vector<paper_invoice>> invoice_issuer::settle(
     }
     std::ranges::move(own, std::back_inserter(out));
   }
-  std::ranges::sort(out, {}, &paper_invoice::number);
+  // A number has more than six digits after a restore.
+  std::ranges::sort(out, {}, [](paper_invoice const& each) {
+    return std::tuple{each.number.substr(0, each.number.find('-')), each.number.size(),
+                      each.number};
+  });
   return out;
 }
 

@@ -11,6 +11,9 @@ events_module::events_module(module_environment const& env,
                              pipeline& sales,
                              outbound::caller& calls)
     : cursors_{env.config.folder} {
+  if (env.config.is_rehearsal) {  // Kafka's client uses no dialer
+    return;
+  }
   auto const events_of = [&catalog = env.catalog](journal::row const& row) {
     return event_stream::public_events_of(row, catalog.current()->schedule());
   };

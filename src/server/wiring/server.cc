@@ -24,6 +24,7 @@
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
 #include "server/storage/partial_backup.h"
+#include "server/storage/restore_record.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
 #include "server/v1/credit_note_job.h"
@@ -39,6 +40,14 @@ void log_clock_jump(milliseconds ahead) {
       "the system clock was changed and is now {} ms {} the elapsed time. Sales keep to the "
       "elapsed time; correct the clock, or restart to follow it",
       std::abs(ahead.count()), ahead.count() < 0 ? "behind" : "ahead of");
+}
+
+std::optional<outbound::sending_block> block_if_rehearsal(server_config const& config) {
+  if (!config.is_rehearsal) {
+    return std::nullopt;
+  }
+  spdlog::warn("{}", kRehearsalNotice);
+  return std::optional<outbound::sending_block>{std::in_place};
 }
 
 template <typename Interface, typename Real>
@@ -57,7 +66,8 @@ std::unique_ptr<journal::archived_log> open_journal(module_environment const& en
 }  // namespace
 
 server::server(server_config settings, server_overrides overrides)
-    : overrides_{std::move(overrides)},
+    : rehearsal_block_{block_if_rehearsal(settings)},
+      overrides_{std::move(overrides)},
       files_{settings.folder},
       time_{wall_clock_, stopwatch_, log_clock_jump},
       catalog{std::move(settings.catalog)},

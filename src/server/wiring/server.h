@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
+#include "platform/http_client/sending_block.h"
 #include "platform/journal/archived_log.h"
 #include "server/connections/service.h"
 #include "server/middleware/request_metrics.h"
@@ -48,6 +50,8 @@ class server {
   // listeners have stopped. A second call does nothing.
   void stop();
 
+  journal::log& sales_journal() const { return journal_; }  // to read, from any thread
+
   // Copies the data folder consistently into an empty or new one while the server runs.
   // It shares archive files with the backup `earlier`, if there is one.
   void backup_to(std::filesystem::path const& target, std::filesystem::path const& earlier = {});
@@ -62,6 +66,7 @@ class server {
   std::function<std::string()> archive_job();
   std::vector<job> list_daily_jobs();
 
+  std::optional<outbound::sending_block> const rehearsal_block_;  // outlives every sender
   server_overrides const overrides_;
   mirrored_io files_;
   system_clock wall_clock_;

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "identity/accounts/invoice_rows.h"
 #include "test/identity/accounts/people.h"
 
 namespace chepiao::invoice_book_tests {
@@ -46,6 +47,16 @@ TEST(invoice_book, numbers_without_gaps_year_by_year) {
   o.who.open_again();
   EXPECT_EQ(o.ask(500, {"a", "b"}).get().value().at(1).number, "2026-000202");
   EXPECT_EQ(o.ask(501, {"c"}, 0, 2027).get().value().at(0).number, "2027-000001");
+}
+
+TEST(invoice_book, moves_on_after_a_restore_until_the_year_ends) {
+  auto options = test::light_options();
+  options.restored_at = parse_rfc3339("2026-01-02T10:00:00Z").value();
+  auto o = office{test::people{options}};
+  EXPECT_EQ(o.ask(1, {"a"}).get().value().at(0).number, "2026-5184001");
+  EXPECT_EQ(o.ask(2, {"b"}).get().value().at(0).number, "2026-5184002");
+  EXPECT_EQ(o.ask(3, {"c"}, 0, 2027).get().value().at(0).number, "2027-000001");
+  EXPECT_LT(first_invoice_after_restore(2020, options.restored_at), 2021 * kInvoicesPerYear);
 }
 
 TEST(invoice_book, keeps_one_when_two_are_made_at_once) {

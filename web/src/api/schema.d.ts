@@ -15355,6 +15355,8 @@ export interface components {
             presale_days: number;
             /** @description The kinds of product in `/products` beyond the default fare. Empty for an operator with one fare. */
             product_kinds?: components["schemas"]["ProductKind"][];
+            /** @description The data was restored with --rehearsal, so the server sends no payment, refund, message or event. */
+            rehearsal?: boolean;
             /** @description A return trip in one order costs less than its two ways. */
             return_discount?: boolean;
             /** @description The timetable is sample data, not an operator's. */

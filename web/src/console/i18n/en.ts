@@ -11,6 +11,7 @@ export default {
   },
   account: 'Account',
   myAccount: 'My account',
+  rehearsal: 'Restore rehearsal: this server sends no payments, refunds, emails or events, and makes no scheduled backups. Do not sell from it.',
   commonPassword: 'Your password is one of the first that an attacker would try.',
   factorSetup: {
     heading: 'Set up two-step verification',

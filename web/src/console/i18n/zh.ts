@@ -9,6 +9,7 @@ export default {
   },
   account: '账号',
   myAccount: '我的账号',
+  rehearsal: '恢复演练：本服务器不发起支付和退款，不发送邮件和事件，也不做定时备份。请勿用它正式售票。',
   commonPassword: '您的密码过于常见，很容易被猜到。',
   factorSetup: {
     heading: '请开启两步验证',
