@@ -370,6 +370,7 @@ terms:
   sandbox: {en: "sandbox", zh: "沙箱支付"}
   sign_on: {en: "single sign-on", zh: "单点登录"}
   backups: {en: "backup", zh: "备份"}
+  heartbeat: {en: "heartbeat", zh: "心跳监控"}
   network: {en: "operator’s details", zh: "运营方信息"}
   stations: {en: "stations", zh: "车站"}
   transfer-times: {en: "transfer times", zh: "换乘时间"}

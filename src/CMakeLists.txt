@@ -222,6 +222,10 @@ chepiao_library(server/endpoint
   PUBLIC server/middleware
   PRIVATE back_office/order_index back_office/order_notes
   EXTERNAL Boost::json)
+chepiao_library(server/health
+  PUBLIC notify/outbox
+  PRIVATE platform/crypto platform/text
+  EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/v1
   PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE back_office/order_index back_office/order_notes back_office/voucher_register
@@ -231,7 +235,7 @@ chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1
   PRIVATE back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
     back_office/drivers back_office/reports back_office/settings back_office/voucher_register
-    catalog/export platform/render
+    catalog/export platform/render server/health
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/endpoint
@@ -272,7 +276,7 @@ chepiao_library(server/settings
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/connections
   PUBLIC back_office/records server/offsite server/settings
-  PRIVATE server/endpoint server/storage
+  PRIVATE server/endpoint server/health server/storage
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/jobs
   PUBLIC server/settings
@@ -281,7 +285,7 @@ chepiao_library(server/jobs
 chepiao_library(server/wiring
   PUBLIC agency/service back_office/counter back_office/reports back_office/shop
     planning/catalog_drafts retail/order_notices server/compat12306 server/settings server/storage
-    server/connections server/telemetry server/v1
+    server/connections server/health server/telemetry server/v1
   PRIVATE back_office/dashboard back_office/order_index back_office/order_notes
     back_office/voucher_register server/agency
     server/console server/jobs server/ops

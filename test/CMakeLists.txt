@@ -48,7 +48,7 @@ chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/rep
   agency/tasks)
 chepiao_shared_program(server server/contract server/endpoint
   server/cluster server/connections server/event_relay server/listeners server/offsite server/settings server/storage
-  server/telemetry server/wiring)
+  server/health server/telemetry server/wiring)
 chepiao_shared_program(cli cli/agent cli/commands cli/demo)
 
 set(threaded platform/http_server platform/runtime sales/orders sales/pipeline) # these run with TSan too

@@ -132,7 +132,7 @@ schemas:
     required: [name, active, stored, fields, warnings]
     additionalProperties: false
     properties:
-      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups, offsite]}
+      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups, offsite, heartbeat]}
       active: {type: boolean, description: It is in use.}
       stored: {type: boolean, description: It was saved in the console.}
       fields: {type: array, items: {$ref: ConnectionField}}

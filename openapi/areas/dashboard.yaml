@@ -85,11 +85,24 @@ schemas:
             revenue: {type: integer, description: In minor units.}
         description: The whole day by the hour of the operator's clock, 0 to 23.
 
+  HealthCheck:
+    type: object
+    required: [name, level, label_zh, label_en, text_zh, text_en]
+    properties:
+      name: {type: string, description: "Stable, such as `disk` or `backup`."}
+      level: {type: string, enum: [ok, notice, warning, critical], description: Administrators get an alert for the last two.}
+      label_zh: {type: string}
+      label_en: {type: string}
+      text_zh: {type: string}
+      text_en: {type: string}
+      page: {type: string, description: "The console's page for it, below `/console`."}
+
   DashboardHealth:
     type: object
     description: Needs `listJobs`.
-    required: [journal, order_store, reporting_store, disk, failed_jobs, backup, damaged_stores]
+    required: [journal, order_store, reporting_store, disk, failed_jobs, backup, damaged_stores, checks]
     properties:
+      checks: {type: array, items: {$ref: HealthCheck}, description: Those of the features in use.}
       journal:
         type: object
         required: [position, storage_full, commands_waiting, failed_snapshots]

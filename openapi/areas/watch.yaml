@@ -360,7 +360,7 @@ schemas:
       events:
         type: array
         maxItems: 8
-        items: {type: string, enum: [ordered, waiting, seats_seen, over, trip_changed], x-unchecked: [type]}
+        items: {type: string, enum: [ordered, waiting, seats_seen, over, trip_changed, alert], x-unchecked: [type]}
         description: "Only these; none: all of them."
       settings:
         type: object

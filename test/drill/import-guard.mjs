@@ -190,6 +190,7 @@ async function checkNightlyEditions(check, folder) {
 async function checkFetching(o, publisher) {
   const failures = async () => (await o.get('admin/service-failures')).failures.map(({ service, operation }) => `${service} ${operation}`).sort()
   const waiting = async () => (await o.get(drafts)).drafts.filter(({ state }) => state === 'open')
+  const health = async () => (await o.get('admin/dashboard')).health.checks.find(({ name }) => name === 'timetable_feed').level
   const later = [...valley((tables) => shiftCalls(tables.stop_times.slice(0, 4), 300)), ['selling.toml', 'presale-days = 3\n']]
   publisher.body = zip(later)
   await o.becomes('a fetched feed is imported, after a redirect and without its settings', () => offer(o, '101', day(9)).then((text) => text?.slice(0, 5)), '12:05')
@@ -199,9 +200,11 @@ async function checkFetching(o, publisher) {
   await o.becomes('the same files are fetched in another archive', () => publisher.fetches >= 2, true)
   o.same('which does not undo a rollback', (await offer(o, '101', day(9))).slice(0, 5), '12:10')
   const version = (await o.get('admin/catalog/versions')).in_force
+  await o.becomes('the earlier failures to fetch are over', health, 'ok')
   publisher.body = zip(valley((tables) => (tables.calendar[0].end_date = compact(day(6)))))
   await o.becomes('one that loses days waits as a draft', async () => (await waiting()).map(({ failure }) => failure?.code), ['import_unsafe'])
   await o.becomes('and is reported', failures, ['timetable_feed fetch', 'timetable_feed import'])
+  await o.becomes('also by the health check', health, 'critical')
   publisher.body = '<html>Maintenance</html>'
   await o.becomes('a web page in its place changes nothing either', async () => (await o.get('admin/service-failures')).failures.some(({ message }) => /zip/.test(message)), true)
   o.same('the version in force has stayed', (await o.get('admin/catalog/versions')).in_force, version)

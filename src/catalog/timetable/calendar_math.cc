@@ -154,4 +154,14 @@ std::optional<service_day> next_running_day(calendar const& c, service_day from)
   return added == c.added.end() ? std::nullopt : std::optional{*added};
 }
 
+std::optional<service_day> last_running_day(calendar const& c) {
+  auto const added = c.added.empty() ? std::nullopt : std::optional{c.added.back()};
+  for (auto day = c.until; has_pattern(c) && day >= c.from && day > added; day = day + -1) {
+    if (c.runs_on(day)) {
+      return day;
+    }
+  }
+  return added;
+}
+
 }  // namespace chepiao

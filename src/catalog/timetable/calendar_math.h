@@ -28,6 +28,9 @@ calendar restricted(calendar, service_day from, service_day until);
 // The first day on or after `from` on which it runs.
 std::optional<service_day> next_running_day(calendar const&, service_day from);
 
+// Nothing if it never runs.
+std::optional<service_day> last_running_day(calendar const&);
+
 // Days in [from, from + days) on which it runs.
 int days_running(calendar const&, service_day from, int days);
 

@@ -275,7 +275,11 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
   }
 
   result<claims> told(std::expected<claims, flaw> who) const {
-    return who ? result<claims>{*std::move(who)} : fail(id_token_failure(who.error()));
+    if (!who) {
+      return fail(id_token_failure(who.error()));
+    }
+    failures.record_success(kServiceName);
+    return *std::move(who);
   }
 
   void check_keys(provider_facts const& from, on_done<std::vector<std::string>> done) {

@@ -196,6 +196,8 @@ void handing_over::done(std::expected<int, no_answer> outcome) noexcept {
     if (server_->oauth && fault == failure_reason::credentials) {
       server_->oauth->discard();
     }
+  } else if (outcome && failures_ != nullptr) {
+    failures_->record_success("mail");
   }
   tell_(std::move(result));
 }

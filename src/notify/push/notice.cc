@@ -11,7 +11,8 @@ namespace {
 
 constexpr auto kNames =
     std::to_array<std::string_view>({"ordered", "waiting", "seats_seen", "sign_in_needed",
-                                    "trouble", "over",    "test",       "trip_changed"});
+                                    "trouble", "over",    "test",       "trip_changed",
+                                    "alert"});
 
 }  // namespace
 

@@ -24,6 +24,7 @@ enum class event : std::uint8_t {
   over,            // a job has ended
   test,
   trip_changed,  // a booked train is retimed, late, on another platform, missed or cancelled
+  alert,         // a health check of the server, for administrators; has only title and text
 };
 constexpr auto kLastEvent = kEnumValues<event>.back();
 

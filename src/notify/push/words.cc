@@ -15,6 +15,7 @@ namespace {
 
 constexpr auto kFactShownMax = std::size_t{400};
 constexpr auto kTitleShownMax = std::size_t{100};  // the operator may have reworded it
+constexpr auto kAlertShownMax = std::size_t{1800};
 constexpr auto kPicture = "picture";
 
 // Keys of the catalog. A line may have several, with | between them: the first one counts whose
@@ -71,6 +72,7 @@ constexpr auto kWordings = std::to_array<phrases>({
      "push.reference|push.order\n"
      "push.free\n"
      "push.details\n"},
+    {},  // an alert brings its own words
 });
 
 std::string lines_of(std::string_view lines, translator const& say, text_map const& facts) {
@@ -102,6 +104,10 @@ text_map tidied(text_map facts) {
 }  // namespace
 
 words words_of(notice const& about, outbound::language in, bool with_picture) {
+  if (about.what == event::alert) {
+    return {.title = shortened(about.facts.at("title"), kTitleShownMax),
+            .text = shortened(about.facts.at("text"), kAlertShownMax)};
+  }
   auto const& said = enum_entry(kWordings, about.what);
   auto facts = tidied({about.facts.begin(), about.facts.end()});
   auto const say = translator{in, transport_mode_named(facts[outbound::kModeFact])};

@@ -114,7 +114,9 @@ void timetable_fetcher::take(std::expected<outbound::answer, outbound::no_answer
   }
   try {
     auto const done = with_.drafts.import_fetched("Timetable from " + host(), answer->body);
-    if (!done && done.error().why.code != refusal_code::stopping) {
+    if (done) {
+      with_.failures.record_success(kServiceName);
+    } else if (done.error().why.code != refusal_code::stopping) {
       fail("import", failure_reason::refused, done.error().cause_en);
     }
   } catch (std::exception const& error) {

@@ -78,10 +78,14 @@ milliseconds feed_poller::work() {
   lock.unlock();
   for (auto const& [feed, answer] : arrived) {
     sources_[feed].is_fetching = false;
+    sources_[feed].is_working = true;
     try {
       take(feed, answer);
     } catch (std::exception const& e) {
       fail(feed, "apply", failure_reason::unavailable, e.what());
+    }
+    if (std::ranges::all_of(sources_, &source::is_working)) {
+      with_.failures.record_success(kServiceName);
     }
   }
   auto const now = with_.time.now();
@@ -233,8 +237,9 @@ void feed_poller::fail(std::size_t feed,
                        failure_reason reason,
                        std::string_view what) {
   auto const to = outbound::destination_in(sources_[feed].url);
+  sources_[feed].is_working = false;
   with_.failures.record(
-      {.service = "gtfs_realtime",
+      {.service = kServiceName,
        .operation = operation,
        .reason = reason,
        .message = fmt::format("feed {} at {}: {}", feed + 1, to ? to->host : "?", what),

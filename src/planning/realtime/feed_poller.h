@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -34,6 +35,8 @@ struct poller_options {
 // the next fetch. Thread: "realtime".
 class feed_poller {
  public:
+  static constexpr auto kServiceName = std::string_view{"gtfs_realtime"};
+
   struct dependencies {
     live_catalog const& catalog;
     catalog_service& versions;
@@ -54,6 +57,7 @@ class feed_poller {
     std::string url;
     instant due{};
     bool is_fetching = false;
+    bool is_working = false;          // its last answer was applied without a failure
     std::optional<instant> latest{};  // the newest timestamp seen that was not in the future
   };
   struct mailbox;  // shared with callbacks, which may run after this is gone

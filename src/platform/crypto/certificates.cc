@@ -1,6 +1,7 @@
 #include "platform/crypto/certificates.h"
 
 #include <array>
+#include <ctime>
 #include <stdexcept>
 
 #include <openssl/bn.h>
@@ -40,6 +41,12 @@ std::string signature_oid_text(X509 const* certificate) {
   return text.data();
 }
 
+// 1970 if it is malformed.
+instant certificate_time(ASN1_TIME const* time) {
+  auto fields = std::tm{};
+  return ASN1_TIME_to_tm(time, &fields) == 1 ? instant{seconds{::timegm(&fields)}} : instant{};
+}
+
 }  // namespace
 
 std::vector<certificate_identity> read_certificates(std::string_view pem) {
@@ -56,7 +63,9 @@ std::vector<certificate_identity> read_certificates(std::string_view pem) {
     }
     out.push_back({.issuer = issuer_text(certificate.get()),
                    .serial = decimal_serial(certificate.get()),
-                   .signature_oid = signature_oid_text(certificate.get())});
+                   .signature_oid = signature_oid_text(certificate.get()),
+                   .valid_from = certificate_time(X509_get0_notBefore(certificate.get())),
+                   .valid_until = certificate_time(X509_get0_notAfter(certificate.get()))});
   }
   if (out.empty()) {
     throw std::runtime_error{"not a certificate in PEM"};

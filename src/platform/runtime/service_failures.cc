@@ -80,6 +80,7 @@ void service_failures::record(service_failure failure) {
       found->latest.message == failure.message ? kLogSameMessageEvery : kLogNewMessageEvery;
   auto const count = ++found->count;
   auto const is_logged = count == 1 || now >= found->logged_at + pause;
+  ++found->since_success;
   found->latest = failure;
   found->last_at = now;
   found->logged_at = is_logged ? now : found->logged_at;
@@ -90,6 +91,27 @@ void service_failures::record(service_failure failure) {
                  failure.operation, name_of(failure.reason), count, failure.message,
                  failure.advice.empty() ? advice_for(failure.reason) : failure.advice);
   }
+}
+
+void service_failures::record_success(std::string_view service, std::string_view operation) {
+  auto const lock = std::lock_guard{mutex_};
+  if (std::ranges::count(succeeded_, service) == 0) {
+    succeeded_.push_back(service);
+  }
+  for (auto& each : entries_) {
+    auto const& last = each.latest;
+    auto const is_of_service =
+        last.reason == failure_reason::unavailable || last.reason == failure_reason::credentials;
+    if (last.service == service &&
+        (operation.empty() || last.operation == operation || is_of_service)) {
+      each.since_success = 0;
+    }
+  }
+}
+
+bool service_failures::has_succeeded(std::string_view service) const {
+  auto const lock = std::lock_guard{mutex_};
+  return std::ranges::count(succeeded_, service) > 0;
 }
 
 std::vector<service_failures::entry> service_failures::entries() const {

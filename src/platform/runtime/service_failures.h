@@ -53,11 +53,15 @@ class service_failures {
     instant first_at;
     instant last_at;
     instant logged_at;
+    std::uint64_t since_success = 0;  // 0: it is over
   };
 
   explicit service_failures(clock const& time) : time_{time} {}
 
   void record(service_failure);
+  // Ends the failures of this operation, or of all if it is empty, and those of the whole service.
+  void record_success(std::string_view service, std::string_view operation = {});
+  bool has_succeeded(std::string_view service) const;  // since the start
   // The most recent first.
   std::vector<entry> entries() const;
 
@@ -65,6 +69,7 @@ class service_failures {
   clock const& time_;
   mutable std::mutex mutex_;
   std::vector<entry> entries_;
+  std::vector<std::string_view> succeeded_;
 };
 
 }  // namespace chepiao

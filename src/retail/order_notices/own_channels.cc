@@ -201,6 +201,24 @@ std::vector<own_channels::known> own_channels::of(account_id account) const {
   return out;
 }
 
+std::vector<own_channels::known> own_channels::wanting(account_id account,
+                                                       channels::event news) const {
+  auto out = of(account);
+  std::erase_if(out, [&](known const& each) {
+    return !each.what.events.empty() && std::ranges::count(each.what.events, news) == 0;
+  });
+  return out;
+}
+
+void own_channels::send(account_id account,
+                        known const& to,
+                        channels::notice const& what,
+                        std::string id,
+                        on_receipt done) const {
+  opened(to.what)->send(what, std::move(id),
+                        removing_if_gone(with_.kept, account, to.id, std::move(done)));
+}
+
 void own_channels::add(account_id account,
                        channel_settings s,
                        std::move_only_function<void(result<std::uint64_t>)> tell) {
@@ -229,13 +247,9 @@ void own_channels::test(account_id account,
   if (!kept || kept->account != account) {
     return tell(refuse(refusal_code::not_found));
   }
-  opened(settings_in(kept->settings))
-      ->send(
-          {.what = channels::event::test},
-          fmt::format("test{}x{}", with_.time.now().time_since_epoch().count(), id),
-          removing_if_gone(with_.kept, account, id, [tell = std::move(tell)](receipt got) mutable {
-            tell(std::move(got));
-          }));
+  send(account, {id, settings_in(kept->settings)}, {.what = channels::event::test},
+       fmt::format("test{}x{}", with_.time.now().time_since_epoch().count(), id),
+       [tell = std::move(tell)](receipt got) mutable { tell(std::move(got)); });
 }
 
 std::vector<recipient> own_channels::recipients(account_id account, letter_kind about) const {
@@ -244,13 +258,10 @@ std::vector<recipient> own_channels::recipients(account_id account, letter_kind 
   if (!news) {
     return out;
   }
-  for (auto const& each : of(account)) {
-    auto const& wanted = each.what.events;
-    if (wanted.empty() || std::ranges::find(wanted, *news) != wanted.end()) {
-      out.push_back({.address = fmt::format("{}{}", each.id, kPlace),
-                     .speaks = each.what.speaks,
-                     .is_channel = true});
-    }
+  for (auto const& each : wanting(account, *news)) {
+    out.push_back({.address = fmt::format("{}{}", each.id, kPlace),
+                   .speaks = each.what.speaks,
+                   .is_channel = true});
   }
   return out;
 }

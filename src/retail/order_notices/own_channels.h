@@ -52,6 +52,10 @@ class own_channels final : public outbound::carrier {
   };
   // Oldest first. Reads the database.
   std::vector<known> of(account_id) const;
+  std::vector<known> wanting(account_id, channels::event) const;
+  // One attempt, without the outbox or the database. Throws std::invalid_argument for settings that
+  // are no longer valid.
+  void send(account_id, known const&, channels::notice const&, std::string id, on_receipt) const;
 
   // Tells its number, when it is durable. Refusals: invalid_field ("kind", "name", "settings",
   // "settings.token" ...; "settings" also when there are kPerAccountMax already).

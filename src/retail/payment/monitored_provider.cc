@@ -58,7 +58,9 @@ class monitored_provider final : public provider {
   told<Value> recording(std::string_view operation, told<Value> done) {
     return [by = by_, &failures = failures_, operation,
             done = std::move(done)](std::expected<Value, trouble> got) mutable {
-      if (!got && got.error().said != silence(outbound::no_answer::stopping).error().said) {
+      if (got) {
+        failures.record_success(name_of(by), operation);
+      } else if (got.error().said != silence(outbound::no_answer::stopping).error().said) {
         failures.record({.service = name_of(by),
                          .operation = operation,
                          .reason = reason_of(got.error()),

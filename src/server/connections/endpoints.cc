@@ -109,6 +109,8 @@ class overview {
         return plan_.daily_at.has_value();
       case section_id::offsite:
         return copy_.is_on;
+      case section_id::heartbeat:
+        return !settings_.heartbeat_url.get().empty();
     }
     std::unreachable();
   }

@@ -19,6 +19,7 @@
 #include "platform/text/json_members.h"
 #include "retail/payment/provider_check.h"
 #include "server/common/connection_refusals.h"
+#include "server/health/heartbeat.h"
 
 namespace chepiao::app::connections {
 namespace {
@@ -142,6 +143,11 @@ test_failure run_test(section const& of,
       return test_folder(read_backups(&values, with.config).folder);
     case section_id::offsite:
       return test_offsite(read_offsite(values, with.config).to, options.is_saved, with);
+    case section_id::heartbeat: {
+      auto out = test_failure{};
+      health::send_heartbeat(blocking, value_of(values, "url"), [&](auto cause) { out = cause; });
+      return out;
+    }
   }
   std::unreachable();
 }

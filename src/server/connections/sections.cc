@@ -102,7 +102,8 @@ std::vector<section> make_sections() {
             {"recovery_key", type::text, kRequired | kSecret},
             {"prefix", type::text, kAdvanced},
             {"region", type::text, kAdvanced},
-            {"days_kept", type::number, kAdvanced, "7"}}}};
+            {"days_kept", type::number, kAdvanced, "7"}}},
+          {section_id::heartbeat, "heartbeat", {{"url", type::url, kRequired | kSecret}}}};
 }
 
 // Keys must not cross a network unencrypted.
@@ -164,6 +165,7 @@ std::string_view overriding_flag(section_id id, serve_arguments const& given) {
     case section_id::backups:
       return given.backups ? "--backups" : "";
     case section_id::offsite:
+    case section_id::heartbeat:
       return "";
   }
   std::unreachable();

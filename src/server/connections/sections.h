@@ -29,7 +29,8 @@ enum class section_id : std::uint8_t {
   sandbox,
   sign_on,
   backups,
-  offsite
+  offsite,
+  heartbeat
 };
 
 enum class field_type : std::uint8_t { text, url, lines, flag, choice, number, time };

@@ -183,6 +183,8 @@ void service::use(section_id id, field_values const* values) {
   } else if (id == section_id::offsite && with.offsite_copy != nullptr) {
     with.offsite_copy->use(values != nullptr ? std::optional{read_offsite(*values, config())}
                                              : std::nullopt);
+  } else if (id == section_id::heartbeat) {
+    heartbeat_url.set(values != nullptr ? value_of(*values, "url") : "");
   } else if (id == section_id::sign_on) {
     deps_.sign_on.set(values == nullptr
                           ? nullptr

@@ -58,6 +58,7 @@ class service {
   result<void> remove(section const&);
 
   live_value<backup_plan> const backups{};
+  live_value<std::string> const heartbeat_url{};  // empty: there is none
 
  private:
   result<std::unique_lock<std::mutex>> begin_change();

@@ -1,12 +1,10 @@
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <limits>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <system_error>
 #include <utility>
 
 #include "back_office/dashboard/failed_payments.h"
@@ -18,7 +16,6 @@
 #include "notify/outbox/outbox.h"
 #include "planning/catalog_versions/unsellable.h"
 #include "platform/base/await_result.h"
-#include "platform/base/failure.h"
 #include "platform/runtime/job_board.h"
 #include "platform/runtime/service_failures.h"
 #include "platform/text/utf8.h"
@@ -32,6 +29,8 @@
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
+#include "server/health/check.h"
+#include "server/health/data_disk.h"
 
 // The dashboard and its list of failed payments. No part has a cost that grows with the number of
 // orders.
@@ -46,9 +45,10 @@ constexpr auto kCountedMax = std::size_t{100};
 constexpr auto kNewestFailure = std::numeric_limits<std::int64_t>::max();
 
 struct dashboard_state {
-  explicit dashboard_state(logbook& log) : views{log} {}
+  dashboard_state(logbook& log, health::check_list const& all) : views{log}, checks{all} {}
 
   view_audit views;
+  health::check_list const& checks;
   // What cannot be sold changes only with the catalog and the day.
   std::mutex mutex;
   std::optional<std::pair<catalog_version, service_day>> unsellable_key;
@@ -196,7 +196,24 @@ contract::DashboardHealthBackup dashboard_backup(request_context const& c,
           .ended_at = c.local(job->history.ended_at)};
 }
 
-contract::DashboardHealth dashboard_health(request_context const& c) {
+std::vector<contract::HealthCheck> dashboard_checks(health::check_list const& checks) {
+  auto out = std::vector<contract::HealthCheck>{};
+  for (auto const& each : checks) {
+    if (auto const found = run_check(each)) {
+      out.push_back({.name = each.name,
+                     .level = name_of(found->is),
+                     .label_zh = each.label.zh,
+                     .label_en = each.label.en,
+                     .text_zh = found->summary.zh,
+                     .text_en = found->summary.en,
+                     .page = contract::unless_empty(each.page)});
+    }
+  }
+  return out;
+}
+
+contract::DashboardHealth dashboard_health(request_context const& c,
+                                           health::check_list const& checks) {
   auto const figures = c.sales.figures();
   auto const projected = std::min(c.projection.applied_seq(), figures.durable_seq);
   auto out = contract::DashboardHealth();
@@ -209,18 +226,16 @@ contract::DashboardHealth dashboard_health(request_context const& c) {
                      .stopped = c.projection.has_given_up()};
   out.reporting_store = {.lag_rows = std::max(c.sums.lag_rows(), c.reporting.lag_rows()),
                          .failures = c.sums.failures() + c.reporting.failures()};
-  auto failed = std::error_code{};
-  auto const space = std::filesystem::space(c.data_folder, failed);
-  if (!failed) out.disk.emplace() = {.free_bytes = space.available, .total_bytes = space.capacity};
-  auto const prefix = (std::filesystem::canonical(c.data_folder, failed) / "").string();
-  for (auto const& file : reported_failures().damaged_files) {
-    if (file.starts_with(prefix)) out.damaged_stores.emplace_back(file.substr(prefix.size()));
+  if (auto const space = health::disk_space(c.data_folder)) {
+    out.disk.emplace() = {.free_bytes = space->available, .total_bytes = space->capacity};
   }
+  out.damaged_stores = contract::list_of(health::damaged_stores(c.data_folder));
   auto const jobs = c.jobs.list();
   for (auto const& each : jobs) {
     if (each.history.outcome == job_outcome::failed) out.failed_jobs.emplace_back(each.name);
   }
   out.backup = dashboard_backup(c, jobs);
+  out.checks = dashboard_checks(checks);
   return out;
 }
 
@@ -245,7 +260,7 @@ result<contract::Dashboard> get_dashboard(request_context const& c, dashboard_st
   if (show("refunds", "listPayouts")) out.refunds = dashboard_refunds(c);
   if (show("emails", "listLetters")) out.emails = dashboard_emails(c);
   if (show("providers", "listServiceFailures")) out.providers = dashboard_providers(c, now);
-  if (show("health", "listJobs")) out.health = dashboard_health(c);
+  if (show("health", "listJobs")) out.health = dashboard_health(c, state.checks);
   record_view(c, state.views, std::move(shown));
   return out;
 }
@@ -285,8 +300,9 @@ result<contract::FailedPayments> list_failed_payments(
 
 }  // namespace
 
-void add_dashboard_endpoints(endpoint_table& table) {
-  auto const state = std::make_shared<dashboard_state>(table.environment->leader.value().audit_log);
+void add_dashboard_endpoints(endpoint_table& table, health::check_list const& checks) {
+  auto const state =
+      std::make_shared<dashboard_state>(table.environment->leader.value().audit_log, checks);
   table.add<op::getDashboard>(
       [state](request_context const& c) { return get_dashboard(c, *state); });
   table.add<op::listFailedPayments>(list_failed_payments);

@@ -9,6 +9,10 @@
 
 // The operator console's endpoints. Each function binds one area's handlers to their operations.
 
+namespace chepiao::health {
+struct check;
+}
+
 namespace chepiao::api {
 class endpoint_table;
 class worker_pool;
@@ -42,7 +46,7 @@ void add_counter_after_sale_endpoints(endpoint_table&);
 void add_counter_printing_endpoints(endpoint_table&);
 void add_counter_sale_endpoints(endpoint_table&);
 void add_customer_endpoints(endpoint_table&);
-void add_dashboard_endpoints(endpoint_table&);
+void add_dashboard_endpoints(endpoint_table&, std::vector<health::check> const&);
 void add_departure_board_endpoints(endpoint_table&);
 void add_departure_message_endpoints(endpoint_table&);
 void add_departure_operation_endpoints(endpoint_table&);

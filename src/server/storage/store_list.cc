@@ -68,6 +68,7 @@ std::span<store_definition const> all_stores() {
       {.name = kClaimedBackupFolders, .kind = store_kind::optional_file},
       {.name = kRestoreRecordFile, .kind = store_kind::optional_file},
       {.name = kRestoreReportFile, .kind = store_kind::optional_file},
+      {.name = "alerts", .kind = store_kind::optional_file},
       {.name = "quotas.toml", .kind = store_kind::optional_file},
       {.name = "invoices.toml", .kind = store_kind::optional_file},
       {.name = "wire12306.pem", .kind = store_kind::optional_file},

@@ -5,7 +5,9 @@
 #include <stdexcept>
 #include <utility>
 
+#include "notify/outbox/email_layout.h"
 #include "notify/outbox/folder_carrier.h"
+#include "notify/outbox/mail_message.h"
 #include "notify/outbox/smtp_carrier.h"
 #include "platform/base/await_result.h"
 #include "platform/crypto/rotated_keys.h"
@@ -29,6 +31,7 @@ std::unique_ptr<outbound::carrier> carrier_of(mail_settings const& s, post_offic
 
 post_office::post_office(mail_settings const& settings, parts with)
     : seal_{rotated_keys(with.key, with.key_rotations), with.chance},
+      time_{with.time},
       channels_{{.kept = with.kept,
                  .calls = with.strangers,
                  .post = &mail_,
@@ -45,6 +48,8 @@ post_office::post_office(mail_settings const& settings, parts with)
   if (!options.operator_name) {
     options.operator_name = [name = with.operator_name] { return name; };
   }
+  operator_name_ = options.operator_name;
+  from_.set(options.from);
   box_ = std::make_unique<outbound::outbox>(
       with.folder, std::move(options),
       outbound::letter_seal{
@@ -57,12 +62,34 @@ post_office::post_office(mail_settings const& settings, parts with)
 }
 
 void post_office::use_mail(std::shared_ptr<outbound::carrier> const& next, outbound::mail_address const& from) {
+  from_.set(from);
   mail_.inner.set(next);
   box_->set_sender(next ? std::optional{from} : std::nullopt);
 }
 
+void post_office::send_now(std::string const& to,
+                           language in,
+                           outbound::email_content const& content,
+                           std::string id,
+                           outbound::carrier::on_receipt done) {
+  auto const signature = operator_name_();
+  auto head = outbound::mail_head{.from = from_.get(),
+                                  .to = outbound::mail_address_in(to).value(),
+                                  .at = time_.now(),
+                                  .id = std::move(id),
+                                  .in = in};
+  if (head.from.name.empty()) {
+    head.from.name = signature;
+  }
+  mail_.carry({.from = head.from.address,
+               .to = head.to.address,
+               .message = mail_message(head, lay_out(content, in, signature, {}))},
+              std::move(done));
+}
+
 void post_office::current_carrier::carry(outbound::mail email, on_receipt done) {
   if (auto const now = inner.get()) {
+    auto const lock = std::lock_guard{mutex};
     return now->carry(std::move(email), std::move(done));
   }
   done({.is = outbound::receipt::outcome::try_again, .said = "there is no mail server"});

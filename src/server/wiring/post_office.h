@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <span>
 #include <string>
 
@@ -50,6 +51,13 @@ class post_office {
   bool has_mail() const { return box_->sends_email(); }
   // Replaces the mail server, also for emails that wait. Null: there is none. Any thread.
   void use_mail(std::shared_ptr<outbound::carrier> const&, outbound::mail_address const& from);
+  // One attempt, without the outbox, so that it works on a full disk. `id` is as in mail_head. Any
+  // thread.
+  void send_now(std::string const& to,
+                language,
+                outbound::email_content const&,
+                std::string id,
+                outbound::carrier::on_receipt);
   // The place in the journal up to which letters were written: its end where there never were any,
   // or where an older journal was put back. Durably noted when this returns, so that a crash before
   // the first letter loses none. Throws std::runtime_error when it cannot be.
@@ -60,9 +68,13 @@ class post_office {
   struct current_carrier final : outbound::carrier {
     void carry(outbound::mail, on_receipt) override;
     live_value<std::shared_ptr<outbound::carrier>> inner;  // null: there is no mail server
+    std::mutex mutex;                                      // carriers take one call at a time
   };
 
   cipher const seal_;
+  clock const& time_;
+  std::function<std::string()> operator_name_;
+  live_value<outbound::mail_address> from_;
   current_carrier mail_;
   own_channels channels_;
   std::unique_ptr<outbound::outbox> box_;

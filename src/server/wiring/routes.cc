@@ -142,7 +142,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_counter_printing_endpoints(table);
   console::add_counter_sale_endpoints(table);
   console::add_customer_endpoints(table);
-  console::add_dashboard_endpoints(table);
+  console::add_dashboard_endpoints(table, s.alerts.checks());
   console::add_departure_board_endpoints(table);
   console::add_departure_message_endpoints(table);
   console::add_departure_operation_endpoints(table);

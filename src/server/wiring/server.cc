@@ -28,6 +28,7 @@
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
 #include "server/v1/credit_note_job.h"
+#include "server/wiring/health_checks.h"
 #include "server/wiring/retention_steps.h"
 
 namespace chepiao::app {
@@ -134,7 +135,13 @@ server::server(server_config settings, server_overrides overrides)
       realtime{env,     sales.writer, drafts.service, trusted_client.dialer, external_client.dialer,
                failures},
       jobs{env, [this] { return list_daily_jobs(); }},
-      handlers{env, sales.writer, read_model.feed, accounts.service} {
+      handlers{env, sales.writer, read_model.feed, accounts.service},
+      alerts{env,
+             accounts.service,
+             notify.post,
+             connected.heartbeat_url,
+             console_client.dialer,
+             [this] { return health_checks(*this); }} {
   try {
     start();
   } catch (...) {  // the modules' threads call each other, so they must stop in order
@@ -179,12 +186,14 @@ void server::start() {
     offsite_source_.journals["agency/journal.db"] = &service->task_journal();
   }
   offsite_copy.start();
+  alerts.start();
 }
 
 // A module stops after those that call it. That is not the reverse of the start order: callbacks of
 // `accounts` submit commands to `sales`, and the last replies of `sales` still use `handlers`,
 // `agencies` and the read model.
 void server::stop() {
+  alerts.stop();
   connected.stop();
   events.stop();
   erasures.stop();

@@ -18,6 +18,7 @@
 #include "server/storage/backup_repository.h"
 #include "server/storage/file_mirror.h"
 #include "server/wiring/agency_module.h"
+#include "server/wiring/alerts_module.h"
 #include "server/wiring/api_module.h"
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/catalog_module.h"
@@ -118,6 +119,7 @@ class server {
   jobs_module jobs;
   store_sizes_module store_sizes{env};
   api_module handlers;
+  alerts_module alerts;
 };
 
 }  // namespace chepiao::app

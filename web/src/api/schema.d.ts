@@ -11000,7 +11000,7 @@ export interface components {
             copy?: components["schemas"]["OffsiteCopy"];
             fields: components["schemas"]["ConnectionField"][];
             /** @enum {string} */
-            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups" | "offsite";
+            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups" | "offsite" | "heartbeat";
             /** @description The flag that takes precedence over the stored values. */
             overridden_by?: string;
             /** @description Why the stored values could not be put in force. */
@@ -11237,6 +11237,8 @@ export interface components {
                 /** @enum {string} */
                 status: "not_scheduled" | "never_ran" | "done" | "failed";
             };
+            /** @description Those of the features in use. */
+            checks: components["schemas"]["HealthCheck"][];
             /** @description The files in the data folder in which the server has met damage since it started. */
             damaged_stores: string[];
             /** @description Of the data folder; null if it cannot be read. */
@@ -12575,6 +12577,21 @@ export interface components {
         GuestToken: {
             token: string;
         };
+        HealthCheck: {
+            label_en: string;
+            label_zh: string;
+            /**
+             * @description Administrators get an alert for the last two.
+             * @enum {string}
+             */
+            level: "ok" | "notice" | "warning" | "critical";
+            /** @description Stable, such as `disk` or `backup`. */
+            name: string;
+            /** @description The console's page for it, below `/console`. */
+            page?: string;
+            text_en: string;
+            text_zh: string;
+        };
         HeldGrant: {
             grant_id: number;
             role: string;
@@ -13338,7 +13355,7 @@ export interface components {
         };
         NewNotificationChannel: {
             /** @description Only these; none: all of them. */
-            events?: ("ordered" | "waiting" | "seats_seen" | "over" | "trip_changed")[];
+            events?: ("ordered" | "waiting" | "seats_seen" | "over" | "trip_changed" | "alert")[];
             /** @description One of `kinds`. */
             kind: string;
             /** @enum {string} */

@@ -19,7 +19,10 @@ const day = (date: string, tickets: number) => ({
   hours: Array.from({ length: 24 }, (_, hour) => ({ tickets: 0, revenue: hour === 9 || hour === 14 ? tickets * 500 : 0 })),
 })
 
+const backup = { name: 'backup', level: 'ok', label_zh: '备份', label_en: 'Backup', text_zh: '正常', text_en: 'OK', page: '/jobs' } as const
+
 const healthy: Health = {
+  checks: [backup],
   journal: { position: 9, storage_full: false, commands_waiting: 0, failed_snapshots: 0 },
   order_store: { lag_rows: 0, failures: 0, stopped: false },
   reporting_store: { lag_rows: 0, failures: 0 },
@@ -45,14 +48,8 @@ it('raises no alarm for a healthy server', async () => {
   expect((await shown({ health: healthy })).view.findAll('.text-danger, .text-warn')).toHaveLength(0)
 })
 
-it.each<[Partial<Health>, string, string]>([
-  [{ journal: { ...healthy.journal, storage_full: true } }, 'danger', 'Storage full'],
-  [{ disk: { free_bytes: 2 ** 29, total_bytes: 2 ** 35 } }, 'danger', '0.5 GiB free'],
-  [{ reporting_store: { lag_rows: 5000, failures: 0 } }, 'warn', '5,000 rows behind'],
-  [{ order_store: { lag_rows: 1, failures: 9, stopped: true } }, 'danger', 'restart'],
-  [{ damaged_stores: ['identity.db'] }, 'danger', 'identity.db'],
-  [{ failed_jobs: ['backup'] }, 'danger', 'Failed: backup'],
-  [{ backup: { status: 'done', ended_at: '2026-12-15T03:00:00+08:00' } }, 'warn', '15 Dec'],
-])('marks %j', async (changes, tone, text) => {
-  expect((await shown({ health: { ...healthy, ...changes } })).view.find(`.text-${tone}`).text()).toContain(text)
+it.each([['notice', 'warn'], ['warning', 'warn'], ['critical', 'danger']] as const)('marks a check whose level is %s', async (level, tone) => {
+  const { view, link } = await shown({ health: { ...healthy, checks: [{ ...backup, level, text_en: 'Failed' }] } })
+  expect(view.find(`.text-${tone}`).text()).toBe('Failed')
+  expect(link('/jobs')).toContain('Backup')
 })

@@ -41,7 +41,7 @@ const hasSide = computed(() => hasFailures.value || Boolean(dashboard.data?.heal
         <div class="grid min-w-0 items-start gap-4" :class="{ 'lg:grid-cols-2': !hasMain }">
           <AttentionList v-if="hasFailures" :dashboard="data" />
           <WaitlistDemand v-if="data.waitlist" :waitlist="data.waitlist" />
-          <HealthList v-if="data.health" :health="data.health" :as-of="data.as_of" />
+          <HealthList v-if="data.health" :checks="data.health.checks" />
         </div>
       </div>
     </AsyncContent>

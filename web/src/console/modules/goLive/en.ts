@@ -193,6 +193,12 @@ export default {
       client_auth: { label: 'Client authentication', auto: 'Automatic' },
       trust_email: { label: 'Treat the provider’s email addresses as verified' },
     },
+    heartbeat: {
+      title: 'Heartbeat',
+      text: 'Optional. A server that is down cannot send alerts. It requests this address every minute, so that a monitor such as Healthchecks.io or Uptime Kuma can tell you when the requests stop.',
+      remove: 'The requests stop, so pause the monitor first.',
+      url: { label: 'Heartbeat URL', hint: 'The monitor’s ping or push URL. Let it allow five minutes between requests.' },
+    },
     backups: {
       title: 'Backups',
       text: 'Save a schedule to get a verified copy of all data every day. Sales continue meanwhile.',

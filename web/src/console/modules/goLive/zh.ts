@@ -191,6 +191,12 @@ export default {
       client_auth: { label: '客户端认证方式', auto: '自动' },
       trust_email: { label: '将服务商提供的邮箱视为已验证' },
     },
+    heartbeat: {
+      title: '心跳监控',
+      text: '可选。服务器宕机后无法发出告警。服务器每分钟请求一次此地址，请求中断时由外部监控服务通知您。',
+      remove: '心跳请求将停止，请先暂停监控。',
+      url: { label: '心跳地址', hint: '监控服务提供的推送地址。请将超时时间设为五分钟。' },
+    },
     backups: {
       title: '备份',
       text: '保存计划后，每天自动备份并校验全部数据，期间照常售票。',

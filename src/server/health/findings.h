@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/service_day.h"
+#include "platform/runtime/job.h"
+#include "platform/runtime/service_failures.h"
+#include "server/health/check.h"
+
+// The limits and the wording of the health checks, as functions of what was measured.
+
+namespace chepiao::health {
+
+struct check_time {
+  instant now;
+  seconds utc_offset{};  // the operator's
+  instant started_at;    // of the server
+};
+
+finding journal_finding(bool is_full, std::uint64_t failed_snapshots);
+finding disk_finding(std::optional<std::filesystem::space_info> const&);
+finding damage_finding(std::vector<std::string> const& files,
+                       std::span<job_view const>,
+                       check_time const&);
+finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped);
+
+finding backup_finding(std::span<job_view const>, check_time const&);
+finding jobs_finding(std::span<job_view const>);  // all but the backup
+
+// Whether a failure is the service's, and not that of one request or of a visitor.
+using failure_filter = bool (*)(service_failure const&);
+finding service_finding(service_failures const&,
+                        std::string_view service,
+                        failure_filter = nullptr);
+// Of payments and refunds that are being retried.
+finding stuck_payments_finding(std::size_t count, std::string cause);
+
+struct named_certificate {
+  std::string name;
+  std::string pem;  // only its first certificate counts
+};
+std::optional<finding> certificates_finding(std::span<named_certificate const>, check_time const&);
+
+finding timetable_finding(service_day last_day, service_day today);
+
+}  // namespace chepiao::health

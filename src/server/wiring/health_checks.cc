@@ -1,0 +1,251 @@
+#include "server/wiring/health_checks.h"
+
+#include <algorithm>
+#include <chrono>
+#include <system_error>
+#include <utility>
+
+#include "catalog/timetable/calendar_math.h"
+#include "identity/oidc/provider_errors.h"
+#include "platform/text/byte_view.h"
+#include "server/health/data_disk.h"
+#include "server/health/findings.h"
+#include "server/wiring/server.h"
+
+namespace chepiao::app {
+namespace {
+
+using health::finding;
+using maybe_finding = std::optional<finding>;
+
+// For a state that can come and go by itself.
+constexpr auto kLastsFor = std::chrono::minutes{5};
+constexpr auto kStaysAwayFor = std::chrono::minutes{10};
+
+health::check service_check(server& s,
+                            std::string_view service,
+                            health::bilingual label,
+                            health::bilingual advice,
+                            std::function<bool()> is_used,
+                            health::failure_filter counts = nullptr) {
+  return {.name = std::string{service},
+          .label = std::move(label),
+          .advice = std::move(advice),
+          .page = "/payouts/provider-errors",
+          .alert_after = kLastsFor,
+          .resolve_after = kStaysAwayFor,
+          .run = [&s, service, is_used = std::move(is_used), counts]() -> maybe_finding {
+            if (!is_used()) return std::nullopt;
+            return health::service_finding(s.failures, service, counts);
+          }};
+}
+
+health::check provider_check(server& s, payment::brand brand, health::bilingual label) {
+  return service_check(
+      s, name_of(brand), std::move(label),
+      {"请检查支付平台的状态、商户账户，以及上线设置中的密钥。",
+       "Check the provider's status page, your merchant account, and the keys under Go live."},
+      [&s, brand] { return s.payments.counter.find(brand) != nullptr; },
+      [](service_failure const& failure) {
+        using enum failure_reason;
+        return failure.reason != invalid_notice && failure.reason != amount_too_small &&
+               failure.reason != amount_too_large && failure.reason != refused;
+      });
+}
+
+// Any visitor can come back from the provider with an error, or with a wrong code.
+bool is_fault_of_sign_on(service_failure const& failure) {
+  return failure.operation != "authorization" && failure.operation != "userinfo" &&
+         failure.reason != failure_reason::refused;
+}
+
+maybe_finding check_stuck_payments(server& s) {
+  if (std::ranges::none_of(kEnumValues<payment::brand>,
+                           [&](auto each) { return s.payments.counter.find(each) != nullptr; })) {
+    return std::nullopt;
+  }
+  auto const all = s.payments.counter.worries();
+  return health::stuck_payments_finding(all.size(), all.empty() ? "" : redacted(all.front().said));
+}
+
+std::vector<health::named_certificate> certificates_in_use(server& s) {
+  constexpr auto kBytesMax = std::uint64_t{1} << 20U;
+  auto const& given = s.config.arguments;
+  auto out = std::vector<health::named_certificate>{};
+  for (auto const& [name, file] : {std::pair{"HTTPS", &given.tls_certificate},
+                                   std::pair{"12306", &given.wire12306_certificate},
+                                   std::pair{"gRPC", &given.grpc.certificate}}) {
+    if (file->empty()) continue;
+    auto& added = out.emplace_back(health::named_certificate{name, {}});
+    try {
+      if (auto const bytes = s.env.files.read(*file, kBytesMax)) added.pem = chars_of(*bytes);
+    } catch (std::system_error const&) {  // NOLINT(bugprone-empty-catch): the finding says so
+    }
+  }
+  auto const stored = s.connected.current().stored;
+  if (auto const* const alipay = in_force(connections::section_id::alipay, stored, s.config)) {
+    for (auto const& [field, name] :
+         {std::pair{"app_certificate", "Alipay App"}, std::pair{"alipay_certificate", "Alipay"}}) {
+      if (alipay->contains(field)) out.push_back({name, alipay->at(field)});
+    }
+  }
+  return out;
+}
+
+// Extra departures do not prolong a timetable. Nothing if there is no timetable yet.
+std::optional<service_day> last_timetable_day(timetable const& schedule) {
+  auto is_used = std::vector<bool>(schedule.calendars.size());
+  for (auto const& each : schedule.services) {
+    if (!each.calls.empty() && !each.is_extra) is_used[each.days] = true;
+  }
+  auto last = std::optional<service_day>{};
+  for (auto i = std::size_t{0}; i < is_used.size(); ++i) {
+    if (is_used[i]) last = std::max(last, last_running_day(schedule.calendars[i]));
+  }
+  return last;
+}
+
+std::function<maybe_finding()> timetable_check(server& s) {
+  using cached_day = std::optional<std::pair<catalog_version, std::optional<service_day>>>;
+  return [&s, cache = live_value<cached_day>{}]() -> maybe_finding {
+    auto const catalog = s.catalog.current();
+    auto known = cache.get();
+    if (!known || known->first != catalog->version) {
+      known = {catalog->version, last_timetable_day(catalog->schedule())};
+      cache.set(known);
+    }
+    if (!known->second) return std::nullopt;
+    return health::timetable_finding(*known->second, catalog->schedule().today(s.env.time.now()));
+  };
+}
+
+}  // namespace
+
+health::check_list health_checks(server& s) {
+  auto const time = [&s, started_at = s.env.time.now()] {
+    auto const now = s.env.time.now();
+    return health::check_time{now, s.catalog.current()->schedule().operator_offset(now),
+                              std::min(started_at, now)};
+  };
+  auto const& feeds = s.config.arguments.realtime;
+  auto const free_space = health::bilingual{
+      "请为数据目录所在的磁盘腾出空间或扩容。不要删除数据目录中的文件。",
+      "Free or add space on the data folder's disk. Do not delete the server's own files."};
+  auto const see_log = health::bilingual{"请在服务器日志中查找原因，并检查磁盘。",
+                                         "Look for the cause in the log, and check the disk."};
+  return {
+      {.name = "journal",
+       .label = {"事件日志", "Journal"},
+       .advice = free_space,
+       .resolve_after = kStaysAwayFor,
+       .run =
+           [&s] {
+             auto const figures = s.sales.writer.figures();
+             return health::journal_finding(figures.storage_full, figures.snapshots_failed);
+           }},
+      {.name = "disk",
+       .label = {"磁盘", "Disk"},
+       .advice = free_space,
+       .resolve_after = kStaysAwayFor,
+       .run = [&s] { return health::disk_finding(health::disk_space(s.config.folder)); }},
+      {.name = "damage",
+       .label = {"数据文件", "Data files"},
+       .advice = {"请检查磁盘，停止服务器并运行 chepiao verify，然后按手册从备份恢复。",
+                  "Check the disk, stop the server and run chepiao verify. Then see Backup and "
+                  "recovery in the manual."},
+       .run =
+           [&s, time] {
+             return health::damage_finding(health::damaged_stores(s.config.folder),
+                                           s.jobs.board().list(), time());
+           }},
+      {.name = "order_store",
+       .label = {"订单数据库", "Order database"},
+       .advice = see_log,
+       .alert_after = kLastsFor,
+       .resolve_after = kStaysAwayFor,
+       .run =
+           [&s, &model = s.read_model.projection] {
+             auto const end = s.sales.writer.figures().durable_seq;
+             return health::read_model_finding(end - std::min(model.applied_seq(), end),
+                                               model.failures(), model.has_given_up());
+           }},
+      {.name = "reporting_store",
+       .label = {"报表数据库", "Reporting database"},
+       .advice = see_log,
+       .alert_after = std::chrono::hours{1},  // an upgrade may rebuild it
+       .resolve_after = kStaysAwayFor,
+       .run =
+           [&both = s.back_office.reporting] {
+             return health::read_model_finding(
+                 std::max(both.sums.lag_rows(), both.index.lag_rows()),
+                 both.sums.failures() + both.index.failures(), false);
+           }},
+      {.name = "jobs",
+       .label = {"每日任务", "Daily jobs"},
+       .advice = {"请排除原因，然后在“每日任务”页面重新运行。",
+                  "Remove the cause, then run the job again under Daily jobs."},
+       .page = "/jobs",
+       .run = [&s] { return health::jobs_finding(s.jobs.board().list()); }},
+      {.name = "backup",
+       .label = {"备份", "Backup"},
+       .advice = {"请检查备份文件夹及其磁盘，然后在“每日任务”页面运行备份。",
+                  "Check the backup folder and its disk, then run the backup under Daily jobs."},
+       .page = "/jobs",
+       .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
+      {.name = "timetable",
+       .label = {"时刻表", "Timetable"},
+       .advice = {"请导入新的时刻表，或延长班次的开行日期。",
+                  "Import the next timetable, or extend the services' running days."},
+       .page = "/catalog",
+       .run = timetable_check(s)},
+      {.name = "certificates",
+       .label = {"证书", "Certificates"},
+       .advice = {"请续期并替换证书，无需重启。",
+                  "Renew the certificate and replace it. No restart is needed."},
+       .alert_after = std::chrono::minutes{1},  // a file may be read while it is replaced
+       .run = [&s, time] { return health::certificates_finding(certificates_in_use(s), time()); }},
+      service_check(s, "mail", {"邮件服务器", "Mail server"},
+                    {"请检查邮件服务器及上线设置中的账号。未发出的邮件最多保留三天。",
+                     "Check the mail server, and its account under Go live. Emails wait for up "
+                     "to three days."},
+                    [&s] { return s.notify.post.has_mail(); }),
+      provider_check(s, payment::brand::stripe, {"Stripe", "Stripe"}),
+      provider_check(s, payment::brand::alipay, {"支付宝", "Alipay"}),
+      provider_check(s, payment::brand::wechat_pay, {"微信支付", "WeChat Pay"}),
+      {.name = "payments",
+       .label = {"支付与退款", "Payments and refunds"},
+       .advice = {"请在控制台查看失败的支付和待退款项。服务器会继续重试。",
+                  "See the failed payments and the refunds in the console. They are retried."},
+       .page = "/payouts",
+       .alert_after = std::chrono::hours{1},
+       .resolve_after = kStaysAwayFor,
+       .run = [&s] { return check_stuck_payments(s); }},
+      service_check(
+          s, oidc::kServiceName, {"单点登录", "Single sign-on"},
+          {"请检查服务商的状态，以及客户端密钥是否过期。",
+           "Check the provider's status, and whether the client secret has expired."},
+          [&s] { return s.sign_in.provider.get() != nullptr; }, is_fault_of_sign_on),
+      service_check(s, timetable_fetcher::kServiceName, {"时刻表数据源", "Timetable feed"},
+                    {"现行时刻表未改变。请审核等待中的草稿；如果没有草稿，请检查数据源。",
+                     "The timetable in force has not changed. Review the waiting draft, or check "
+                     "the feed if there is none."},
+                    [&feeds] { return !feeds.timetable_url.empty(); }),
+      service_check(s, gtfs_rt::feed_poller::kServiceName, {"实时数据", "Realtime feed"},
+                    {"请检查数据源的地址和密钥，并确认它与现行时刻表配套。",
+                     "Check the feed's address and key, and that it belongs to the timetable."},
+                    [&feeds] { return !feeds.urls.empty(); }),
+      {.name = "heartbeat",
+       .label = {"心跳监控", "Heartbeat"},
+       .advice = {"请在上线设置中测试心跳地址。", "Test the heartbeat URL under Go live."},
+       .page = "/go-live",
+       .alert_after = std::chrono::minutes{30},  // the monitor reports it first
+       .resolve_after = kStaysAwayFor,
+       .run = [&s] { return s.alerts.heartbeat.status(); }},
+      {.name = "alerts",
+       .label = {"告警通知", "Alerts"},
+       .advice = {},
+       .run = [&s] { return s.alerts.reach(); }},
+  };
+}
+
+}  // namespace chepiao::app
