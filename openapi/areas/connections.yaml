@@ -140,7 +140,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused]
+          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused, copy_beside_data]
       overridden_by: {type: string, description: The flag that takes precedence over the stored values.}
       problem: {type: string, description: Why the stored values could not be put in force.}
       callback_url: {type: string, description: The webhook or redirect address for the provider.}

@@ -1,8 +1,9 @@
 // The off-site copy with a bucket that is away, slow, full or damaged, with wrong keys, and in a rehearsal.
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { S3Server } from '../support/s3-server.mjs'
+import { startSmtpServer } from '../support/smtp_server.mjs'
 import { traveller } from './client.mjs'
 import { OffsiteShop } from './offsite-shop.mjs'
 import { newFolder, removeFolder } from './server.mjs'
@@ -84,14 +85,16 @@ export async function drill(check, { short }) {
   const s3 = await S3Server.start(folder)
   const link = await s3.openLink()
   const shop = await OffsiteShop.open(folder, 'shop', s3, link.endpoint)
-  const mail = join(folder, 'mail')
-  mkdirSync(mail)
-  const texts = () => filesIn(mail).filter((file) => file.endsWith('.eml')).map((file) => readFileSync(file, 'utf8'))
+  const smtp = await startSmtpServer()
+  const emails = () => smtp.emails.filter(({ subject }) => subject.includes('异地副本'))
   try {
-    await shop.start('--mail-server', mail, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
-    //CONFIRM
+    await shop.start('--site', 'https://tickets.example.org')
     await shop.sellOne()
     await shop.connect()
+    await shop.call('PUT', 'admin/connections/mail', { values: { server: smtp.url, from: 'tickets@example.org', user: smtp.user, password: smtp.password, trusted_certificates: smtp.certificate } })
+    await shop.call('POST', 'me/email')
+    const asksToConfirm = ({ text }) => text.includes('confirm-email#')
+    await shop.call('POST', 'email-confirmations', { token: /#(\S+)/.exec((await smtp.emailTo('chief@example.org', asksToConfirm)).text)[1] })
     await checkSettings(check, shop)
     await checkOutages(check, shop, link, short ? 7 : 3600, emails)
     await checkDamage(check, shop, emails)
@@ -99,6 +102,7 @@ export async function drill(check, { short }) {
   } finally {
     await shop.close()
     s3.stop()
+    await smtp.stop()
     removeFolder(folder)
   }
 }

@@ -104,6 +104,26 @@ journal::position restore_folder(restore_arguments const& arguments, std::string
   return end;
 }
 
+int restore_from_copy(restore_arguments const& arguments, restore_options const& options) {
+  if (database_of(options.database)) {
+    throw storage_error{"offsite_arguments",
+                        "restore an off-site copy with --data, and then migrate that folder",
+                        "请先用 --data 恢复异地副本，再迁移该目录"};
+  }
+  require_empty_restore_target(arguments.data);
+  auto const restored =
+      restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
+  auto const report = finish_restore(arguments.data, restored.until, options);
+  fmt::print("restored to {}: everything up to {}\n{}", arguments.data.string(),
+             to_rfc3339_utc(restored.until), report);
+  require_segments(arguments.data, kIncompleteRestore);
+  if (!restored.shortfall.empty()) {
+    throw storage_error{"offsite_incomplete", restored.shortfall + ". Everything before is restored",
+                        "异地副本中有对象丢失或损坏，已恢复到此前的时刻"};
+  }
+  return kDone;
+}
+
 // Damage that stops the copy of a database, in the form of verify's own report.
 int report_damage(verify_arguments const& arguments,
                   std::uint64_t seq,
@@ -209,6 +229,9 @@ std::string finish_restore(std::filesystem::path const& data_folder,
 }
 
 int restore(restore_arguments const& arguments, restore_options const& options) {
+  if (is_offsite_copy(arguments.source)) {
+    return restore_from_copy(arguments, options);
+  }
   if (auto const where = database_of(options.database)) {
     auto load = database_load{{*where, options.database.key_file, options.database.archive}};
     load.require_room_for(database_load::kRestore);
@@ -225,15 +248,6 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
         "start any:\n  ALTER DATABASE old_name ALLOW_CONNECTIONS false\n{}",
         end.seq, report);
     require_segments(copy.path(), kIncompleteRestore);
-    return kDone;
-  }
-  if (is_offsite_copy(arguments.source)) {
-    require_empty_restore_target(arguments.data);
-    auto const got =
-        restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
-    auto const report = finish_restore(arguments.data, got.until, options);
-    fmt::print("restored to {}: up to {} {}\n{}", arguments.data.string(),
-               to_rfc3339_utc(got.until), got.shortfall, report);
     return kDone;
   }
   auto const end = restore_folder(arguments, options.until);

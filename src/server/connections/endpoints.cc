@@ -19,6 +19,7 @@
 #include "server/connections/service.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/storage/backup_repository.h"
+#include "server/storage/same_disk.h"
 
 namespace chepiao::app::connections {
 namespace {
@@ -65,8 +66,7 @@ class overview {
                 {"mail", services_.has_mail && !writes_mail_to_folder()},
                 {"payments", takes_money},
                 {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
-                {"backups", plan_.daily_at && !backup_.is_paused &&
-                                backup_.outcome == job_outcome::done && backups_.protects_data()},
+                {"backups", has_backup_elsewhere() || (copy_.copied_until && copy_.error.empty() && !is_copy_on_data_disk())},
                 {"second_factor", keys_need_second_factor()}}};
   }
 
@@ -74,6 +74,16 @@ class overview {
   std::shared_ptr<payment::provider> provider_of(section const& of) const {
     auto const brand = of.brand();
     return brand ? c_.payments.find(*brand) : nullptr;
+  }
+
+  bool has_backup_elsewhere() const {
+    return plan_.daily_at && !backup_.is_paused && backup_.outcome == job_outcome::done && backups_.protects_data();
+  }
+
+  bool is_copy_on_data_disk() const {
+    auto const values = state_.stored.find(section_id::offsite);
+    return values != state_.stored.end() && value_of(values->second, "storage") == "folder" &&
+           is_on_same_disk(value_of(values->second, "folder"), c_.data_folder);
   }
 
   bool keys_need_second_factor() const {
@@ -136,6 +146,8 @@ class overview {
            !is_overridden && std::ranges::any_of(all_sections(), [this](section const& each) {
              return provider_of(each) != nullptr;
            }));
+    } else if (of.id == section_id::offsite) {
+      warn("copy_beside_data", is_copy_on_data_disk());
     } else if (of.id == section_id::backups && plan_.daily_at) {
       warn("backups_beside_data", backups_.is_on_data_disk());
       warn("backups_paused", backup_.is_paused);

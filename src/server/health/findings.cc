@@ -143,6 +143,23 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
   return out;
 }
 
+finding offsite_finding(offsite_facts const& copy, check_time const& time) {
+  auto const lag = time.now - copy.copied_until.value_or(copy.on_since);
+  auto const is_first_copy = !copy.copied_until && copy.error.empty();
+  if (lag > (is_first_copy ? hours{1} : std::chrono::minutes{1})) {
+    return {copy.error.empty() ? level::warning : level::critical,
+            worded("自 {} 起未能更新", "Not up to date since {}", time_text(time.now - lag, time)),
+            copy.error};
+  }
+  if (!copy.damage.empty()) {
+    return {level::warning, {"发现损坏，已重新复制", "Damage found, and copied again"}, copy.damage};
+  }
+  if (copy.copied_until && copy.error.empty()) return {level::ok, {"已是最新", "Up to date"}};
+  return {.is = level::notice,
+          .summary = is_first_copy ? bilingual{"正在复制全部数据", "Copying all data"} : bilingual{"正在重试", "Retrying"},
+          .is_conclusive = false};
+}
+
 finding jobs_finding(std::span<job_view const> jobs) {
   auto out = finding{level::ok, ok_text()};
   for (auto const& each : jobs) {

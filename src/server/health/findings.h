@@ -32,6 +32,14 @@ finding damage_finding(std::vector<std::string> const& files,
 finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped);
 
 finding backup_finding(std::span<job_view const>, check_time const&);
+// `copied_until` is nothing until all data was copied once since `on_since`.
+struct offsite_facts {
+  instant on_since;
+  std::optional<instant> copied_until;
+  std::string error;
+  std::string damage;
+};
+finding offsite_finding(offsite_facts const&, check_time const&);
 finding jobs_finding(std::span<job_view const>);  // all but the backup
 
 // Whether a failure is the service's, and not that of one request or of a visitor.

@@ -139,7 +139,7 @@ restored_copy restore_copy(repository const& from,
       auto const is_whole = route->last.run == wanted->run && route->last.number == wanted->number;
       return {.until = route->last.at,
               .shortfall = is_whole ? ""
-                                    : fmt::format("{}, so the changes up to {} are lost", fault,
+                                    : fmt::format("{}, so later changes up to {} are lost", fault,
                                                   to_rfc3339_utc(wanted->at))};
     } catch (bad_object const& e) {
       remove_restored_files(folder, before);

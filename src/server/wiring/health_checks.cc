@@ -192,6 +192,17 @@ health::check_list health_checks(server& s) {
                   "Check the backup folder and its disk, then run the backup under Daily jobs."},
        .page = "/jobs",
        .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
+      {.name = "offsite",
+       .label = {"异地副本", "Off-site copy"},
+       .advice = {"请检查存储服务，并在上线设置中测试异地副本。售票不受影响。",
+                  "Check the storage, and test the off-site copy under Go live. Sales go on."},
+       .page = "/go-live",
+       .resolve_after = std::chrono::minutes{1},
+       .run = [&s, time]() -> maybe_finding {
+         auto const copy = s.offsite_copy.status();
+         if (!copy.is_on) return std::nullopt;
+         return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage}, time());
+       }},
       {.name = "timetable",
        .label = {"时刻表", "Timetable"},
        .advice = {"请导入新的时刻表，或延长班次的开行日期。",

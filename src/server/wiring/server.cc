@@ -120,7 +120,7 @@ server::server(server_config settings, server_overrides overrides)
       payments{env, {sales.writer, read_model.projection, *read_model.orders}, failures},
       connected{
           {.with = {config, catalog, env.time, env.random,
-                    own_journal_ && !postgres::find_mount(config.folder) ? &offsite_copy : nullptr},
+                    can_copy_off_site() ? &offsite_copy : nullptr},
            .store = {back_office.records, back_office.note_cipher},
            .client = console_client.dialer,
            .failures = failures,
@@ -148,6 +148,10 @@ server::server(server_config settings, server_overrides overrides)
     stop();
     throw;
   }
+}
+
+bool server::can_copy_off_site() const {
+  return own_journal_ && !postgres::find_mount(config.folder) && !config.is_rehearsal;
 }
 
 server::~server() {

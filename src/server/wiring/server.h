@@ -63,6 +63,7 @@ class server {
 
  private:
   void start();
+  bool can_copy_off_site() const;
   void copy_to(std::filesystem::path const& folder, std::filesystem::path const& earlier);
   std::function<std::string()> archive_job();
   std::vector<job> list_daily_jobs();

@@ -31,6 +31,7 @@ export default {
     only_refunds: 'Buyers cannot choose this provider. Open payments and refunds continue.',
     provider_connected: 'The sandbox is off while a payment provider is connected.',
     backups_beside_data: 'Backups are on the same disk as the data, and would be lost with it. Choose a folder on another disk, or download them regularly.',
+    copy_beside_data: 'This folder is on the same disk as the data, so the copy would be lost with it.',
     backups_paused: 'The backup job is paused. Resume it on the page of daily jobs.',
   },
   copy: 'Copy',

@@ -29,6 +29,7 @@ export default {
     only_refunds: '旅客无法选择该支付方式，进行中的付款和退款照常处理。',
     provider_connected: '接入支付机构后，沙箱即关闭。',
     backups_beside_data: '备份与数据在同一块磁盘上，磁盘损坏时会一起丢失。请改用其他磁盘上的文件夹，或定期下载。',
+    copy_beside_data: '此文件夹与数据位于同一块磁盘，磁盘损毁时副本也会丢失。',
     backups_paused: '备份任务已暂停，请在每日任务页面恢复。',
   },
   copy: '复制',
