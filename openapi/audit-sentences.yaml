@@ -217,6 +217,7 @@ actions:
   acceptBackupFolder: {en: "{accept/accepted} the backup folder", zh: "确认使用备份文件夹"}
   downloadBackup: {en: "{download/downloaded} the backup {path.0}", zh: "下载备份 {path.0}"}
   runJob, run-job: {en: "{start/started} the daily job “[{before.text_en}|{path.0}]”", zh: "运行每日任务“[{before.text_zh}|{path.0}]”"}
+  confirmClock, confirm-clock: {en: "{confirm/confirmed} the system clock", zh: "确认系统时间"}
   pauseJob, pause-job: {en: "{pause/paused} the daily job “[{before.text_en}|{path.0}]”", zh: "暂停每日任务“[{before.text_zh}|{path.0}]”"}
   resumeJob, resume-job:
     en: "{resume/resumed} the daily job “[{before.text_en}|{path.0}]”"

@@ -100,7 +100,7 @@ schemas:
   DashboardHealth:
     type: object
     description: Needs `listJobs`.
-    required: [journal, order_store, reporting_store, disk, failed_jobs, backup, damaged_stores, checks]
+    required: [journal, order_store, reporting_store, disk, failed_jobs, backup, damaged_stores, checks, clock]
     properties:
       checks: {type: array, items: {$ref: HealthCheck}, description: Those of the features in use.}
       journal:
@@ -133,6 +133,7 @@ schemas:
         properties:
           free_bytes: {type: integer}
           total_bytes: {type: integer}
+      clock: {$ref: ClockState}
       damaged_stores:
         type: array
         items: {type: string}

@@ -92,6 +92,18 @@ operations:
       200: {description: The job., schema: Job}
     errors: [Unauthenticated, Forbidden, NotFound, Conflict]
 
+  confirmClock:
+    route: POST /api/v1/admin/clock/confirm
+    summary: Confirm that the system clock is right
+    description: Ends the status `unconfirmed`, and does nothing in any other. Sales resume, and everything that is due by the system clock expires,
+      including the caller's session. This cannot be undone.
+    permission: {zh: 确认系统时间, en: Confirm the system clock, roles: [technician]}
+    audit: with_response
+    askedAgain: same
+    responses:
+      200: {description: The state afterwards., schema: ClockState}
+    errors: [Unauthenticated, Forbidden]
+
   listLetters:
     route: GET /api/v1/admin/letters
     summary: List emails and their delivery status, newest first
@@ -191,6 +203,18 @@ operations:
     errors: [Unauthenticated, Forbidden, Unavailable]
 
 schemas:
+  ClockState:
+    type: object
+    required: [status, system_time, server_time]
+    properties:
+      status:
+        type: string
+        enum: [ok, unconfirmed, behind, changed]
+        description: "`unconfirmed`: the system clock is implausibly far ahead, and nothing is sold. `behind`: it is before the journal's end.
+          `changed`: it was set while the server ran, and the server does not follow it."
+      system_time: {type: string, format: date-time}
+      server_time: {type: string, format: date-time, description: The time that the server uses.}
+
   WatchedAccounts:
     type: object
     required: [accounts]

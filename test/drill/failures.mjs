@@ -110,6 +110,29 @@ async function breakTables(check, branches, isIntact) {
   await server.stop()
 }
 
+async function failAgencyWrites(check, branches, isIntact) {
+  const { server, boss, owner } = branches
+  const broken = join(branches.folder, 'broken')
+  const recharge = () => boss.call('POST', 'admin/agency/members/rival/funds', { kind: 'recharge', amount: '1', remark: 'bank transfer' })
+  for (const store of ['agency/journal.db', 'agency/bureau.db']) {
+    server.env = { LD_PRELOAD: shim, FORGET_FOLDER: server.data, FORGET_HOW: 'eio', FORGET_WHILE: broken, FORGET_ONLY: store }
+    await branches.start()
+    writeFileSync(broken, '')
+    const answers = [await recharge()]
+    rmSync(broken)
+    answers.push(await recharge())
+    const poll = await branches.terminal.call('/api/get_task', {})
+    check(`after an I/O error in ${store}, agencies and terminals are refused`, answers.map(errorOf).join() === 'storage_failed,storage_failed' && poll.code !== 0, `${answers.map(errorOf)} ${JSON.stringify(poll)}`)
+    const { health } = await boss.ok('GET', 'admin/dashboard')
+    check('tickets are still sold, and the dashboard names the folder', (await branches.buy(owner)).status === 'TICKETED' && health.damaged_stores.includes('agency'), JSON.stringify(health))
+    const { code } = await server.stop()
+    server.env = {}
+    await branches.start()
+    check('after a restart everything is there and works', code === 0 && (await isIntact()) && (await recharge()).status < 300)
+    await server.stop()
+  }
+}
+
 async function fillDisk(check, branches, isIntact) {
   const { server, boss, owner } = branches
   const full = join(branches.folder, 'full')
@@ -150,6 +173,7 @@ export async function drill(check) {
     cpSync(server.data, sound, { recursive: true })
     await damageEachStore(check, branches, sound, isIntact)
     await breakTables(check, branches, isIntact)
+    await failAgencyWrites(check, branches, isIntact)
     await fillDisk(check, branches, isIntact)
   } finally {
     await branches.close()

@@ -24,6 +24,7 @@ import * as catalogDrafts from './catalog-drafts.mjs'
 import * as catalogEditors from './catalog-editors.mjs'
 import * as catalogVersions from './catalog-versions.mjs'
 import * as channels from './channels.mjs'
+import * as clock from './clock.mjs'
 import * as counter from './counter.mjs'
 import * as crowd from './crowd.mjs'
 import * as currencies from './currencies.mjs'
@@ -34,6 +35,7 @@ import * as dashboard from './dashboard.mjs'
 import * as dialects from './dialects.mjs'
 import * as disk from './disk.mjs'
 import * as diskLoss from './disk-loss.mjs'
+import * as fullDisk from './full-disk.mjs'
 import * as durableRequests from './durable-requests.mjs'
 import * as expiry from './expiry.mjs'
 import * as failureDrill from './failures.mjs'
@@ -92,7 +94,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, alerts, services, counter, crowd, feeds, editions, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
+const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, alerts, services, counter, crowd, feeds, editions, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'full-disk': fullDisk, clock, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {

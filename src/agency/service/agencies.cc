@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <exception>
+#include <functional>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -15,6 +17,7 @@
 #include "agency/tasks/announcement_store.h"
 #include "agency/tasks/schema.h"
 #include "platform/base/failure.h"
+#include "platform/db/mount.h"
 #include "platform/journal/backup.h"
 
 namespace chepiao::api {
@@ -50,6 +53,16 @@ void alert_waiting_applicants(agency_cloud& all) {
     all.tasks.notices().alert_applicants(std::move(waiting), [](auto const&) {});
 }
 
+// Ticket sales have their own journal, and go on. The dashboard shows the folder as damaged.
+void report_stopped_tasks(std::filesystem::path const& data_folder, std::string const& why) {
+  auto ignored = std::error_code{};
+  report_failure(
+      "storing agency tasks",
+      storage_failure{failure_cause::store_damaged,
+                      why + "; tasks are refused until the server is restarted",
+                      (std::filesystem::canonical(data_folder, ignored) / "agency").string()});
+}
+
 // A second after it happened.
 milliseconds write_traces(agency_cloud& all) {
   all.calls.write_down();
@@ -67,6 +80,10 @@ agency_service::~agency_service() {
 }
 
 void agency_service::start() {
+  // A cluster's leader ends instead, so that another node takes over.
+  if (!postgres::find_mount(rooms_->with.data_folder)) {
+    rooms_->tasks.on_fatal(std::bind_front(report_stopped_tasks, rooms_->with.data_folder));
+  }
   rooms_->tasks.start();
   rooms_->tracer.start([all = rooms_.get()] { return write_traces(*all); });
   tell_terms(*rooms_);

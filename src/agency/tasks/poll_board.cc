@@ -89,6 +89,9 @@ void poll_board::keep_or_answer(place& at, waiting_poll p, instant now, answers&
 }
 
 void poll_board::take_in(waiting_poll p, instant now) {
+  if (writer_.has_failed()) {
+    return p.tell(refuse(refusal_code::storage_failed));
+  }
   auto told = answers{};
   {
     auto const lock = std::lock_guard{mutex_};

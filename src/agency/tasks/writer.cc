@@ -146,6 +146,8 @@ void writer::run() {
       turn(taken);
     } catch (std::exception const& e) {  // the books cannot be read
       fail(e.what());
+      std::erase(taken, nullptr);  // those that had their turn
+      turn(taken);                 // refuses the others, and all who wait for an answer
     }
     lock.lock();
   }
@@ -219,7 +221,7 @@ void writer::turn(std::vector<request>& asked) {
     pass_time();
   }
   for (auto& one : asked) {
-    one(is_dead_ ? std::optional{refusal_code::stopping} : std::nullopt);
+    std::exchange(one, nullptr)(is_dead_ ? std::optional{refusal_when_dead()} : std::nullopt);
     if (events_open_ >= kEventsOfRow) {
       flush();
     }
@@ -349,7 +351,7 @@ void writer::flush() {
 
 void writer::tell(std::vector<request>& all, bool is_kept) {
   for (auto& each : std::exchange(all, {})) {
-    each(is_kept ? std::nullopt : std::optional{refusal_code::stopping});
+    each(is_kept ? std::nullopt : std::optional{refusal_when_dead()});
   }
 }
 
@@ -433,8 +435,16 @@ bool writer::wait_for_room(refusal_id why) {
 
 void writer::fail(std::string const& why) {
   is_dead_ = true;
+  has_failed_ = true;
   given_.gate.set_stuck(true);
   on_fatal_(why);
+  for (auto* one : chores_) {
+    one->stop();  // or long polls would wait until the process ends
+  }
+}
+
+refusal_id writer::refusal_when_dead() const {
+  return has_failed_ ? refusal_code::storage_failed : refusal_code::stopping;
 }
 
 void writer::take_snapshot_when_due() {

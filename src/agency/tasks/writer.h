@@ -39,7 +39,7 @@ class chore {
   virtual ~chore() = default;
   virtual std::optional<instant> next_due() const = 0;
   virtual void look(instant now) = 0;  // may use the writer as a request does
-  virtual void stop() {}               // the last turn is over; nothing is decided any more
+  virtual void stop() {}               // nothing is decided any more; may be called twice
 };
 
 // The one thread that decides and writes. In each turn it takes the requests that gathered during
@@ -153,6 +153,8 @@ class writer {
     bool is_full = false;
   };
   figures count() const;
+  // After an error that leaves a store in doubt. Everything is refused until the next start.
+  bool has_failed() const { return has_failed_; }
 
  private:
   void run();
@@ -175,6 +177,7 @@ class writer {
   void take_snapshot();
   void keep_house(std::chrono::steady_clock::time_point now, bool wrote);
   void fail(std::string const& why);
+  refusal_id refusal_when_dead() const;
   void end();
 
   parts given_;
@@ -191,6 +194,7 @@ class writer {
   bool is_stopping_ = false;
   figures figures_;
 
+  std::atomic<bool> has_failed_ = false;
   std::atomic<bool> is_full_ = false;  // the disk, or a table is locked
   refusal_id full_refusal_ = refusal_code::storage_full;  // under the mutex
 

@@ -118,7 +118,8 @@ int restore_from_copy(restore_arguments const& arguments, restore_options const&
              to_rfc3339_utc(restored.until), report);
   require_segments(arguments.data, kIncompleteRestore);
   if (!restored.shortfall.empty()) {
-    throw storage_error{"offsite_incomplete", restored.shortfall + ". Everything before is restored",
+    throw storage_error{"offsite_incomplete",
+                        restored.shortfall + ". Everything before is restored",
                         "异地副本中有对象丢失或损坏，已恢复到此前的时刻"};
   }
   return kDone;

@@ -17,6 +17,7 @@
 #include "cli/commands/backup_commands.h"
 #include "cli/commands/build_commit.h"
 #include "cli/commands/catalog_command_line.h"
+#include "cli/commands/clock_command_line.h"
 #include "cli/commands/cluster_command.h"
 #include "cli/commands/departure.h"
 #include "cli/commands/encoding_option.h"
@@ -401,6 +402,7 @@ int run(int argc, char** argv) {
   auto jobs_with = jobs_arguments{};
   add_jobs(app, jobs_with, choice);
   add_events(app, choice.run);
+  add_clock(app, choice.run);
   auto keys_with = keys_arguments{};
   add_keys(app, keys_with, choice);
   auto watch_with = watch_arguments{};

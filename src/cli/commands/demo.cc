@@ -32,7 +32,7 @@ constexpr auto kDemoNetworks = std::to_array<demo_network>({
 bool unpack_timetable(std::filesystem::path const& data, demo_network const& network) {
   auto const target = data / network.unpacked_folder;
   constexpr auto kFileBytesMax = 16U << 20U;
-  auto const lock = data_folder{data, when_missing::create};
+  auto const lock = data_folder{data, when_missing::create, kRestartLockTimeout};
   auto files = system_io{};
   auto const had_one = exists(target);
   files.create_folders(target);

@@ -3,17 +3,13 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
-#include <stdexcept>
 #include <string>
-#include <string_view>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "cli/commands/server_answer.h"
 #include "platform/text/ascii.h"
-#include "platform/text/scan.h"
-#include "server/control/control.h"
-#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {
@@ -25,23 +21,10 @@ struct events_arguments {
 };
 
 int run_events(events_arguments const& a) {
-  auto const answer = ask_server(
+  return print_server_answer(
       a.data, a.from == 0
                   ? "events"
                   : fmt::format("replay-events {} {}", blank_controls(a.destination), a.from));
-  if (!answer) {
-    throw std::runtime_error{fmt::format(
-        "no server is running in {}; start it first (该目录没有运行中的服务器，请先启动)",
-        a.data.string())};
-  }
-  auto rest = std::string_view{*answer};
-  if (take_field(rest, '\t') != "ok") {
-    throw std::runtime_error{*answer};
-  }
-  while (!rest.empty()) {
-    fmt::print("{}\n", take_field(rest, '\t'));
-  }
-  return kDone;
 }
 
 }  // namespace

@@ -125,7 +125,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto options = options_of(arguments);
   auto const signals = stop_signals{};
   auto monitor = monitoring{arguments, node_name_of(arguments)};
-  auto const folder = data_folder{arguments.data, when_missing::create};
+  auto const folder = data_folder{arguments.data, when_missing::create, kRestartLockTimeout};
   make_stores_private(folder.path());
   auto bases = std::optional<base_loader>{};  // it outlives every reader of the read models
   auto const files = http::static_files(server_assets());
@@ -177,9 +177,9 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto peers = node ? node->accept_peers(backend, routes, options) : nullptr;
   auto const address = url_of({options.host, options.port}, options.tls.has_value());
   // A browser opens no link to the wildcard address, on which a container listens.
-  backend.connected.set_listen_address(url_of(
-      {options.host == "0.0.0.0" ? "localhost" : options.host, options.port},
-      options.tls.has_value()));
+  backend.connected.set_listen_address(
+      url_of({options.host == "0.0.0.0" ? "localhost" : options.host, options.port},
+             options.tls.has_value()));
   auto const site = backend.config.site.get();
   auto const others = other_servers{
       .wire = open_wire12306(arguments, folder.path(), backend, routes, monitor,

@@ -105,6 +105,12 @@ void add_daily(CLI::App& command, serve_arguments& a) {
       ->check(CLI::Range(0, 366))
       ->capture_default_str();
   command
+      .add_option("--clock-gap-days", a.clock_gap_days,
+                  "after a longer pause, a single server sells only once the time is confirmed; "
+                  "0: never ask")
+      ->check(CLI::Range(0, 36600))
+      ->capture_default_str();
+  command
       .add_option("--retention-years", a.retention_years,
                   "years to keep the audit log, invoices, agency tasks and other records; "
                   "0 keeps them for ever (see docs/operations/backup-and-recovery.md)")

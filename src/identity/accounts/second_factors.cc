@@ -8,6 +8,7 @@
 
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/decision.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/text/ascii.h"
 #include "platform/text/byte_view.h"
 
@@ -163,7 +164,7 @@ result<void> second_factors::take(identity_db& db,
   }
   auto const secret = with_.seals.open(factor->secret, place_of(account));
   if (auto const step = totp_match(std::as_bytes(std::span{secret}), normal_code(code),
-                                   with_.time.now(), factor->used_step)) {
+                                   sign_in_time(with_.time), factor->used_step)) {
     factor->used_step = *step;
     db.factors.put(*factor);
     return {};

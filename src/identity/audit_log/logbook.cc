@@ -6,12 +6,14 @@
 #include <mutex>
 #include <span>
 #include <stdexcept>
+#include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "identity/audit_log/checkpoint.h"
 #include "platform/base/bytes.h"
+#include "platform/base/failure.h"
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
@@ -98,9 +100,12 @@ digest256 seal_in(sql::statement const& row) {
 // The row that stands for the deleted entries up to `last`, and keeps that one's seal. It has a tag
 // of its own, because a checkpoint is public: anybody could cut the log at one.
 logbook_entry expiry_marker(digest256 const& key, book_end const& last, instant at) {
-  auto out = logbook_entry{
-      .number = last.number, .at = at, .peer = {}, .what = kExpiredEntriesMarker,
-      .asked = {}, .outcome = {}};
+  auto out = logbook_entry{.number = last.number,
+                           .at = at,
+                           .peer = {},
+                           .what = kExpiredEntriesMarker,
+                           .asked = {},
+                           .outcome = {}};
   out.outcome = to_hex(seal_of(key, last.seal, out));
   return out;
 }
@@ -201,25 +206,24 @@ void throw_if_damaged(std::optional<std::string> const& flaw) {
 }  // namespace
 
 store_definition audit_log_store() {
-  return {
-      .name = kDatabase,
-      .postgres_name = "audit_log",
-      .loss = "the audit log",
-      .is_in_first_release = true,
-      .backup = backup_phase::by_module,
-      .depends_on = {"identity.key"},
-      .side_files = {kEnd},
-      .migrations = {{1, kTables},
-                     {2, kActorIndex, fmt::format("{}{}", kActorIndex, kEndTable)},
-                     {3, kTimeIndex}},
-      .upgrade =
-          [](std::filesystem::path const& folder, key_ring const& keys) {
-            [[maybe_unused]] auto const checked = logbook{folder, keys.logbook};
-          },
-      .additive_migrations = {{2, 3}},
-      .plain_blobs = {"entries.seal"},
-      .expiring = {"entries"},
-      .exempt = {{"one row, on PostgreSQL", {"chain_end"}}}};
+  return {.name = kDatabase,
+          .postgres_name = "audit_log",
+          .loss = "the audit log",
+          .is_in_first_release = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key"},
+          .side_files = {kEnd},
+          .migrations = {{1, kTables},
+                         {2, kActorIndex, fmt::format("{}{}", kActorIndex, kEndTable)},
+                         {3, kTimeIndex}},
+          .upgrade =
+              [](std::filesystem::path const& folder, key_ring const& keys) {
+                [[maybe_unused]] auto const checked = logbook{folder, keys.logbook};
+              },
+          .additive_migrations = {{2, 3}},
+          .plain_blobs = {"entries.seal"},
+          .expiring = {"entries"},
+          .exempt = {{"one row, on PostgreSQL", {"chain_end"}}}};
 }
 
 struct logbook::impl {
@@ -276,8 +280,17 @@ void logbook::write(logbook_entry entry) {
     with_end->commit();
   }
   impl_->end = end;
-  if (impl_->has_end_file()) {
+  if (!impl_->has_end_file()) {
+    return;
+  }
+  try {
     impl_->files.write_atomic(impl_->end_file, file_of(impl_->key, impl_->end));
+  } catch (std::system_error const& e) {
+    if (cause_of(e) != failure_cause::storage_full) {
+      throw;
+    }
+    // The entry is durable in reserved space. The end may lag, and follows with a later entry.
+    report_failure("writing the end of the audit log", e);
   }
 }
 

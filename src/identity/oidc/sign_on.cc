@@ -15,6 +15,7 @@
 #include "identity/oidc/pending_sign_ins.h"
 #include "identity/oidc/provider_errors.h"
 #include "identity/oidc/provider_facts.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
@@ -271,7 +272,7 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
   std::expected<claims, flaw> read(std::string const& token,
                                    std::string const& nonce,
                                    known_keys const& by) const {
-    return read_id_token(token, by.keys, expected_with(nonce), time.now());
+    return read_id_token(token, by.keys, expected_with(nonce), sign_in_time(time));
   }
 
   result<claims> told(std::expected<claims, flaw> who) const {

@@ -115,7 +115,7 @@ class handing_over final : public transfer {
   carrier::on_receipt tell_;
   std::size_t given_ = 0;
   std::size_t heard_ = 0;
-  std::string last_reply_;   // all its lines; not the reply to QUIT
+  std::string last_reply_;      // all its lines; not the reply to QUIT
   bool is_reply_open_ = false;  // more lines of it follow
   curl_list to_;
   std::array<char, CURL_ERROR_SIZE> trouble_{};

@@ -8,11 +8,13 @@
 #include <fmt/format.h>
 
 #include "platform/base/bytes.h"
+#include "platform/base/guarded_clock.h"
 
 namespace chepiao::journal {
 namespace {
 
-constexpr auto kClockBehindMax = std::chrono::hours{1};
+// An earlier start may have believed a clock that was so far ahead.
+constexpr auto kClockBehindMax = std::chrono::days{kClockGapDays};
 
 corrupt_journal lost_row(std::uint64_t seq, std::string_view evidence) {
   return {seq,
@@ -69,8 +71,10 @@ instant epoch_start_time(log const& source, instant now, std::string_view name) 
   auto const end = source.end().at;
   if (end - now > kClockBehindMax) {
     throw std::runtime_error{fmt::format(
-        "the clock is behind {} by {} s (clock {}, journal {}): set the clock", name,
-        std::chrono::floor<seconds>(end - now).count(), to_rfc3339_utc(now), to_rfc3339_utc(end))};
+        "the clock is behind {} by {} s (clock {}, journal {}): set the clock. If it is right, "
+        "restore a backup from before the wrong time",
+        name, std::chrono::floor<seconds>(end - now).count(), to_rfc3339_utc(now),
+        to_rfc3339_utc(end))};
   }
   return std::max(end, now);
 }

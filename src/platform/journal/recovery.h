@@ -30,9 +30,9 @@ snapshot_choice load_newest_snapshot(log&,
 // Throws corrupt_journal if the row is missing or has another hash.
 position require_row(log&, std::uint64_t seq, digest256 const& hash, std::string_view evidence);
 
-// The log time at which a new epoch begins. Log time never goes back, so after a journal written
-// with a clock far ahead every deadline would have passed: throws std::runtime_error if `now` is
-// more than an hour behind. `name` is the journal's in that message.
+// The log time at which a new epoch begins. Log time never goes back, and stands still while the
+// clock is behind it: throws std::runtime_error if that would be for more than kClockGapDays.
+// `name` is the journal's in that message.
 instant epoch_start_time(log const&, instant now, std::string_view name);
 
 }  // namespace chepiao::journal

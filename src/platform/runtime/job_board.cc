@@ -5,7 +5,6 @@
 #include <system_error>
 #include <utility>
 
-#include "platform/base/bytes.h"
 #include "platform/base/failure.h"
 #include "platform/base/lease_deadline.h"
 #include "platform/runtime/job_record.h"
@@ -14,17 +13,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kFileBytesMax = std::uint64_t{1} << 20U;
 constexpr auto kSaidBytesMax = std::size_t{1'000};
-
-std::map<std::string, job_history> read(io& files, std::filesystem::path const& file) {
-  auto const bytes = files.read(file, kFileBytesMax);
-  try {
-    return bytes ? histories_in(*bytes) : std::map<std::string, job_history>{};
-  } catch (corrupt_bytes const&) {
-    return {};
-  }
-}
 
 std::optional<seconds> time_of_job(job const& what) {
   return what.schedule ? what.schedule() : what.at;
@@ -35,7 +24,7 @@ std::optional<seconds> time_of_job(job const& what) {
 job_board::job_board(
     std::vector<job> jobs, std::filesystem::path file, io& files, clock& time, midnight begins)
     : file_{std::move(file)}, files_{files}, time_{time}, midnight_{std::move(begins)} {
-  auto known = read(files_, file_);
+  auto known = read_job_histories(files_, file_);
   for (auto& one : jobs) {
     auto history = known[one.name];
     entries_.push_back({.what = std::move(one), .history = std::move(history)});
@@ -47,7 +36,8 @@ instant job_board::due_at(entry const& e, instant now) const {
   auto const at = time_of_job(e.what).value_or(e.what.at);
   auto const today = midnight_(now, 0) + at;
   auto const last = today <= now ? today : midnight_(now, -1) + at;
-  if (e.history.started_at < last) {
+  // A run that a wrong clock has dated ahead must not keep the job from running until then.
+  if (e.history.started_at < last || e.history.started_at > now + std::chrono::hours{1}) {
     return last;
   }
   return today > now ? today : midnight_(now, 1) + at;

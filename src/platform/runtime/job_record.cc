@@ -51,4 +51,15 @@ std::map<std::string, job_history> histories_in(std::span<std::byte const> bytes
   return out;
 }
 
+std::map<std::string, job_history> read_job_histories(io& files,
+                                                      std::filesystem::path const& file) {
+  constexpr auto kFileBytesMax = std::uint64_t{1} << 20U;
+  auto const bytes = files.read(file, kFileBytesMax);
+  try {
+    return bytes ? histories_in(*bytes) : std::map<std::string, job_history>{};
+  } catch (corrupt_bytes const&) {
+    return {};
+  }
+}
+
 }  // namespace chepiao

@@ -8,6 +8,7 @@
 #include <pthread.h>
 
 #include "platform/base/check.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/journal/durable_write.h"
 #include "platform/journal/journal.h"
 #include "platform/journal/recovery.h"
@@ -134,6 +135,10 @@ void pipeline::impl::enqueue(request&& r) {
   auto wake = false;
   if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
     refused = no_room_refusal.load();
+  } else if (std::holds_alternative<command_request>(r) &&
+             status_of(given.time) == clock_status::unconfirmed) {
+    // The time may be months too early. Every channel takes this code for "try again".
+    refused = refusal_code::stopping;
   } else {
     auto const lock = std::lock_guard{mutex};
     if (stopping || dead) {
@@ -266,11 +271,11 @@ void pipeline::find_booking(order_id order, on_booking done, std::optional<sales
               [=](engine const& e, instant now) { return e.find_booking(order, now, channel); });
 }
 void pipeline::find_departure(departure_id departure, on_departure done) {
-  impl_->read({urgency::order_read}, std::move(done),
+  impl_->read(read_policy::of_departure(), std::move(done),
               [=](engine const& e, instant) { return e.find_departure(departure); });
 }
 void pipeline::find_boarding(departure_id departure, on_departure done) {
-  impl_->read({urgency::order_read}, std::move(done), [=](engine const& e, instant) {
+  impl_->read(read_policy::of_departure(), std::move(done), [=](engine const& e, instant) {
     return e.find_departure(departure, engine::detail::with_boarding);
   });
 }

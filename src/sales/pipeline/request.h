@@ -44,6 +44,8 @@ struct read_policy {
   std::optional<order_id> order{};   // refused all the same while this order waits for room
 
   static read_policy of_order(order_id id) { return {.is_served_when_full = true, .order = id}; }
+  // The crew boards passengers with this list while nothing can be written.
+  static read_policy of_departure() { return {.is_served_when_full = true}; }
   static read_policy of_seat_map() {
     return {.priority = urgency::browse, .is_served_when_full = true};
   }

@@ -66,7 +66,8 @@ class overview {
                 {"mail", services_.has_mail && !writes_mail_to_folder()},
                 {"payments", takes_money},
                 {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
-                {"backups", has_backup_elsewhere() || (copy_.copied_until && copy_.error.empty() && !is_copy_on_data_disk())},
+                {"backups", has_backup_elsewhere() || (copy_.copied_until && copy_.error.empty() &&
+                                                       !is_copy_on_data_disk())},
                 {"second_factor", keys_need_second_factor()}}};
   }
 
@@ -77,7 +78,8 @@ class overview {
   }
 
   bool has_backup_elsewhere() const {
-    return plan_.daily_at && !backup_.is_paused && backup_.outcome == job_outcome::done && backups_.protects_data();
+    return plan_.daily_at && !backup_.is_paused && backup_.outcome == job_outcome::done &&
+           backups_.protects_data();
   }
 
   bool is_copy_on_data_disk() const {

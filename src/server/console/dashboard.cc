@@ -24,6 +24,7 @@
 #include "server/common/payment_names.h"
 #include "server/console/departures/board_json.h"
 #include "server/console/endpoints.h"
+#include "server/console/maintenance/clock.h"
 #include "server/console/staff_access.h"
 #include "server/contract/money.h"
 #include "server/endpoint/conversions.h"
@@ -236,6 +237,7 @@ contract::DashboardHealth dashboard_health(request_context const& c,
   }
   out.backup = dashboard_backup(c, jobs);
   out.checks = dashboard_checks(checks);
+  out.clock = clock_state_json(c);
   return out;
 }
 

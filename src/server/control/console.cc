@@ -28,8 +28,8 @@ std::string run_operation(server& s, std::string const& line) {
     return answer_event_request(s.events, line);
   }
   auto const version = s.catalog.current();
-  return operations{s.sales.writer, version->schedule(), s.accounts.service, s.jobs.board(),
-                    [&s] { s.jobs.wake(); }}(line);
+  return operations{s.sales.writer, version->schedule(),     s.accounts.service,
+                    s.jobs.board(), [&s] { s.jobs.wake(); }, s.clock_guard()}(line);
 }
 
 std::string roles_of(identity const& people, std::string_view username) {
@@ -114,7 +114,8 @@ std::string obey(server& s, std::string const& line) {
     return answer_catalog_request(s, line);
   }
   if (operations::is_one(line) || is_event_request(line)) {
-    auto const only_asks = line == "jobs" || line == "keys" || line == "staff" || line == "events";
+    auto const only_asks =
+        line == "jobs" || line == "keys" || line == "staff" || line == "events" || line == "clock";
     auto answer = only_asks ? run_operation(s, line) : recorded(s, line);
     spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
     return answer;

@@ -229,6 +229,34 @@ std::string rotate_keys(operations const& with, words asked) {
   return tell_keys(with, asked);
 }
 
+std::string_view clock_advice(clock_status status) {
+  switch (status) {
+    case clock_status::ok:
+      return "the server follows the system clock";
+    case clock_status::unconfirmed:
+      return "nothing is sold; correct the system clock, or run `chepiao clock confirm` if it is "
+             "right";
+    case clock_status::behind:
+      return "orders are decided at the journal's later time; correct the system clock if it is "
+             "wrong";
+    case clock_status::changed:
+      return "correct the system clock, or restart the server if it is right";
+  }
+  std::unreachable();
+}
+
+std::string show_clock(operations const& with, words) {
+  auto const status = with.time.status();
+  return fmt::format("ok\t{}: {}\tsystem clock: {}\tserver's time: {}", name_of(status),
+                     clock_advice(status), to_rfc3339_utc(with.time.system_time()),
+                     to_rfc3339_utc(with.time.now()));
+}
+
+std::string confirm_clock(operations const& with, words asked) {
+  with.time.confirm();
+  return show_clock(with, asked);
+}
+
 struct order {
   std::string_view name;
   std::string (*obey)(operations const&, words);
@@ -249,6 +277,8 @@ constexpr auto kOrders = std::to_array<order>({
     {"staff", list_staff},
     {"keys", tell_keys},
     {"rotate-keys", rotate_keys},
+    {"clock", show_clock},
+    {"confirm-clock", confirm_clock},
     {"jobs", list_jobs},
     {"run-job",
      [](operations const& with, words w) { return drive(with, w, &job_board::ask_for); }},

@@ -6,6 +6,7 @@
 
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/runtime/job_board.h"
 #include "sales/pipeline/pipeline.h"
 
@@ -19,6 +20,7 @@ namespace chepiao::app {
 //     likewise platform-, block-, release-, close- and open-departure
 //   appoint-staff USERNAME ROLE SCOPE, dismiss-staff USERNAME, staff
 //   keys, rotate-keys
+//   clock, confirm-clock
 //   jobs, run-job NAME, pause-job NAME, resume-job NAME
 // Blocks until it is durable. Answers "ok", what was asked for, or what is wrong after "failed: ".
 struct operations {
@@ -27,6 +29,7 @@ struct operations {
   identity& people;
   job_board& jobs;
   std::function<void()> wake_jobs;
+  guarded_clock& time;
 
   static bool is_one(std::string_view line);
   // Of the line, what a log may say: no names of people.

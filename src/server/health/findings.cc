@@ -152,12 +152,28 @@ finding offsite_finding(offsite_facts const& copy, check_time const& time) {
             copy.error};
   }
   if (!copy.damage.empty()) {
-    return {level::warning, {"发现损坏，已重新复制", "Damage found, and copied again"}, copy.damage};
+    return {
+        level::warning, {"发现损坏，已重新复制", "Damage found, and copied again"}, copy.damage};
   }
   if (copy.copied_until && copy.error.empty()) return {level::ok, {"已是最新", "Up to date"}};
   return {.is = level::notice,
-          .summary = is_first_copy ? bilingual{"正在复制全部数据", "Copying all data"} : bilingual{"正在重试", "Retrying"},
+          .summary = is_first_copy ? bilingual{"正在复制全部数据", "Copying all data"}
+                                   : bilingual{"正在重试", "Retrying"},
           .is_conclusive = false};
+}
+
+finding clock_finding(clock_status status) {
+  switch (status) {
+    case clock_status::ok:
+      return {level::ok, {"正常", "OK"}};
+    case clock_status::unconfirmed:
+      return {level::critical, {"待确认，售票已停止", "Unconfirmed, sales stopped"}};
+    case clock_status::behind:
+      return {level::warning, {"早于最近的销售记录", "Behind the latest sales"}};
+    case clock_status::changed:
+      return {level::warning, {"运行期间被修改", "Changed while the server ran"}};
+  }
+  std::unreachable();
 }
 
 finding jobs_finding(std::span<job_view const> jobs) {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/base/guarded_clock.h"
 #include "platform/base/service_day.h"
 #include "platform/runtime/job.h"
 #include "platform/runtime/service_failures.h"
@@ -40,6 +41,7 @@ struct offsite_facts {
   std::string damage;
 };
 finding offsite_finding(offsite_facts const&, check_time const&);
+finding clock_finding(clock_status);
 finding jobs_finding(std::span<job_view const>);  // all but the backup
 
 // Whether a failure is the service's, and not that of one request or of a visitor.

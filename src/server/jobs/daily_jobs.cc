@@ -108,12 +108,14 @@ std::vector<job> daily_jobs(daily_work with) {
                    .work = logged("erasure", with.rewrite_tables)});
   }
   static constexpr auto kBillsAt = seconds{std::chrono::hours{14}};  // they are ready by noon
-    out.push_back({.name = "payments",
-                   .text_zh = "与支付机构对账",
-                   .text_en = "Reconciles the ledger with the payment providers' bills",
-                   .at = kBillsAt,
-                   .work = logged("payments", with.check_bills),
-.schedule = [with] { return with.has_providers() ? std::optional{kBillsAt} : std::nullopt; }});
+  out.push_back({.name = "payments",
+                 .text_zh = "与支付机构对账",
+                 .text_en = "Reconciles the ledger with the payment providers' bills",
+                 .at = kBillsAt,
+                 .work = logged("payments", with.check_bills),
+                 .schedule = [with] {
+                   return with.has_providers() ? std::optional{kBillsAt} : std::nullopt;
+                 }});
   if (with.archive) {
     out.push_back({.name = "archive",
                    .text_zh = "归档销售与代理日志",
@@ -121,11 +123,11 @@ std::vector<job> daily_jobs(daily_work with) {
                    .at = std::chrono::minutes{165},  // so that the backup has few rows to copy
                    .work = logged("archive", with.archive)});
   }
-    out.push_back({.name = "backup",
-                   .text_zh = "备份数据",
-                   .text_en = "Makes and verifies a backup",
-                   .work = logged("backup", [with] { return make_backup(with); }),
-.schedule = [with] { return with.backups.get().daily_at; }});
+  out.push_back({.name = "backup",
+                 .text_zh = "备份数据",
+                 .text_en = "Makes and verifies a backup",
+                 .work = logged("backup", [with] { return make_backup(with); }),
+                 .schedule = [with] { return with.backups.get().daily_at; }});
   out.push_back({.name = "forecasts",
                  .text_zh = "更新收益管理的需求预测",
                  .text_en = "Updates the demand forecasts for bid prices",

@@ -8,6 +8,7 @@
 
 #include "planning/catalog_versions/selling_settings.h"
 #include "platform/base/expiry.h"
+#include "platform/base/guarded_clock.h"
 #include "server/settings/cluster_settings.h"
 #include "server/settings/event_settings.h"
 #include "server/settings/grpc_settings.h"
@@ -70,6 +71,7 @@ struct serve_arguments {
   std::filesystem::path archive;  // empty: in the data folder; a cluster then has none
   int archive_base_days = 7;
   int retention_years = kDefaultRetentionYears;  // 0: for ever
+  int clock_gap_days = kClockGapDays;            // 0: any gap is believed
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
   std::string sandbox = "auto";                   // or "off", "opt-in"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 #include <fcntl.h>
@@ -32,6 +33,18 @@ void remove_access_of_others(std::filesystem::path const& path) {
   }
 }
 
+bool lock_within(int fd, std::chrono::milliseconds timeout) {
+  constexpr auto kPollInterval = std::chrono::milliseconds{20};
+  auto const deadline = std::chrono::steady_clock::now() + timeout;
+  while (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
+    if (std::chrono::steady_clock::now() >= deadline) {
+      return false;
+    }
+    std::this_thread::sleep_for(kPollInterval);
+  }
+  return true;
+}
+
 }  // namespace
 
 void require_finished_restore(std::filesystem::path const& folder) {
@@ -57,7 +70,9 @@ void make_stores_private(std::filesystem::path const& folder) {
   }
 }
 
-data_folder::data_folder(std::filesystem::path path, when_missing missing)
+data_folder::data_folder(std::filesystem::path path,
+                         when_missing missing,
+                         std::chrono::milliseconds lock_timeout)
     : path_{std::move(path)} {
   if (missing == when_missing::create) {
     create_private_folder(path_);
@@ -70,7 +85,7 @@ data_folder::data_folder(std::filesystem::path path, when_missing missing)
   if (lock_ < 0) {
     throw std::system_error{errno, std::generic_category(), file.string()};
   }
-  if (::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
+  if (!lock_within(lock_, lock_timeout)) {
     ::close(lock_);
     throw folder_in_use{path_.string() + " is in use by another chepiao process"};
   }

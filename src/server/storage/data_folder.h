@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <stdexcept>
@@ -24,6 +25,10 @@ void create_private_folder(std::filesystem::path const&);
 // readable. Logs what it cannot change.
 void make_stores_private(std::filesystem::path const& folder);
 
+// How long a starting server waits for the lock. A killed one keeps it until the kernel has freed
+// its memory.
+inline constexpr auto kRestartLockTimeout = std::chrono::seconds{5};
+
 enum class when_missing : std::uint8_t { create, fail };
 
 // A data folder, held by this process alone for as long as the object lives (an advisory lock on
@@ -31,7 +36,9 @@ enum class when_missing : std::uint8_t { create, fail };
 // must not be, or when a restore did not end there.
 class data_folder {
  public:
-  explicit data_folder(std::filesystem::path, when_missing = when_missing::fail);
+  explicit data_folder(std::filesystem::path,
+                       when_missing = when_missing::fail,
+                       std::chrono::milliseconds lock_timeout = {});
   ~data_folder();
   data_folder(data_folder const&) = delete;
   data_folder& operator=(data_folder const&) = delete;

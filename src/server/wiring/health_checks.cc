@@ -158,6 +158,11 @@ health::check_list health_checks(server& s) {
              return health::damage_finding(health::damaged_stores(s.config.folder),
                                            s.jobs.board().list(), time());
            }},
+      {.name = "clock",
+       .label = {"系统时间", "System clock"},
+       .advice = {"请核对服务器的时间，并按仪表盘上的提示处理。",
+                  "Check the server's time, and follow the notice on the dashboard."},
+       .run = [&s] { return health::clock_finding(status_of(s.env.time)); }},
       {.name = "order_store",
        .label = {"订单数据库", "Order database"},
        .advice = see_log,
@@ -201,7 +206,8 @@ health::check_list health_checks(server& s) {
        .run = [&s, time]() -> maybe_finding {
          auto const copy = s.offsite_copy.status();
          if (!copy.is_on) return std::nullopt;
-         return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage}, time());
+         return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage},
+                                        time());
        }},
       {.name = "timetable",
        .label = {"时刻表", "Timetable"},

@@ -61,7 +61,8 @@ post_office::post_office(mail_settings const& settings, parts with)
   }
 }
 
-void post_office::use_mail(std::shared_ptr<outbound::carrier> const& next, outbound::mail_address const& from) {
+void post_office::use_mail(std::shared_ptr<outbound::carrier> const& next,
+                           outbound::mail_address const& from) {
   from_.set(from);
   mail_.inner.set(next);
   box_->set_sender(next ? std::optional{from} : std::nullopt);

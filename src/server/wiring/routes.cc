@@ -8,6 +8,7 @@
 #include "server/agency/endpoints.h"
 #include "server/connections/endpoints.h"
 #include "server/console/endpoints.h"
+#include "server/console/maintenance/clock.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/middleware_chain.h"
 #include "server/ops/ops_endpoints.h"
@@ -142,6 +143,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_counter_printing_endpoints(table);
   console::add_counter_sale_endpoints(table);
   console::add_customer_endpoints(table);
+  console::add_clock_endpoints(table, s.clock_guard());
   console::add_dashboard_endpoints(table, s.alerts.checks());
   console::add_departure_board_endpoints(table);
   console::add_departure_message_endpoints(table);

@@ -118,16 +118,15 @@ server::server(server_config settings, server_overrides overrides)
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
               failures},
       payments{env, {sales.writer, read_model.projection, *read_model.orders}, failures},
-      connected{
-          {.with = {config, catalog, env.time, env.random,
-                    can_copy_off_site() ? &offsite_copy : nullptr},
-           .store = {back_office.records, back_office.note_cipher},
-           .client = console_client.dialer,
-           .failures = failures,
-           .payments = payments.counter,
-           .sign_on = sign_in.provider,
-           .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
-           .wake_jobs = [this] { jobs.wake(); }}},
+      connected{{.with = {config, catalog, env.time, env.random,
+                          can_copy_off_site() ? &offsite_copy : nullptr},
+                 .store = {back_office.records, back_office.note_cipher},
+                 .client = console_client.dialer,
+                 .failures = failures,
+                 .payments = payments.counter,
+                 .sign_on = sign_in.provider,
+                 .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
+                 .wake_jobs = [this] { jobs.wake(); }}},
       agencies{env,           sales.writer,
                read_model,    accounts,
                notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},
@@ -176,6 +175,7 @@ void server::start() {
   for (auto const& each : risk_exemptions_in_force(back_office.records, env.time.now())) {
     abuse.filter.watch().excuse(each.account, each.until, env.time.now());
   }
+  space_reserve.start();
   erasures.start();
   trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
@@ -202,6 +202,7 @@ void server::stop() {
   events.stop();
   erasures.stop();
   store_sizes.stop();
+  space_reserve.stop();
   for (auto* const each : module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &back_office,
                                       &watch, &abuse, &waiting_rooms, &agencies, &sign_in,
                                       &accounts, &sales, &order_notices, &notify, &handlers}) {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "back_office/reports/report_service.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
-#include "platform/base/steady_wall_clock.h"
 #include "platform/http_client/sending_block.h"
 #include "platform/journal/archived_log.h"
 #include "server/connections/service.h"
@@ -22,6 +22,7 @@
 #include "server/wiring/api_module.h"
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/catalog_module.h"
+#include "server/wiring/clock_check.h"
 #include "server/wiring/drafts_module.h"
 #include "server/wiring/erasure_module.h"
 #include "server/wiring/events_module.h"
@@ -32,6 +33,7 @@
 #include "server/wiring/retail_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
+#include "server/wiring/space_reserve_module.h"
 #include "server/wiring/store_sizes_module.h"
 #include "server/wiring/trips_module.h"
 
@@ -61,6 +63,8 @@ class server {
   // The folder of backups that is in force now.
   backup_repository open_backups();
 
+  guarded_clock& clock_guard() { return time_; }
+
  private:
   void start();
   bool can_copy_off_site() const;
@@ -73,7 +77,7 @@ class server {
   mirrored_io files_;
   system_clock wall_clock_;
   system_stopwatch stopwatch_;
-  steady_wall_clock time_;
+  guarded_clock time_;
   system_rng random_;
 
  public:
@@ -89,6 +93,7 @@ class server {
   std::unique_ptr<journal::archived_log> const own_journal_;  // null if overridden
   journal::log& journal_;
   offsite::source offsite_source_{config.folder};
+  clock_check const clock_check_{env, time_, journal_.end()};
 
  public:
   // Opened in this order, destroyed in reverse. Each uses only those above it.
@@ -119,6 +124,7 @@ class server {
   realtime_module realtime;
   jobs_module jobs;
   store_sizes_module store_sizes{env};
+  space_reserve_module space_reserve{env};
   api_module handlers;
   alerts_module alerts;
 };

@@ -163,7 +163,7 @@ TEST(bureau, does_not_begin_with_a_clock_far_behind) {
   auto home = house{};
   home.recharge(kAlice, 1000);
   home.close();
-  home.time.advance(-std::chrono::hours{2});
+  home.time.advance(-std::chrono::days{46});
   EXPECT_THROW(home.open(), std::runtime_error);
 }
 
@@ -172,9 +172,11 @@ TEST(bureau, acknowledges_nothing_after_a_failed_flush) {
   home.recharge(kAlice, 1000);
   home.failures_expected = 1;
   home.log->before = [] { throw journal::append_failed{"the disk is gone"}; };
-  EXPECT_EQ(home.try_to_publish(home.wish(kAlice, "r-1")).error().code, refusal_code::stopping);
+  EXPECT_EQ(home.try_to_publish(home.wish(kAlice, "r-1")).error().code,
+            refusal_code::storage_failed);
   home.log->before = [] {};
-  EXPECT_EQ(home.try_to_publish(home.wish(kAlice, "r-2")).error().code, refusal_code::stopping);
+  EXPECT_EQ(home.try_to_publish(home.wish(kAlice, "r-2")).error().code,
+            refusal_code::storage_failed);
   EXPECT_EQ(home.failures, std::vector<std::string>{"the disk is gone"});
   home.close();
   home.open();

@@ -85,6 +85,7 @@ export async function twoYearsLater(fixture, check) {
   const { tokens, held_order: held } = fixture.manifest
   fixture.clock.advance(2 * 365 * day)
   const server = await fixture.serve()
+  await fixture.run('clock', 'confirm', '--data', server.data)
   const token = await server.signIn('alice')
   await check('old sessions have ended', async () => assert.equal((await server.request(tokens.alice, 'GET', 'me')).status, 401))
   await check('the held order expires', () => waitFor('the expiry', async () => (await server.call(token, 'GET', `orders/${held.order_id}`)).status === 'EXPIRED'))

@@ -69,9 +69,10 @@ TEST_F(snapshot_recovery, stops_if_the_row_of_a_snapshot_differs_or_is_missing) 
 
 TEST_F(snapshot_recovery, begins_no_earlier_than_the_log_and_refuses_a_clock_far_behind) {
   auto const end = log_.end().at;
+  auto const limit = std::chrono::days{45};
   EXPECT_EQ(epoch_start_time(log_, end + seconds{1}, "it"), end + seconds{1});
-  EXPECT_EQ(epoch_start_time(log_, end - seconds{3600}, "it"), end);
-  EXPECT_THROW(epoch_start_time(log_, end - seconds{3601}, "it"), std::runtime_error);
+  EXPECT_EQ(epoch_start_time(log_, end - limit, "it"), end);
+  EXPECT_THROW(epoch_start_time(log_, end - limit - seconds{1}, "it"), std::runtime_error);
 }
 
 // A file that release 003bb6a wrote.

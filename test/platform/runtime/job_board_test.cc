@@ -61,6 +61,15 @@ TEST_F(job_board_at_work, does_each_once_a_day_at_its_time) {
   EXPECT_EQ(swept_, 2);
 }
 
+TEST_F(job_board_at_work, does_not_wait_for_the_date_of_a_run_with_a_wrong_clock) {
+  auto board = open();
+  clock_.advance(std::chrono::days{30});
+  run_all(board);
+  clock_.advance(-std::chrono::days{30});
+  run_all(board);
+  EXPECT_EQ(swept_, 2);
+}
+
 TEST_F(job_board_at_work, remembers_over_restarts_what_was_done) {
   {
     auto board = open();

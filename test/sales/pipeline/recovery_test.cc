@@ -130,7 +130,7 @@ TEST(recovery, goes_on_where_the_log_time_was_although_the_clock_fell_back) {
     sell(first.sales, 1, 1);
   }
   auto const end = things.disk->rows.back().at;
-  things.time.advance(-3600s);
+  things.time.advance(-8h);
   auto next = life{things};
   next.sales.start();
   sell(next.sales, 2, 2);
@@ -145,12 +145,12 @@ TEST(recovery, refuses_a_clock_far_behind_the_journal) {
     sell(first.sales, 1, 1);
   }
   auto const rows = things.disk->rows.size();
-  things.time.advance(-3601s);
+  things.time.advance(-45 * 24h - 1s);
   try {
     auto next = life{things};
     FAIL() << "it began";
   } catch (std::runtime_error const& e) {
-    EXPECT_NE(std::string{e.what()}.find("behind the journal by 3601 s"), std::string::npos)
+    EXPECT_NE(std::string{e.what()}.find("behind the journal by 3888001 s"), std::string::npos)
         << e.what();
   }
   EXPECT_EQ(things.disk->rows.size(), rows);

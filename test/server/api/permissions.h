@@ -864,6 +864,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"POST", "/api/v1/admin/jobs/{name}/run", access::staff, 200, {}, {}, "technician"},
     {"POST", "/api/v1/admin/jobs/{name}/pause", access::staff, 200, {}, {}, "technician"},
     {"POST", "/api/v1/admin/jobs/{name}/resume", access::staff, 200, {}, {}, "technician"},
+    {"POST", "/api/v1/admin/clock/confirm", access::staff, 200, {}, {}, "technician"},
     {"GET", "/api/v1/admin/reports/sales", access::staff, 200, {}, {}, "finance auditor"},
     {"GET", "/api/v1/admin/reports/revenue", access::staff, 200, {}, {}, "finance auditor"},
     {"GET", "/api/v1/admin/reports/refunds", access::staff, 200, {}, {}, "finance auditor"},

@@ -27,6 +27,25 @@ std::vector<job_view> backup_job(job_outcome outcome, hours ago, bool is_paused 
   return {job};
 }
 
+TEST(health_findings, of_the_off_site_copy_allow_a_minute_and_an_hour_for_the_first_copy) {
+  auto const level_of = [](minutes on_for, std::optional<instant> copied, char const* error) {
+    return offsite_finding({kNow - on_for, copied, error, ""}, kAfterAWeek).is;
+  };
+  EXPECT_EQ(level_of(minutes{90}, kNow - seconds{2}, ""), level::ok);
+  EXPECT_EQ(level_of(minutes{90}, kNow - seconds{30}, "away"), level::notice);
+  EXPECT_EQ(level_of(minutes{90}, kNow - minutes{2}, "away"), level::critical);
+  EXPECT_EQ(level_of(minutes{90}, kNow - minutes{2}, ""), level::warning);
+  EXPECT_EQ(level_of(minutes{30}, {}, ""), level::notice);
+  EXPECT_EQ(level_of(minutes{30}, {}, "away"), level::critical);
+  EXPECT_EQ(level_of(minutes{90}, {}, ""), level::warning);
+}
+
+TEST(health_findings, of_the_clock_are_alerts_unless_it_fits) {
+  for (auto const each : kEnumValues<clock_status>) {
+    EXPECT_EQ(clock_finding(each).is_alert(), each != clock_status::ok);
+  }
+}
+
 TEST(health_findings, of_the_disk_end_well_above_the_limit) {
   auto const with_free = [](std::uintmax_t mebibytes) {
     return disk_finding(std::filesystem::space_info{102'400ULL << 20U, 0, mebibytes << 20U});

@@ -2194,6 +2194,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/clock/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm that the system clock is right
+         * @description Ends the status `unconfirmed`, and does nothing in any other. Sales resume, and everything that is due by the system clock expires, including the caller's session. This cannot be undone.
+         */
+        post: operations["confirmClock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/closed-days": {
         parameters: {
             query?: never;
@@ -10895,6 +10915,20 @@ export interface components {
             /** @enum {string} */
             token_type: "Bearer";
         };
+        ClockState: {
+            /**
+             * Format: date-time
+             * @description The time that the server uses.
+             */
+            server_time: string;
+            /**
+             * @description `unconfirmed`: the system clock is implausibly far ahead, and nothing is sold. `behind`: it is before the journal's end. `changed`: it was set while the server ran, and the server does not follow it.
+             * @enum {string}
+             */
+            status: "ok" | "unconfirmed" | "behind" | "changed";
+            /** Format: date-time */
+            system_time: string;
+        };
         ClosedDays: {
             days: {
                 books: {
@@ -11007,7 +11041,7 @@ export interface components {
             problem?: string;
             /** @description It was saved in the console. */
             stored: boolean;
-            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused")[];
+            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
         };
         CorrectedEmail: {
             /** @description False without a mail server or valid tickets. */
@@ -11239,6 +11273,7 @@ export interface components {
             };
             /** @description Those of the features in use. */
             checks: components["schemas"]["HealthCheck"][];
+            clock: components["schemas"]["ClockState"];
             /** @description The files in the data folder in which the server has met damage since it started. */
             damaged_stores: string[];
             /** @description Of the data folder; null if it cannot be read. */
@@ -21681,6 +21716,28 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
+        };
+    };
+    confirmClock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClockState"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
         };
     };
     getClosedDays: {

@@ -28,7 +28,8 @@ bool is_displaced(stored_order const& order, std::size_t index, departure_id id)
 result<std::vector<contract::OnBoardRefund>> on_board_refunds_json(
     request_context const& c, std::vector<order_id> const& sales) {
   auto out = std::vector<contract::OnBoardRefund>{};
-  if (sales.empty()) return out;
+  // On a full disk no refund can be paid out, and the list of passengers must still be read.
+  if (sales.empty() || c.sales.figures().storage_full) return out;
   auto const due = TRY(c.counter.payouts.due(sales, tender_scope::all));
   for (auto const id : sales) {
     auto const first = std::ranges::find(due, id, &payout_view::order);

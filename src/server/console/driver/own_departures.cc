@@ -89,13 +89,25 @@ std::vector<contract::DriverStop> driver_stops_json(dated_itinerary const& route
   return out;
 }
 
-result<boarding_orders> orders_on_board(request_context const& c, departure_view const& view) {
-  TRY(order_history(c).catch_up());
+// On a full disk the store may lack the latest orders, and the engine is asked for them. A ticket
+// whose order still waits for room is not sold yet, and is taken off the list.
+result<boarding_orders> orders_on_board(request_context const& c, departure_view& view) {
+  TRY(order_history(c).catch_up_to_show());
   auto out = boarding_orders{};
   for (auto const& each : view.boarding) {
-    if (out.contains(each.ticket.order)) continue;
-    out.emplace(each.ticket.order, view_of(c.orders.find(each.ticket.order).value()));
+    auto const id = each.ticket.order;
+    if (out.contains(id)) continue;
+    if (auto const stored = c.orders.find(id); stored && was_ticketed(stored->status)) {
+      out.emplace(id, view_of(*stored));
+      continue;
+    }
+    auto live =
+        await_result<order_view>([&](auto done) { c.sales.find_order(id, std::move(done)); });
+    if (live || live.error().code != refusal_code::storage_full) {
+      out.emplace(id, TRY(std::move(live)));
+    }
   }
+  std::erase_if(view.boarding, [&](auto const& each) { return !out.contains(each.ticket.order); });
   return out;
 }
 
@@ -175,7 +187,7 @@ result<departure_view> open_driver_departure(request_context const& c, departure
 result<contract::DriverDeparture> get_driver_departure(request_context const& c,
                                                        view_audit& views) {
   auto const departure = TRY(assigned_departure(c, c.path()));
-  auto const view = TRY(open_driver_departure(c, departure.id));
+  auto view = TRY(open_driver_departure(c, departure.id));
   auto const& route = view.route.value();
   auto const orders = TRY(orders_on_board(c, view));
   record_view(c, views);
@@ -197,7 +209,7 @@ result<contract::DriverDeparture> get_driver_departure(request_context const& c,
 }
 
 // Paid, or held and still to be paid.
-result<bool> has_own_ticket(request_context const& c, departure_id id, departure_view const& view) {
+result<bool> has_own_ticket(request_context const& c, departure_id id, departure_view view) {
   constexpr auto kRecentOrders = std::size_t{100};
   auto const paid = TRY(orders_on_board(c, view));
   auto const is_own = [&](auto const& each) { return each.second.account == c.caller; };

@@ -29,6 +29,7 @@ const healthy: Health = {
   disk: { free_bytes: 50 * 2 ** 30, total_bytes: 100 * 2 ** 30 },
   failed_jobs: [],
   damaged_stores: [],
+  clock: { status: 'ok', system_time: '2026-12-17T14:30:00+08:00', server_time: '2026-12-17T14:30:00+08:00' },
   backup: { status: 'done', ended_at: '2026-12-17T03:00:00+08:00' },
 }
 
@@ -52,4 +53,8 @@ it.each([['notice', 'warn'], ['warning', 'warn'], ['critical', 'danger']] as con
   const { view, link } = await shown({ health: { ...healthy, checks: [{ ...backup, level, text_en: 'Failed' }] } })
   expect(view.find(`.text-${tone}`).text()).toBe('Failed')
   expect(link('/jobs')).toContain('Backup')
+})
+
+it.each([['unconfirmed', 'danger', 'Sales are stopped'], ['behind', 'warn', 'is behind'], ['changed', 'warn', 'restart the server']] as const)('explains a clock that is %s', async (status, tone, text) => {
+  expect((await shown({ health: { ...healthy, clock: { ...healthy.clock, status } } })).view.find(`.text-${tone}`).text()).toContain(text)
 })

@@ -9,6 +9,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import UnsellableNotice from '../catalog/UnsellableNotice.vue'
 import { dashboardApi } from './api'
 import AttentionList from './AttentionList.vue'
+import ClockNotice from './ClockNotice.vue'
 import HealthList from './HealthList.vue'
 import NextDepartures from './NextDepartures.vue'
 import SalesChart from './SalesChart.vue'
@@ -30,6 +31,7 @@ const hasSide = computed(() => hasFailures.value || Boolean(dashboard.data?.heal
       <span class="text-sm text-muted">{{ t('c.dashboard.updated', { time: format.time(dashboard.data.as_of) }) }}</span>
     </template>
     <AsyncContent v-slot="{ data }" :of="dashboard" :empty="!hasMain && !hasSide" :empty-heading="t('c.dashboard.empty')">
+      <ClockNotice v-if="data.health" :clock="data.health.clock" @confirmed="dashboard.reload" />
       <UiNotice v-if="!data.up_to_date" tone="warn">{{ t('c.ui.notUpToDate') }}</UiNotice>
       <UnsellableNotice v-if="data.unsellable" :unsellable="data.unsellable" />
       <SalesTiles v-if="data.sales" :sales="data.sales" />

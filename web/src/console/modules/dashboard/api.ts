@@ -1,4 +1,4 @@
-import { get } from '@/api/client'
+import { get, post } from '@/api/client'
 import type { Schemas } from '@/api/types'
 
 export type Dashboard = Schemas['Dashboard']
@@ -8,4 +8,5 @@ export type BoardDeparture = Schemas['BoardDeparture']
 
 export const dashboardApi = {
   read: (signal?: AbortSignal) => get('/admin/dashboard', { signal }),
+  confirmClock: () => post('/admin/clock/confirm'),
 }

@@ -30,5 +30,22 @@ export default {
   },
   departures: { average: 'Average load today: {load}', heading: 'Next departures', all: 'All departures', train: 'Service', departs: 'Departs', route: 'Route', load: 'Peak load', empty: 'No departures in the next month' },
   waitlist: { heading: 'Waitlist demand', total: 'Passengers: {passengers} · Orders: {orders}', waiting: 'Waiting', empty: 'Nobody is on the waitlist' },
+  clock: {
+    unconfirmed: {
+      heading: 'Sales are stopped until the time is confirmed',
+      text: 'The system clock says {system}, which is long after this server last ran. If that is wrong, correct the clock, and sales resume by themselves.',
+    },
+    behind: {
+      heading: 'The system clock is behind the latest sales',
+      text: 'It says {system}. If that is wrong, correct the clock. Until it catches up, the next departures may not be on sale, and unpaid orders do not expire.',
+    },
+    changed: {
+      heading: 'The system clock was changed',
+      text: 'It says {system}, but the server’s time is {server}. If the system clock is right, restart the server. Otherwise correct the clock.',
+    },
+    confirm: 'Confirm the time',
+    question: 'Is it {system} now?',
+    consequence: 'Sales resume, earlier departures are closed and expired records are deleted. This cannot be undone. You will have to sign in again.',
+  },
   health: { heading: 'System health', metrics: 'All metrics' },
 } satisfies typeof zh

@@ -28,5 +28,22 @@ export default {
   },
   departures: { average: '今日平均客座率 {load}', heading: '即将出发', all: '全部班次', train: '班次', departs: '发车', route: '区间', load: '最高上座率', empty: '未来一个月没有班次' },
   waitlist: { heading: '候补需求', total: '{passengers} 人 · {orders} 个订单', waiting: '候补人数', empty: '没有人在候补' },
+  clock: {
+    unconfirmed: {
+      heading: '系统时间待确认，售票已停止',
+      text: '系统时间为 {system}，距服务器上次运行已过很久。如果时间有误，请校正系统时间，售票会自动恢复。',
+    },
+    behind: {
+      heading: '系统时间早于最近的销售记录',
+      text: '系统时间为 {system}，如有误请校正。在它追上记录之前，临近发车的班次可能无法购买，未支付的订单也不会过期。',
+    },
+    changed: {
+      heading: '系统时间已被修改',
+      text: '系统时间为 {system}，而服务器使用的时间为 {server}。如果系统时间正确，请重启服务器；否则请校正系统时间。',
+    },
+    confirm: '确认时间',
+    question: '现在是 {system} 吗？',
+    consequence: '确认后将恢复售票、关闭此前的班次并删除过期记录，且无法撤销。您需要重新登录。',
+  },
   health: { heading: '系统状态', metrics: '全部指标' },
 }

@@ -15,7 +15,7 @@ export default {
     mail: { title: 'Connect a mail server', missing: 'Nobody gets tickets or password resets by email.' },
     payments: { title: 'Take real payments online', missing: 'No provider takes payments with live keys.' },
     test_mode: { title: 'Leave test mode', missing: 'Anyone can get test tickets without paying.' },
-    backups: { title: 'Back up every day', missing: 'It needs a schedule, and a successful backup on another disk than the data’s.' },
+    backups: { title: 'Back up every day', missing: 'It needs a daily backup on another disk than the data’s, or an off-site copy.' },
     second_factor: { title: 'Require two-step verification of administrators', missing: 'A stolen password opens your payment keys and backups.' },
   },
   states: { on: 'In use', off: 'Not in use', test: 'Test mode', onlyRefunds: 'Refunds only', broken: 'Not working' },

@@ -13,7 +13,7 @@ export default {
     mail: { title: '接入邮件服务器', missing: '目前无法通过邮件发送车票或重置密码。' },
     payments: { title: '开通在线收款', missing: '还没有使用正式密钥收款的支付机构。' },
     test_mode: { title: '退出测试模式', missing: '任何人都能不付款取得测试车票。' },
-    backups: { title: '每日备份', missing: '需要设置备份计划，并在数据盘以外的磁盘上成功完成一次备份。' },
+    backups: { title: '每日备份', missing: '需要在数据盘以外的磁盘上每日备份，或启用异地副本。' },
     second_factor: { title: '要求管理员使用两步验证', missing: '目前仅凭泄露的密码，就能修改支付密钥和下载备份。' },
   },
   states: { on: '使用中', off: '未启用', test: '测试模式', onlyRefunds: '仅退款', broken: '未生效' },

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string_view>
+
+#include "platform/base/clock.h"
+#include "platform/base/steady_wall_clock.h"
+
+namespace chepiao {
+
+// The longest pause between two runs that is believed without a confirmation, by default.
+inline constexpr auto kClockGapDays = 45;
+
+enum class clock_status : std::uint8_t {
+  ok,
+  unconfirmed,  // the system clock is implausibly far ahead, and is not used
+  behind,       // it is before the journal's end, so the journal's time stands still
+  changed,      // it was set while the server ran, and the server goes on by elapsed time
+};
+std::string_view name_of(clock_status);  // stable: a value in the API
+
+// A server's clock, which believes the system clock only if it fits the stored data. Until then it
+// is the earlier of the system clock and, after an implausible gap, the last recorded time plus the
+// time since the start. That is never later than the true time, so nothing expires too early. From
+// then on it is a steady_wall_clock. Any thread.
+class guarded_clock final : public clock {
+ public:
+  struct recorded_times {
+    instant journal_end{};
+    instant last_run{};  // the latest time at which the server is known to have run
+  };
+
+  // Both outlive it. It believes the system clock, unless check_against() follows.
+  guarded_clock(clock const& system, stopwatch const&, steady_wall_clock::on_jump);
+
+  // Before another thread uses the clock. A `gap_max` of zero allows any gap.
+  void check_against(recorded_times, std::chrono::days gap_max);
+  // Believes the system clock if the status is `unconfirmed`, and otherwise does nothing.
+  void confirm();
+
+  instant now() const override;
+  std::uint64_t jumps() const override;
+  instant system_time() const { return system_.now(); }
+  clock_status status() const;
+
+ private:
+  clock_status judge(instant system) const;
+  void believe() const;
+
+  clock const& system_;
+  stopwatch const& stopwatch_;
+  steady_wall_clock::on_jump const on_jump_;
+  recorded_times recorded_;
+  std::chrono::days gap_max_{};
+  milliseconds checked_at_{};
+
+  std::mutex mutable mutex_;                           // for making believed_
+  std::optional<steady_wall_clock> mutable believed_;  // read only while is_believed_
+  std::atomic<bool> mutable is_believed_ = false;
+};
+
+// For code that is given any clock. One without a guard is `ok`, and is the system's.
+clock_status status_of(clock const&);
+instant system_time_of(clock const&);
+// The time for checking one-time codes and ID tokens. While the system clock is unconfirmed it is
+// that clock's, or the person who is to confirm it could not sign in.
+instant sign_in_time(clock const&);
+
+}  // namespace chepiao

@@ -1,0 +1,84 @@
+// Starts with a wrong clock: what they leave behind, and how the server comes back.
+import { join } from 'node:path'
+import { runJob } from '../cluster/daily-job.mjs'
+import { until } from '../cluster/wait.mjs'
+import { Clock, day as oneDay, hour, removeClockFiles } from '../compat/lib/clock.mjs'
+import { Branches, errorOf } from './branch-fixture.mjs'
+import { departureOn, order } from './client.mjs'
+import { run } from './server.mjs'
+
+export const title = 'clock: a start with a wrong clock does nothing final'
+
+const elevenYears = 11 * 366 * oneDay
+
+async function restart(shop, offset, ...flags) {
+  const { server } = shop
+  await server.stop()
+  removeClockFiles(server.process.pid)
+  shop.clock = new Clock(Date.now() + offset)
+  server.env = shop.clock.environment()
+  const usual = server.settings
+  server.settings = [...usual, ...flags]
+  await shop.start().finally(() => (server.settings = usual))
+}
+
+// Sessions end with the time, so each step signs in again.
+const signIn = (shop, name) => shop.user(name)
+const clockOf = async (shop) => (await (await signIn(shop, 'boss')).ok('GET', 'admin/dashboard')).health.clock
+const statusOf = async (shop, { order_id }) => (await (await signIn(shop, 'owner')).ok('GET', `orders/${order_id}`)).status
+
+async function hold(shop) {
+  const { id } = await departureOn(shop.client, 'AAA', 'EEE', shop.clock.date(5))
+  return (await signIn(shop, 'owner')).call('POST', 'orders', order(id, 'AAA', 'EEE', ++shop.travellers))
+}
+
+async function yearsAhead(check, shop, held) {
+  await restart(shop, elevenYears)
+  const retention = await runJob(shop.server, 'retention')
+  const clock = await clockOf(shop)
+  check('eleven years ahead, the dashboard and the log ask for a confirmation',
+    clock.status === 'unconfirmed' && Date.parse(clock.system_time) - Date.parse(clock.server_time) > elevenYears - hour && shop.server.log.includes('chepiao clock confirm'), JSON.stringify(clock))
+  const refused = await (await signIn(shop, 'owner')).call('POST', 'orders', shop.order())
+  check('nothing is sold, and no hold expires', refused.status === 503 && (await statusOf(shop, held)) === 'RESERVED', `${errorOf(refused)}`)
+  check('nothing is deleted', !/[1-9]/.test(retention), retention)
+  await restart(shop, 0)
+  check('with the right clock it sells again', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'ok' && (await statusOf(shop, held)) === 'RESERVED')
+}
+
+async function hoursAhead(check, shop) {
+  await restart(shop, 8 * hour)
+  check('after a night it sells without a confirmation', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'ok')
+  await restart(shop, 0)
+  check('if that was a wrong clock, it sells with the right one too, and says that it is behind', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'behind')
+}
+
+async function confirmations(check, shop) {
+  const held = (await hold(shop)).body
+  await restart(shop, 100 * oneDay)
+  const confirmed = await (await signIn(shop, 'boss')).ok('POST', 'admin/clock/confirm')
+  await until('the hold to expire', async () => (await statusOf(shop, held)) === 'EXPIRED')
+  check('after a confirmation in the console, holds expire and it sells', confirmed.status === 'ok' && (await hold(shop)).status === 201)
+  await restart(shop, 100 * oneDay + hour)
+  check('the next start does not ask again', (await clockOf(shop)).status === 'ok')
+
+  await restart(shop, 200 * oneDay)
+  const [before, after] = [[], ['confirm']].map((words) => run('clock', ...words, '--data', join(shop.folder, 'data')).out)
+  check('`chepiao clock confirm` does the same', before.startsWith('unconfirmed') && after.startsWith('ok') && (await hold(shop)).status === 201, before + after)
+  await restart(shop, 300 * oneDay, '--clock-gap-days', '0')
+  check('with --clock-gap-days 0 it never asks', (await hold(shop)).status === 201)
+}
+
+export async function drill(check) {
+  const shop = new Branches()
+  try {
+    await shop.open()
+    await yearsAhead(check, shop, await shop.owner.ok('POST', 'orders', shop.order()))
+    await hoursAhead(check, shop)
+    await confirmations(check, shop)
+    await shop.server.stop()
+    check('both journals verify', shop.server.verify('--all').clean)
+  } finally {
+    await shop.close()
+    removeClockFiles(shop.server.process?.pid)
+  }
+}

@@ -1,0 +1,95 @@
+#include "platform/base/guarded_clock.h"
+
+#include <gtest/gtest.h>
+
+#include "test/support/manual_clock.h"
+
+namespace chepiao::guarded_clock_test {
+namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::days;
+
+struct moved_stopwatch final : stopwatch {
+  milliseconds elapsed() const override { return passed; }
+  milliseconds passed{12'345};
+};
+
+// A server that starts so long after its journal's end.
+struct start {
+  explicit start(milliseconds gap, days gap_max = days{45}, milliseconds idle = 0ms) {
+    system.advance(gap);
+    time.check_against({.journal_end = end, .last_run = end + idle}, gap_max);
+  }
+  void pass(milliseconds by) {
+    system.advance(by);
+    steady.passed += by;
+  }
+
+  test::manual_clock system;
+  instant const end = system.now();
+  moved_stopwatch steady;
+  guarded_clock time{system, steady, {}};
+};
+
+TEST(guarded_clock, believes_a_night_a_weekend_and_a_holiday) {
+  for (auto const gap : {0h, 8h, 62h, 45 * 24h}) {
+    auto const s = start{gap};
+    EXPECT_EQ(s.time.status(), clock_status::ok);
+    EXPECT_EQ(s.time.now(), s.end + gap);
+  }
+}
+
+TEST(guarded_clock, goes_on_from_the_last_run_until_a_long_gap_is_confirmed) {
+  auto s = start{days{45} + 1ms};
+  s.pass(1h);
+  EXPECT_EQ(status_of(s.time), clock_status::unconfirmed);
+  EXPECT_EQ(s.time.now(), s.end + 1h);
+  EXPECT_EQ(sign_in_time(s.time), s.system.now());
+  s.time.confirm();
+  EXPECT_EQ(s.time.status(), clock_status::ok);
+  EXPECT_EQ(s.time.now(), s.system.now());
+  EXPECT_EQ(s.time.jumps(), 0U);
+}
+
+TEST(guarded_clock, needs_no_confirmation_once_the_system_clock_is_corrected) {
+  for (auto const wrong : {days{4000}, days{-1}}) {
+    auto s = start{wrong};
+    s.pass(30s);
+    EXPECT_NE(s.time.status(), clock_status::ok);
+    s.system.set(s.end + 10min);
+    EXPECT_EQ(s.time.now(), s.end + 10min);
+    EXPECT_EQ(s.time.status(), clock_status::ok);
+  }
+}
+
+TEST(guarded_clock, counts_the_gap_from_the_last_run_of_a_server_that_sold_nothing) {
+  EXPECT_EQ(start(days{100}, days{45}, days{99}).time.status(), clock_status::ok);
+}
+
+TEST(guarded_clock, believes_any_gap_without_a_limit) {
+  EXPECT_EQ(start(days{4000}, days{0}).time.status(), clock_status::ok);
+}
+
+TEST(guarded_clock, is_behind_until_it_reaches_the_journal) {
+  auto s = start{-8h};
+  s.time.confirm();
+  EXPECT_EQ(s.time.status(), clock_status::behind);
+  EXPECT_EQ(s.time.now(), s.end - 8h);
+  s.pass(8h);
+  EXPECT_EQ(s.time.status(), clock_status::ok);
+}
+
+TEST(guarded_clock, does_not_follow_a_change_once_it_has_believed_the_system_clock) {
+  auto s = start{1h};
+  s.system.advance(days{4000});
+  EXPECT_EQ(s.time.now(), s.end + 1h);
+  s.time.confirm();
+  EXPECT_EQ(s.time.status(), clock_status::changed);
+  EXPECT_EQ(sign_in_time(s.time), s.end + 1h);
+  s.system.set(s.end + 1h);
+  EXPECT_EQ(s.time.status(), clock_status::ok);
+}
+
+}  // namespace
+}  // namespace chepiao::guarded_clock_test
