@@ -210,7 +210,7 @@ void add_keeping(CLI::App& app,
   add_offsite_options(restore_command, cluster->offsite);
   add_provider_options(restore_command, cluster->providers);
   restore_command.add_flag("--rehearsal", cluster->is_rehearsal,
-                           "mark the data for good, so that a server on it sends no payment, "
+                           "mark the data permanently, so that a server on it sends no payment, "
                            "refund, message or event, and leaves your backups alone");
   restore_command.callback(
       [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });

@@ -14,6 +14,7 @@
 namespace chepiao::app::offsite {
 namespace {
 
+constexpr auto kAuditLogEnd = "logbook.end";
 constexpr auto kChangeBytes = std::size_t{4} << 20U;
 // A restore fetches each of them.
 constexpr auto kChangesPerBaseMax = std::size_t{10'000};
@@ -146,6 +147,10 @@ void copier::write_base() {
     add_journal(base, name, *log);
   }
   archives_ = base.snapshots;
+  // It changes with every entry, and may be older than its database.
+  if (auto end = chunks.write_file(from_.folder / kAuditLogEnd, [] {})) {
+    base.snapshots[kAuditLogEnd] = *std::move(end);
+  }
   for (auto const& name : from_.databases()) {
     add_database(base, name);
   }

@@ -96,7 +96,7 @@ source_cut source::cut() {
 file_versions source::plain_files() const {
   auto out = file_versions{};
   auto const lock = lock_catalog_files();
-  for (auto const* const name : {kManifestFile, "identity.keyring", "logbook.end"}) {
+  for (auto const* const name : {kManifestFile, "identity.keyring"}) {
     add_file_versions(out, folder, name);
   }
   for (auto const& each : all_stores()) {

@@ -42,7 +42,7 @@ class source {
   // Throws std::runtime_error if changes were lost.
   source_cut cut();
 
-  // All files but databases, journals and archives.
+  // All files but databases, journals, archives and the end of the audit log.
   file_versions plain_files() const;
   file_versions archive_files(std::string const& journal) const;
   // Copies a database to a new file. A later cut() has all that the copy has.

@@ -102,7 +102,7 @@ export default {
       remove: '将停止复制。已复制的内容会保留，直到您自行删除。',
       storage: { label: '存储方式', s3: 'S3 或兼容的对象存储', folder: '已挂载的文件夹' },
       folder: { label: '服务器上的文件夹', hint: '服务器可写入的绝对路径，应位于另一台机器的磁盘上。' },
-      endpoint: { label: '访问域名（Endpoint）', hint: '例如 https://存储桶.oss-cn-hangzhou.aliyuncs.com' },
+      endpoint: { label: '访问域名', hint: '例如 https://存储桶.oss-cn-hangzhou.aliyuncs.com' },
       bucket: { label: '存储桶', hint: '须事先创建。' },
       access_key: { label: '访问密钥 ID', hint: '须有列举、读取、写入和删除权限。' },
       secret_key: { label: '访问密钥' },
