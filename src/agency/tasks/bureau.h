@@ -102,7 +102,7 @@ class task_bureau {
   // begins an epoch. What it is given outlives it. Throws journal::corrupt_journal (also when the
   // books have seen more than the journal holds), journal::storage_full, journal::append_failed,
   // unusable_database, sql::error, std::system_error, and std::runtime_error when the clock is
-  // more than an hour behind the journal's end.
+  // many weeks behind the journal's end.
   explicit task_bureau(parts, bureau_options = {});
   ~task_bureau();  // stop()
 
