@@ -102,9 +102,10 @@ offsite::restored_copy restore_offsite_copy(std::filesystem::path const& source,
     auto const from = destination_of(source, given);
     auto const store = offsite::open_store(from, client);
     auto const repository = offsite::repository{*store, from.key};
+    auto const bases = repository.bases();
     auto restored = offsite::restore_copy(repository, data_folder, time);
     require_sound_copy(data_folder, data_folder);
-    offsite::claim_repository(data_folder, repository.bases());
+    offsite::claim_repository(data_folder, bases);
     return restored;
   } catch (std::invalid_argument const& e) {
     refuse_offsite_arguments(e.what());

@@ -123,9 +123,11 @@ int read_days_kept(field_values const& values) {
 // Inside it, a copy could be copied into the next one.
 std::filesystem::path outside_data_folder(std::filesystem::path folder,
                                           server_config const& config) {
+  auto is_away = std::error_code{};  // such as a stale mount, which may come back
+  auto const resolved = weakly_canonical(folder, is_away);
+  auto const place = is_away ? folder.lexically_normal() : resolved;
   if (!folder.is_absolute() ||
-      *weakly_canonical(folder).lexically_relative(weakly_canonical(config.folder)).begin() !=
-          "..") {
+      *place.lexically_relative(weakly_canonical(config.folder)).begin() != "..") {
     throw std::invalid_argument{"folder must be an absolute path outside the data folder"};
   }
   return folder;

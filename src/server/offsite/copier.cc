@@ -9,12 +9,14 @@
 #include <spdlog/spdlog.h>
 
 #include "platform/db/remove_with_wal.h"
+#include "platform/journal/archiving.h"
 #include "server/storage/catalogue.h"
 
 namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kAuditLogEnd = "logbook.end";
+constexpr auto kJournalReserve = std::uintmax_t{64} << 20U;
 constexpr auto kChangeBytes = std::size_t{4} << 20U;
 // A restore fetches each of them.
 constexpr auto kChangesPerBaseMax = std::size_t{10'000};
@@ -43,11 +45,14 @@ copier::copier(source& from,
       on_copied_{std::move(on_copied)},
       claim_{read_claim(from.folder)} {
   auto const bases = own_bases();
+  // Anew for each run, so that the original notices when a clone of its folder has taken over.
+  claim_repository(from.folder, bases);
+  claim_ = read_claim(from.folder);
   run_ = {.number = bases.empty() ? 1 : bases.back().run.number + 1,
           .token = system_rng{}.next_u64()};
   try {
     if (!bases.empty()) archives_ = decode(to.read(to_text(bases.back()))).snapshots;
-  } catch (bad_object const& e) {
+  } catch (std::runtime_error const& e) {
     spdlog::warn("off-site copy: {}, so the archive is read again", e.what());
   }
   from_.start_capture();
@@ -142,6 +147,7 @@ void copier::write_base() {
   copy_changes(false);
   auto const after = last_.number;
   since_base_.clear();
+  lacks_segments_ = false;
   auto base = contents{.files = files_};
   for (auto const& [name, log] : from_.journals) {
     add_journal(base, name, *log);
@@ -174,6 +180,7 @@ void copier::add_journal(contents& base, std::string const& name, journal::archi
   auto const first = log.before_table().seq + 1;
   auto const archive = from_.archive_files(name);
   auto const last = log.end().seq;
+  if (!journal::missing_segments(log).empty()) lacks_segments_ = true;
   for (auto const& [path, version] : archive) {
     auto const known = archives_.find(path);
     auto stored = known != archives_.end() && known->second.bytes == version.bytes &&
@@ -196,6 +203,9 @@ void copier::add_database(contents& base, std::string const& name) {
   auto const file = from_.folder / kScratchFolder / "offsite.db";
   create_directories(file.parent_path());
   remove_with_wal(file);
+  if (space(file.parent_path()).available < file_size(from_.folder / name) + kJournalReserve) {
+    throw std::runtime_error{"the data's disk has no room for a temporary copy of " + name};
+  }
   try {
     from_.snapshot(name, file);
     base.snapshots[name] = chunks.write_file(file, [this] { copy_changes_if_due(); }).value();

@@ -42,6 +42,8 @@ class copier {
   // Uploads a chunk again, if the source still has it, with the next base. That is due at once.
   void replace(std::string const& bad_name);
 
+  // Whether the last base lacks archived rows, which an earlier one may have.
+  bool lacks_segments() const { return lacks_segments_; }
   run_id run() const { return run_; }
   repository& to;
   chunk_writer chunks;
@@ -56,7 +58,7 @@ class copier {
   source& from_;
   clock const& time_;
   std::function<void(instant)> on_copied_;
-  writer_claim const claim_;
+  writer_claim claim_;
   run_id run_;
 
   file_versions versions_;
@@ -70,6 +72,7 @@ class copier {
   std::vector<change_name> since_base_;
   std::vector<digest256> base_chunks_;
   bool is_damaged_ = false;
+  bool lacks_segments_ = false;
 };
 
 }  // namespace chepiao::app::offsite

@@ -168,9 +168,15 @@ class data_folder_builder {
 
 void build_folder(repository const& from,
                   std::vector<std::string> const& base_and_changes,
+                  std::set<std::string> const& omitted_files,
                   std::filesystem::path const& folder) {
   auto builder = data_folder_builder{from, folder};
-  read_ahead(from, base_and_changes, [&](auto const& bytes) { builder.apply(decode(bytes)); });
+  read_ahead(from, base_and_changes, [&](auto const& bytes) {
+    auto what = decode(bytes);
+    std::erase_if(what.snapshots,
+                  [&](auto const& each) { return omitted_files.contains(each.first); });
+    builder.apply(std::move(what));
+  });
   builder.finish();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@ namespace chepiao::app::offsite {
 // returns. Throws bad_object, and what the repository and the journal throw.
 void build_folder(repository const&,
                   std::vector<std::string> const& base_and_changes,
+                  std::set<std::string> const& omitted_files,
                   std::filesystem::path const&);
 
 }  // namespace chepiao::app::offsite

@@ -44,8 +44,9 @@ void folder_store::put(std::string const& name, std::string_view bytes) {
 std::optional<std::string> folder_store::get(std::string const& name) {
   auto const bytes =
       on_file_system([&] { return system_io{}.read(folder_ / name, kObjectBytesMax); });
-  if (!bytes) return std::nullopt;
-  return std::string{chars_of(*bytes)};
+  if (bytes) return std::string{chars_of(*bytes)};
+  require_marker();
+  return std::nullopt;
 }
 
 void folder_store::remove(std::string const& name) {

@@ -20,7 +20,7 @@ class folder_store final : public object_store {
   // Creates the folder and its marker.
   void mark() const;
 
-  // All but get() need the marker.
+  // All need the marker.
   void put(std::string const& name, std::string_view bytes) override;
   std::optional<std::string> get(std::string const& name) override;
   void remove(std::string const& name) override;

@@ -62,6 +62,13 @@ class route_finder {
     }
     auto base = decode(from_.read(route.objects.front()));
     base.files.reset();
+    // All bases share the archive, and a server sells without a file of it.
+    for (auto const& [name, file] : base.snapshots) {
+      if (name.contains("archive/") && std::ranges::count(file.chunks, *id) > 0 &&
+          omitted_.insert(name).second) {
+        return;
+      }
+    }
     auto const list =
         std::find_if(route.objects.rbegin(), route.objects.rend(), [](auto const& name) {
           auto const change = parse_change_name(name);
@@ -71,6 +78,7 @@ class route_finder {
   }
 
   std::vector<base_name> const& bases() const { return bases_; }
+  std::set<std::string> const& omitted_files() const { return omitted_; }
 
  private:
   std::vector<change_name> const& changes_of(run_id run) {
@@ -97,6 +105,7 @@ class route_finder {
   std::vector<base_name> bases_;
   std::map<run_id, std::vector<change_name>> changes_;
   std::set<std::string> bad_;
+  std::set<std::string> omitted_;
 };
 
 [[noreturn]] void refuse_without_moment(std::vector<base_name> const& bases) {
@@ -135,7 +144,7 @@ restored_copy restore_copy(repository const& from,
   while (auto const route = finder.best()) {
     try {
       system_io{}.write_atomic(folder / kUnfinishedRestore, {});
-      build_folder(from, route->objects, folder);
+      build_folder(from, route->objects, finder.omitted_files(), folder);
       auto const is_whole = route->last.run == wanted->run && route->last.number == wanted->number;
       return {.until = route->last.at,
               .shortfall = is_whole ? ""

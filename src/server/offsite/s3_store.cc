@@ -75,7 +75,8 @@ s3_store::s3_store(s3_address const& at, outbound::caller& client, std::stop_tok
                                      {"secret_key", at.secret_key}}) {
     if (value.empty()) throw std::invalid_argument{fmt::format("{} is required", field)};
   }
-  if (!server->host.starts_with(at.bucket + ".")) {
+  // The bucket "backup" of backup.example.org is not in the host name.
+  if (!server->host.starts_with(at.bucket + ".") || std::ranges::count(server->host, '.') < 3) {
     bucket_url_ += "/" + plain_name("bucket", at.bucket, "-_.");
   }
   if (!prefix_.empty()) prefix_ += '/';

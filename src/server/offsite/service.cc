@@ -19,12 +19,14 @@ namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kCheckInterval = std::chrono::hours{1};
+constexpr auto kWriterCheckInterval = std::chrono::minutes{5};
 constexpr auto kStoreRetries = backoff_schedule{seconds{1}, seconds{2}, seconds{5}, seconds{10}};
 constexpr auto kRunRetries = backoff_schedule::exponential(seconds{1}, 4, std::chrono::minutes{5});
 
 }  // namespace
 
-// Repeats each call until it succeeds or the worker stops, so that an outage does not end a run.
+// Repeats uploads and lists until they succeed or the worker stops, so that an outage does not end
+// a run.
 class service::patient_store final : public object_store {
  public:
   patient_store(std::unique_ptr<object_store> inner, service& owner, worker& thread)
@@ -35,13 +37,14 @@ class service::patient_store final : public object_store {
     auto const lock = std::lock_guard{owner_.mutex_};
     owner_.status_.uploaded_bytes += bytes.size();
   }
+  // Only the upkeep reads and deletes, and one bad object must not hold up the uploads.
   std::optional<std::string> get(std::string const& name) override {
-    auto out = std::optional<std::string>{};
-    repeat([&] { out = inner_->get(name); });
-    return out;
+    require_running();
+    return inner_->get(name);
   }
   void remove(std::string const& name) override {
-    repeat([&] { inner_->remove(name); });
+    require_running();
+    inner_->remove(name);
   }
   // A repeat may visit a name twice.
   void list(std::string const& folder, name_visitor const& visit) override {
@@ -49,11 +52,16 @@ class service::patient_store final : public object_store {
   }
 
  private:
+  void require_running() const {
+    if (worker_.abort.stop_requested()) throw store_unavailable{"the upload was stopped"};
+  }
+
   void repeat(std::function<void()> const& call) {
     for (auto retry = std::size_t{0};; ++retry) {
-      if (worker_.abort.stop_requested()) throw store_unavailable{"the upload was stopped"};
+      require_running();
       try {
         call();
+        if (retry > 0) owner_.succeed();
         return;
       } catch (store_unavailable const& e) {
         if (worker_.sleep.is_over()) throw;
@@ -89,6 +97,11 @@ void service::fail(std::string const& why) {
   update([&](copy_status& now) {
     if (std::exchange(now.error, why) != why) spdlog::error("the off-site copy failed: {}", why);
   });
+}
+
+void service::succeed() {
+  auto const lock = std::lock_guard{mutex_};
+  if (!std::exchange(status_.error, {}).empty()) spdlog::info("the off-site copy works again");
 }
 
 void service::test(destination const& to) {
@@ -172,19 +185,27 @@ void service::copy_one_run(plan const& wanted, worker& thread) {
   auto store =
       patient_store{open_store(wanted.to, client_, thread.abort.get_token()), *this, thread};
   auto repo = repository{store, wanted.to.key};
-  auto writer = copier{from_, repo, time_, [this](instant until) {
-                         update([&](copy_status& now) {
-                           now.copied_until = until;
-                           if (!std::exchange(now.error, {}).empty())
-                             spdlog::info("the off-site copy works again");
-                         });
-                       }};
+  auto const on_copied = [this](instant until) {
+    update([&](copy_status& now) { now.copied_until = until; });
+    succeed();
+  };
+  auto writer = copier{from_, repo, time_, on_copied};
   auto check = repository_check{};
   auto check_at = instant{};
+  auto confirmed_at = time_.now();
   do {
     if (writer.is_base_due()) {
       writer.write_base();
-      prune(writer, wanted.days_kept, time_);
+      try {
+        prune(writer, wanted.days_kept, time_);
+      } catch (store_unavailable const& e) {
+        if (thread.sleep.is_over()) throw;
+        spdlog::warn("old objects stay in the off-site copy until its next base: {}", e.what());
+      }
+    }
+    if (time_.now() >= confirmed_at + kWriterCheckInterval) {
+      writer.own_bases();
+      confirmed_at = time_.now();
     }
     writer.copy_changes();
     auto const is_requested = is_check_requested_.exchange(false);

@@ -63,6 +63,7 @@ class service {
   void work(plan const&, worker&);
   void copy_one_run(plan const&, worker&);
   void fail(std::string const& why);
+  void succeed();
   void update(auto const& change);
 
   source& from_;

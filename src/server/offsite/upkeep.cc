@@ -4,6 +4,7 @@
 #include <chrono>
 #include <ranges>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include <spdlog/spdlog.h>
@@ -21,12 +22,36 @@ struct kept_objects {
       chunks.insert(ids.begin(), ids.end());
     } catch (bad_object const& e) {
       spdlog::warn("off-site copy: {}, so some earlier moments cannot be restored", e.what());
+      is_complete = false;
     }
   }
 
   std::map<run_id, std::uint64_t> changes_after;
   std::set<digest256> chunks;
+  bool is_complete = true;  // else any chunk may still be needed
 };
+
+// Long lists take many calls.
+void list_while_copying(copier& writer,
+                        std::string const& folder,
+                        object_store::name_visitor const& visit) {
+  writer.to.store.list(folder, [&](std::string const& name) {
+    visit(name);
+    writer.copy_changes_if_due();
+  });
+}
+
+// An object that fails while the store answers is as good as lost.
+std::size_t read_back(copier const& writer, std::string const& name) {
+  for (auto is_repeat = false;; is_repeat = true) {
+    try {
+      return writer.to.read(name).size();
+    } catch (store_unavailable const& e) {
+      if (is_repeat) throw bad_object{name, std::string{"unreadable: "} + e.what()};
+      writer.own_bases();
+    }
+  }
+}
 
 }  // namespace
 
@@ -36,12 +61,16 @@ void prune(copier& writer, int days, clock const& time) {
   auto const bases = writer.own_bases();
   // A list that lacks the base just written may lack anything.
   if (bases.empty() || bases.back().run != writer.run()) return;
+  if (writer.lacks_segments()) {
+    spdlog::warn("the off-site copy keeps all its days, because the archive is incomplete");
+    return;
+  }
   auto kept = kept_objects{};
   auto expired = std::vector<std::string>{};
   auto days_seen = std::set<std::chrono::sys_days>{};
   for (auto const& base : bases | std::views::reverse) {
     days_seen.insert(std::chrono::floor<std::chrono::days>(base.at));
-    if (std::cmp_greater(days_seen.size(), days)) {
+    if (std::cmp_greater(days_seen.size(), days + 1)) {
       expired.push_back(to_text(base));
       continue;
     }
@@ -50,7 +79,7 @@ void prune(copier& writer, int days, clock const& time) {
     writer.copy_changes_if_due();
   }
   auto with_files = std::vector<std::string>{};
-  repo.store.list(kChanges, [&](std::string const& name) {
+  list_while_copying(writer, kChanges, [&](std::string const& name) {
     auto const change = parse_change_name(name);
     // A later run without a base is that of a server which is taking over.
     if (!change || change->run.number > writer.run().number) return;
@@ -65,9 +94,9 @@ void prune(copier& writer, int days, clock const& time) {
     kept.add_chunks_of(repo, name);
     writer.copy_changes_if_due();
   }
-  repo.store.list(kChunks, [&](std::string const& name) {
+  list_while_copying(writer, kChunks, [&](std::string const& name) {
     auto const id = parse_chunk_name(name);
-    if (id && !kept.chunks.contains(*id)) expired.push_back(name);
+    if (id && kept.is_complete && !kept.chunks.contains(*id)) expired.push_back(name);
   });
   for (auto const& name : expired) {
     if (auto const id = parse_chunk_name(name)) {
@@ -89,24 +118,26 @@ std::vector<std::string> repository_check::run(copier& writer, instant now) {
     listed.insert(to_text(base));
   }
   for (auto const& folder : {std::string{kChunks}, changes_folder(writer.run())}) {
-    writer.to.store.list(folder, [&](std::string const& name) { listed.insert(name); });
+    list_while_copying(writer, folder, [&](std::string const& name) { listed.insert(name); });
   }
-  auto by_last_read = std::set<std::pair<instant, std::string>>{};
+  // Equals come in another order each time, so that all get their turn across restarts.
+  auto by_last_read = std::set<std::tuple<instant, std::size_t, std::string>>{};
   for (auto const& name : needed) {
-    by_last_read.emplace(listed.contains(name) ? read_at_[name] : instant::min(), name);
+    by_last_read.emplace(listed.contains(name) ? read_at_[name] : instant::min(),
+                         std::hash<std::string>{}(name + to_rfc3339_utc(now)), name);
   }
   read_at_.clear();
   auto faults = std::vector<std::string>{};
   auto bytes = std::size_t{0};
   auto reads = 0;
-  for (auto const& [last_read, name] : by_last_read) {
+  for (auto const& [last_read, turn, name] : by_last_read) {
     read_at_[name] = last_read;
     auto const is_due =
         last_read < now - kReadAgainAfter && bytes < kReadBytesMax && reads < kReadsMax;
     if (!is_due && listed.contains(name)) continue;
     try {
       ++reads;
-      bytes += writer.to.read(name).size();
+      bytes += read_back(writer, name);
       read_at_[name] = now;
     } catch (bad_object const& e) {
       faults.emplace_back(e.what());

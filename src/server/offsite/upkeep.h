@@ -12,8 +12,8 @@
 
 namespace chepiao::app::offsite {
 
-// Deletes what only the moments before the last `days` days with a base need. Days are counted, not
-// measured, so a wrong clock or a long pause deletes nothing more.
+// Deletes what is only needed before the newest base's day and `days` more. Days with a base are
+// counted, so a wrong clock or a long pause deletes nothing more.
 void prune(copier&, int days, clock const&);
 
 // A check that the newest moment can be restored. Each run looks for all its objects, and reads

@@ -205,6 +205,13 @@ health::check_list health_checks(server& s) {
        .resolve_after = std::chrono::minutes{1},
        .run = [&s, time]() -> maybe_finding {
          auto const copy = s.offsite_copy.status();
+         auto const problems = s.connected.current().problems;
+         if (auto const why = problems.find(connections::section_id::offsite);
+             why != problems.end()) {
+           return finding{health::level::critical,
+                          {"设置未生效", "Its settings are not in force"},
+                          why->second};
+         }
          if (!copy.is_on) return std::nullopt;
          return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage},
                                         time());

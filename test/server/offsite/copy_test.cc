@@ -170,7 +170,7 @@ TEST_F(offsite_copy, keeps_the_moments_of_its_last_days_and_no_other_objects) {
     sell_and_copy();
     ASSERT_TRUE(writer->is_base_due());
     writer->write_base();
-    prune(*writer, 2, time);
+    prune(*writer, 1, time);
     set_catalog(fmt::format("morning{}", day));
     sell_and_copy();
     days.push_back(time.now());
@@ -244,9 +244,39 @@ TEST_F(offsite_copy, is_written_only_by_its_installation_key_and_writer) {
   EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced");
 }
 
+TEST_F(offsite_copy, notices_that_a_clone_of_its_folder_has_taken_over) {
+  auto const clone = test::temporary_folder{};
+  for (auto const* const name : {"offsite.writer", kManifestFile}) {
+    fs::copy(data.path() / name, clone.path());
+  }
+  auto cloned = source{clone.path()};
+  cloned.journals = from.journals;
+  copier{cloned, repo, time, [](instant) {}}.write_base();
+  EXPECT_EQ(code_of([&] { writer->own_bases(); }), "offsite_replaced");
+}
+
+TEST_F(offsite_copy, restores_without_a_lost_archive_file_and_prunes_nothing_while_one_is_missing) {
+  sell_and_copy();
+  sell_and_copy();
+  auto const segment = journal::segment_folder{log->archive()}.write(*log, {1, 2});
+  log->drop({1, 2});
+  writer->write_base();
+  auto const content = system_io{}.read(log->archive() / segment.name, 1U << 20U).value();
+  auto const chunk = place.path() / chunk_name(repo.chunk_id(content));
+  fs::remove(log->archive() / segment.name);
+  for (auto day = 0; day < 3; ++day) {
+    time.advance(24h);
+    writer->write_base();
+    prune(*writer, 1, time);
+  }
+  ASSERT_TRUE(fs::remove(chunk));
+  EXPECT_EQ(restored(time.now() - 72h), "2 2 first");
+}
+
 TEST_F(offsite_copy, writes_nothing_to_a_mount_point_without_its_disk) {
   auto const mount_point = test::temporary_folder{};
   EXPECT_THROW(folder_store{mount_point.path()}.put("chunks/0", "x"), store_unavailable);
+  EXPECT_THROW(folder_store{mount_point.path()}.get("chunks/0"), store_unavailable);
   EXPECT_TRUE(fs::is_empty(mount_point.path()));
 }
 
