@@ -50,6 +50,7 @@ async function checkDamage(check, shop, emails) {
     const bases = () => filesIn(join(shop.s3.objects, shop.name, 'bases')).length
     const before = bases()
     spoil(filesIn(join(shop.s3.objects, shop.name, 'changes')).sort().at(-1))
+    await shop.untilCopied() // and the S3 server has seen it
     await shop.call('POST', 'admin/connections/offsite/test', { values: {} })
     await until(`the ${fault} object to be noticed`, async () => (await shop.copy()).damage?.includes(fault))
     await until('a new base', () => bases() > before)

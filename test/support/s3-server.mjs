@@ -22,8 +22,8 @@ export class S3Server {
     const rclone = process.env.RCLONE ?? execFileSync('bash', [new URL('../../tools/rclone.sh', import.meta.url).pathname], { encoding: 'utf8' }).trim()
     server.port = (await reservePorts())()
     server.endpoint = `http://127.0.0.1:${server.port}`
-    // Tests change the files behind its back, so it must not cache their names.
-    const flags = ['--addr', `127.0.0.1:${server.port}`, '--auth-key', `${accessKey},${secretKey}`, '--dir-cache-time', '0s', '--etag-hash', '', '--config', '']
+    // Tests change the files behind its back, so it must soon forget their names. With 0s it would spin.
+    const flags = ['--addr', `127.0.0.1:${server.port}`, '--auth-key', `${accessKey},${secretKey}`, '--dir-cache-time', '1s', '--etag-hash', '', '--config', '']
     server.process = spawn(rclone, ['serve', 's3', join(folder, 's3'), ...flags], { stdio: 'ignore' })
     await until('the S3 server', () => statusOf(server.port, '/'))
     return server
