@@ -116,6 +116,11 @@ int restore_from_copy(restore_arguments const& arguments, restore_options const&
   auto const report = finish_restore(arguments.data, restored.until, options);
   fmt::print("restored to {}: everything up to {}\n{}", arguments.data.string(),
              to_rfc3339_utc(restored.until), report);
+  if (!options.is_rehearsal) {
+    fmt::print(
+        "A server on this folder takes the off-site copy over. Stop the old one for good "
+        "first, or restore with --rehearsal.\n");
+  }
   require_segments(arguments.data, kIncompleteRestore);
   if (!restored.shortfall.empty()) {
     throw storage_error{"offsite_incomplete",

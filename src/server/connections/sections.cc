@@ -97,10 +97,10 @@ std::vector<section> make_sections() {
             {"folder", type::text},
             {"endpoint", type::url, kDestination},
             {"bucket", type::text},
+            {"prefix", type::text},
             {"access_key", type::text},
             {"secret_key", type::text, kSecret},
             {"recovery_key", type::text, kRequired | kSecret},
-            {"prefix", type::text, kAdvanced},
             {"region", type::text, kAdvanced},
             {"days_kept", type::number, kAdvanced, "7"}}},
           {section_id::heartbeat, "heartbeat", {{"url", type::url, kRequired | kSecret}}}};

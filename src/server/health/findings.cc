@@ -144,6 +144,13 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
 }
 
 finding offsite_finding(offsite_facts const& copy, check_time const& time) {
+  if (copy.error.starts_with("offsite_replaced")) {
+    return {.is = level::critical,
+            .summary = {"已被另一台服务器接管，座位可能被重复出售",
+                        "Taken over by another server, which may sell the same seats"},
+            .cause = copy.error,
+            .subjects = {"replaced"}};
+  }
   auto const lag = time.now - copy.copied_until.value_or(copy.on_since);
   auto const is_first_copy = !copy.copied_until && copy.error.empty();
   if (lag > (is_first_copy ? hours{1} : std::chrono::minutes{1})) {

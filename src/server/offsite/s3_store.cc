@@ -67,7 +67,8 @@ s3_store::s3_store(s3_address const& at, outbound::caller& client, std::stop_tok
       client_{client},
       stop_{std::move(stop)} {
   auto const server = outbound::destination_in(bucket_url_);
-  if (!server || std::ranges::count(bucket_url_, '/') != 2 || bucket_url_.contains('?')) {
+  if (!server || std::ranges::count(bucket_url_, '/') != 2 ||
+      bucket_url_.find_first_of("?@") != bucket_url_.npos) {
     throw std::invalid_argument{"endpoint must be a URL without a path"};
   }
   for (auto const& [field, value] : {std::pair{"bucket", at.bucket},
@@ -104,7 +105,8 @@ std::optional<std::string> s3_store::call(char const* method,
                      .answer_bytes_max = kObjectBytesMax,
                      .signer = signer_},
                     stop_);
-  if (!got) throw store_unavailable{std::string{outbound::cause_of(got.error())}};
+  if (!got)
+    throw store_unavailable{fmt::format("{}: {}", bucket_url_, outbound::cause_of(got.error()))};
   if (got->status / 100 == 2) return got->body;
   auto const code = between(got->body, "<Code>", "</Code>");
   if (got->status == 404 && code == "NoSuchKey" && body.empty()) return std::nullopt;

@@ -19,7 +19,7 @@ namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kCheckInterval = std::chrono::hours{1};
-constexpr auto kWriterCheckInterval = std::chrono::minutes{5};
+constexpr auto kWriterCheckInterval = seconds{30};
 constexpr auto kStoreRetries = backoff_schedule{seconds{1}, seconds{2}, seconds{5}, seconds{10}};
 constexpr auto kRunRetries = backoff_schedule::exponential(seconds{1}, 4, std::chrono::minutes{5});
 

@@ -35,9 +35,10 @@ void writer_claim::require_right(std::span<base_name const> bases) const {
       bases.empty() || bases.back().writer == writer || bases.back().run.number <= replaces;
   if (writer == 0 || !follows) {
     throw storage_error{"offsite_replaced",
-                        "another server wrote this off-site copy last. If that one no longer "
-                        "sells, save the settings again to take the copy over",
-                        "该异地副本最近由另一台服务器写入；确认其已停售后，请重新保存设置以接管"};
+                        "another server has taken this off-site copy over, and may be selling the "
+                        "same seats. Stop one of them, and save the settings again on the other",
+                        "另一台服务器已接管该异地副本，可能正在出售相同的座位；请停止其中一台，并在"
+                        "另一台上重新保存设置"};
   }
 }
 

@@ -199,8 +199,8 @@ health::check_list health_checks(server& s) {
        .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
-       .advice = {"请检查存储服务，并在上线设置中测试异地副本。售票不受影响。",
-                  "Check the storage, and test the off-site copy under Go live. Sales go on."},
+       .advice = {"请检查存储服务，并在上线设置中测试异地副本。",
+                  "Check the storage, and test the off-site copy under Go live."},
        .page = "/go-live",
        .resolve_after = std::chrono::minutes{1},
        .run = [&s, time]() -> maybe_finding {

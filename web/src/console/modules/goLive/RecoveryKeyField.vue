@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The recovery key of the off-site copy. A new one is made in the browser, and saved as a file at once.
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'
@@ -15,6 +15,8 @@ const value = defineModel<string | undefined>({ required: true })
 const { t } = useI18n()
 const fileName = 'chepiao-recovery-key.txt'
 const created = ref<string>()
+// The file names the place.
+const hasPlace = computed(() => (values['storage'] === 'folder' ? ['folder'] : ['endpoint', 'bucket']).every((name) => values[name]?.trim()))
 
 function create(): void {
   const key = (value.value = created.value = newRecoveryKey())
@@ -29,6 +31,6 @@ function create(): void {
       <code class="block font-semibold wrap-anywhere">{{ created }}</code>
       {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
     </UiNotice>
-    <UiButton v-else-if="!field.is_set" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
+    <UiButton v-else :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
   </div>
 </template>

@@ -91,7 +91,7 @@ export default {
   offsite: {
     copiedUntil: 'A restore would have everything up to {time}.',
     firstCopy: 'All data is being copied. Until that ends, new sales are not protected.',
-    failed: 'The copy is not up to date. Sales go on, and the server keeps trying: {reason}',
+    failed: 'The copy is not up to date, and the server keeps trying: {reason}',
     damaged: 'A part of the copy was missing or damaged. The server copies its data again, but some earlier moments may be lost: {reason}',
     createKey: 'Create a recovery key',
     keepKey: 'It was also downloaded as {file}. Print it or put it in a password manager before you save. It is never shown again, and without it nobody can restore the copy.',
@@ -109,7 +109,7 @@ export default {
       access_key: { label: 'Access key ID', hint: 'It must be allowed to list, read, write and delete.' },
       secret_key: { label: 'Secret access key' },
       recovery_key: { label: 'Recovery key', hint: 'It encrypts the copy. To continue an existing copy, enter its key.' },
-      prefix: { label: 'Folder in the bucket' },
+      prefix: { label: 'Folder in the bucket (optional)' },
       region: { label: 'Region', hint: 'Only if the service asks for one.' },
       days_kept: { label: 'Days to keep', hint: 'You can restore any moment of these days.' },
     },

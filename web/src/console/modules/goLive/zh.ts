@@ -89,7 +89,7 @@ export default {
   offsite: {
     copiedUntil: '目前可恢复到 {time}。',
     firstCopy: '正在复制全部数据。完成之前，新售出的车票尚未受到保护。',
-    failed: '副本未能更新。售票不受影响，服务器会持续重试：{reason}',
+    failed: '副本未能更新，服务器会持续重试：{reason}',
     damaged: '副本中有内容丢失或损坏。服务器会重新复制数据，但部分较早的时刻可能无法恢复：{reason}',
     createKey: '生成恢复密钥',
     keepKey: '密钥已下载为 {file}。请先打印或存入密码管理器，再保存设置。密钥不会再次显示；没有它，任何人都无法恢复副本。',
@@ -107,7 +107,7 @@ export default {
       access_key: { label: '访问密钥 ID', hint: '须有列举、读取、写入和删除权限。' },
       secret_key: { label: '访问密钥' },
       recovery_key: { label: '恢复密钥', hint: '用于加密副本。如要续写已有的副本，请填写它的密钥。' },
-      prefix: { label: '存储桶中的目录' },
+      prefix: { label: '存储桶中的目录（可选）' },
       region: { label: '地域', hint: '仅在服务商要求时填写。' },
       days_kept: { label: '保留天数', hint: '可恢复到这些天内的任意时刻。' },
     },
