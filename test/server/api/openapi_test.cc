@@ -107,6 +107,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern.starts_with("/api/v1/admin/letters") ||
         route.pattern == "/api/v1/me/erasure" || route.pattern.starts_with("/api/v1/admin/sales") ||
         route.pattern.ends_with("/entries") || route.pattern.starts_with("/api/v1/admin/payouts") ||
+        route.pattern == "/api/v1/admin/clock/confirm" ||
         route.pattern.starts_with("/api/v1/payment-notices");
     // Only money needs a key here: tasks have their own, and what else is asked twice is as it was.
     auto const of_agencies =
