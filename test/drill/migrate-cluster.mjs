@@ -159,9 +159,9 @@ async function backUp(scene, leader) {
   scene.succeeds('the backup is an ordinary folder', run('verify', '--data', scene.at('backup')), /2 orders[^]*clean/)
   const isIdle = () => /^backup .*waiting/m.test(run('jobs', '--data', leader.data).out)
   await until('the backup at the start', isIdle)
-  removeFolder(scene.at('nightly'))
+  const earlier = readdirSync(scene.at('nightly'))
   run('jobs', 'run', 'backup', '--data', leader.data)
-  const nightly = await until('the nightly backup', () => isIdle() && readdirSync(scene.at('nightly')).find((name) => name.endsWith('Z')))
+  const nightly = await until('the nightly backup', () => isIdle() && readdirSync(scene.at('nightly')).find((name) => name.endsWith('Z') && !earlier.includes(name)))
   scene.succeeds('and so is the nightly one', run('verify', '--data', join(scene.at('nightly'), nightly)), /2 orders[^]*clean/)
 }
 

@@ -858,7 +858,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"DELETE", "/api/v1/admin/connections/{name}", access::staff},
     {"GET", "/api/v1/admin/backups", access::staff},
     {"POST", "/api/v1/admin/backups", access::staff, 404},  // this server has no backup job
-    {"POST", "/api/v1/admin/backups/accept-folder", access::staff},
+    {"POST", "/api/v1/admin/backups/accept-folder", access::staff, 202},
     {"GET", "/api/v1/admin/backups/{name}/archive", access::staff, 404},
     {"GET", "/api/v1/admin/jobs", access::staff, 200, {}, {}, "technician auditor"},
     {"POST", "/api/v1/admin/jobs/{name}/run", access::staff, 200, {}, {}, "technician"},
