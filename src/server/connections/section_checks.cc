@@ -145,7 +145,8 @@ test_failure run_test(section const& of,
       return test_offsite(read_offsite(values, with.config).to, options.is_saved, with);
     case section_id::heartbeat: {
       auto out = test_failure{};
-      health::send_heartbeat(blocking, value_of(values, "url"), [&](auto cause) { out = cause; });
+      health::send_heartbeat(blocking, value_of(values, "url"),
+                             [&](auto cause) { out = std::move(cause); });
       return out;
     }
   }
