@@ -39,9 +39,10 @@ function isRoundTrip(tickets) {
 
 function discountPercent(ticket, all) {
   if (!earnsDiscounts(ticket)) return 0
-  const group = all.filter((other) => earnsDiscounts(other) && rideText(other) === rideText(ticket))
+  // A change can put a passenger on one ride twice.
+  const group = new Set(all.filter((other) => earnsDiscounts(other) && rideText(other) === rideText(ticket)).map(({ who }) => who))
   const isReturn = isRoundTrip(all.filter((other) => other.who === ticket.who))
-  return Math.max(group.length >= discounts.groupSize ? discounts.groupPercent : 0, isReturn ? discounts.returnPercent : 0)
+  return Math.max(group.size >= discounts.groupSize ? discounts.groupPercent : 0, isReturn ? discounts.returnPercent : 0)
 }
 
 const discountedFares = (tickets) => tickets.map((ticket) => fareShare(listPrice(ticket), 100 - discountPercent(ticket, tickets)))
