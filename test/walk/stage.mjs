@@ -20,6 +20,7 @@ export const customers = ['ann', 'bob', 'cyd']
 export const office = 'office'
 export const openingBalance = 100_000_000
 export const password = 'drill-password-1'
+export const recoveryKey = '0123456789abcdef0123456789abcdef'
 /** Services leave on multiples of five minutes. The clock stays between those, so a run does not depend on its speed. */
 export const startTime = epoch + 6 * hour + minute
 
@@ -43,6 +44,8 @@ export async function until(what, probe) {
 export class Stage {
   folder = newFolder('walk')
   data = join(this.folder, 'data')
+  /** The folder for an off-site copy. */
+  copy = join(this.folder, 'copy')
   provider = new Provider()
   tokens = new Map()
   /** By service: what its departure ids begin with. */
@@ -55,7 +58,8 @@ export class Stage {
     // The server's own certificate would be dated by the test clock.
     const { certificate, key } = writeSelfSigned(this.folder)
     this.wireAddress = [wirePort, certificate, { host: 'localhost' }]
-    this.server = new Server(this.data, '--payments', await this.provider.start(this.folder), '--grpc', `127.0.0.1:${grpcPort}`,
+    this.payments = await this.provider.start(this.folder)
+    this.server = new Server(this.data, '--payments', this.payments, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
       '--mail-server', join(this.folder, 'mail'), '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
     this.server.port = port
@@ -95,7 +99,7 @@ export class Stage {
 
   async reset() {
     await this.stop('kill')
-    for (const folder of [this.data, join(this.folder, 'mail')]) removeFolder(folder)
+    for (const folder of [this.data, this.copy, join(this.folder, 'mail')]) removeFolder(folder)
     mkdirSync(join(this.folder, 'mail'))
     cpSync(`${this.data}-template`, this.data, { recursive: true })
     this.tokens = new Map(this.firstTokens)
@@ -107,6 +111,14 @@ export class Stage {
   async restartAt(time, how) {
     await this.stop(how)
     this.clock = new Clock(time)
+    await this.#start()
+  }
+
+  /** Destroys the data folder, and starts on what `source` restores. */
+  async restoreFrom(source) {
+    await this.stop('kill')
+    removeFolder(this.data)
+    await this.command('restore', source, '--payments', this.payments)
     await this.#start()
   }
 
@@ -140,7 +152,7 @@ export class Stage {
 
   /** Runs a subcommand. It must not block, because the provider answers from this process. */
   command(...words) {
-    return new Promise((resolve, reject) => execFile(program, [...words, '--data', this.data], { env: this.clock.environment() },
+    return new Promise((resolve, reject) => execFile(program, [...words, '--data', this.data], { env: { ...this.clock.environment(), CHEPIAO_RECOVERY_KEY: recoveryKey } },
       (error, out, err) => (error ? reject(new Error(`chepiao ${words[0]}: ${out}${err}`)) : resolve(out))))
   }
 

@@ -9,5 +9,6 @@ import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
 import { operator } from './operator.mjs'
 import { reading } from './reading.mjs'
+import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...operator, ...reading }
+export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...operator, ...reading, ...recovery }
