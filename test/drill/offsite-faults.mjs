@@ -1,4 +1,5 @@
-// The off-site copy with a bucket that is away, slow, full or damaged, with wrong keys, and in a rehearsal.
+// The off-site copy with a bucket that is away, slow, full or damaged, with wrong keys, with a second server, and in a rehearsal.
+import assert from 'node:assert/strict'
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
@@ -58,6 +59,29 @@ async function checkDamage(check, shop, emails) {
   check('damage is noticed, replaced and reported', await until('the alert', () => emails().length > mailed))
 }
 
+async function checkTakeover(check, shop) {
+  const isSelling = async (each) => {
+    const held = await each.hold()
+    assert(held.status === 201 || held.body.code === 'stopping', held.text)
+    return held.status === 201
+  }
+  const second = shop.twin(join(shop.home, 'second'))
+  await shop.untilCopied()
+  await shop.restore(second.data)
+  try {
+    await second.start()
+    await until('the old server to learn of the new one', async () => /offsite_replaced/.test((await shop.copy()).error), { seconds: 120 })
+    check('a replaced server sells nothing, and the new one does', !(await isSelling(shop)) && await isSelling(second))
+    await shop.close()
+    await shop.start()
+    check('also after a restart', !(await isSelling(shop)))
+  } finally {
+    await second.close()
+  }
+  await shop.save(shop.values())
+  check('until its settings are saved again', await isSelling(shop))
+}
+
 async function checkRehearsal(check, shop, link) {
   await shop.sellOne()
   await shop.untilCopied()
@@ -99,6 +123,7 @@ export async function drill(check, { short }) {
     await checkSettings(check, shop)
     await checkOutages(check, shop, link, short ? 7 : 3600, emails)
     await checkDamage(check, shop, emails)
+    await checkTakeover(check, shop)
     await checkRehearsal(check, shop, link)
   } finally {
     await shop.close()

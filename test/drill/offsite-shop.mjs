@@ -57,10 +57,21 @@ export class OffsiteShop {
     await until('the copy to catch up', async () => Date.parse((await this.copy()).copied_until) > now, { seconds: 300, every: 200 })
   }
 
+  /** The same shop on another data folder. */
+  twin(data) {
+    const other = Object.assign(new OffsiteShop(), { data, provider: this.provider, token: this.token })
+    other.#travellers = this.#travellers
+    return other
+  }
+
+  async hold(n = ++this.#travellers) {
+    const { id: departure } = await departureOn(this.client, 'S0', 'S4', day(2 + (n % 10)))
+    return this.client.hold(this.token, order(departure, `S${n % 4}`, `S${(n % 4) + 1}`, n))
+  }
+
   async sellOne() {
     const n = ++this.#travellers
-    const { id: departure } = await departureOn(this.client, 'S0', 'S4', day(2 + (n % 10)))
-    const held = await this.client.hold(this.token, order(departure, `S${n % 4}`, `S${(n % 4) + 1}`, n))
+    const held = await this.hold(n)
     assert.equal(held.status, 201, held.text)
     const begun = await this.call('POST', `orders/${held.body.order_id}/payments`, { method: 'stripe' })
     assert.equal(begun.status, 201, begun.text)

@@ -93,8 +93,9 @@ offsite::restored_copy restore_offsite_copy(std::filesystem::path const& source,
   auto const time = parse_rfc3339(until);
   if (!time && !until.empty()) {
     throw storage_error{"position_not_in_backup",
-                        "for an off-site copy, --until takes an RFC 3339 time",
-                        "对异地副本，--until 应为 RFC 3339 时间"};
+                        "for an off-site copy, --until takes a time with its offset, such as "
+                        "2027-03-01T09:30:00+01:00",
+                        "对异地副本，--until 应为带时区的时间，例如 2027-03-01T09:30:00+08:00"};
   }
   auto resolver = outbound::system_resolver{};
   auto client = outbound::dialer{{.rules = {.anywhere = true}, .trusted = given.trusted}, resolver};

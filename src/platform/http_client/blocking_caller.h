@@ -1,10 +1,8 @@
 #pragma once
 
-#include <expected>
-#include <future>
 #include <utility>
 
-#include "platform/http_client/caller.h"
+#include "platform/http_client/send_and_wait.h"
 
 namespace chepiao::outbound {
 
@@ -15,12 +13,7 @@ class blocking_caller final : public caller {
   explicit blocking_caller(caller& inner) : inner_{inner} {}
 
   void send(call request, on_answer done) override {
-    auto promise = std::promise<std::expected<answer, no_answer>>{};
-    auto response = promise.get_future();
-    inner_.send(std::move(request), [promise = std::move(promise)](auto got) mutable {
-      promise.set_value(std::move(got));
-    });
-    done(response.get());
+    done(send_and_wait(inner_, std::move(request), {}));
   }
 
  private:

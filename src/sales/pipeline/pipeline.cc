@@ -136,8 +136,8 @@ void pipeline::impl::enqueue(request&& r) {
   if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
     refused = no_room_refusal.load();
   } else if (std::holds_alternative<command_request>(r) &&
-             status_of(given.time) == clock_status::unconfirmed) {
-    // The time may be months too early. Every channel takes this code for "try again".
+             (is_suspended || status_of(given.time) == clock_status::unconfirmed)) {
+    // An unconfirmed time may be months too early. Every channel takes this code for "try again".
     refused = refusal_code::stopping;
   } else {
     auto const lock = std::lock_guard{mutex};
@@ -372,6 +372,9 @@ void pipeline::accept_test_money(bool accepts) {
 }
 bool pipeline::accepts_test_money() const {
   return impl_->accepts_test_money;
+}
+void pipeline::suspend(bool is_suspended) {
+  impl_->is_suspended = is_suspended;
 }
 pipeline_figures pipeline::figures() const {
   return impl_->figures();

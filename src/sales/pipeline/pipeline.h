@@ -227,6 +227,9 @@ class pipeline {
   void accept_test_money(bool);
   bool accepts_test_money() const;
 
+  // While it is suspended, commands are refused as `stopping`, and reads go on. Any thread.
+  void suspend(bool);
+
   // Any thread.
   availability const& seats() const;
   pipeline_figures figures() const;

@@ -1,14 +1,13 @@
 #include "server/event_relay/webhook_sink.h"
 
 #include <algorithm>
-#include <condition_variable>
-#include <mutex>
 #include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/http_client/send_and_wait.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
@@ -21,28 +20,6 @@ namespace {
 constexpr auto kWebhookBodyBytes = std::size_t{96'000};
 constexpr auto kWebhookAnswerBytes = std::size_t{1} << 20U;
 constexpr auto kRetryAfterMax = seconds{600};
-
-using webhook_outcome = std::expected<outbound::answer, outbound::no_answer>;
-
-// A stop does not wait for the call, so the callback may run after the waiter has gone.
-webhook_outcome send_and_wait(outbound::caller& caller,
-                              outbound::call request,
-                              std::stop_token const& stop) {
-  struct slot {
-    std::mutex mutex;
-    std::condition_variable_any filled;
-    std::optional<webhook_outcome> outcome;
-  };
-  auto const shared = std::make_shared<slot>();
-  caller.send(std::move(request), [shared](webhook_outcome outcome) {
-    auto const lock = std::lock_guard{shared->mutex};
-    shared->outcome = std::move(outcome);
-    shared->filled.notify_one();
-  });
-  auto lock = std::unique_lock{shared->mutex};
-  shared->filled.wait(lock, stop, [&] { return shared->outcome.has_value(); });
-  return std::move(shared->outcome).value_or(std::unexpected{outbound::no_answer::stopping});
-}
 
 std::string_view why_no_answer(outbound::no_answer why) {
   switch (why) {

@@ -144,10 +144,10 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
 }
 
 finding offsite_finding(offsite_facts const& copy, check_time const& time) {
-  if (copy.error.starts_with("offsite_replaced")) {
+  if (copy.is_replaced) {
     return {.is = level::critical,
-            .summary = {"已被另一台服务器接管，座位可能被重复出售",
-                        "Taken over by another server, which may sell the same seats"},
+            .summary = {"已被另一台服务器接管，售票已停止",
+                        "Taken over by another server, sales stopped"},
             .cause = copy.error,
             .subjects = {"replaced"}};
   }

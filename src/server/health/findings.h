@@ -39,6 +39,7 @@ struct offsite_facts {
   std::optional<instant> copied_until;
   std::string error;
   std::string damage;
+  bool is_replaced = false;
 };
 finding offsite_finding(offsite_facts const&, check_time const&);
 finding clock_finding(clock_status);

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <iterator>
 #include <stdexcept>
+#include <system_error>
 #include <utility>
 
 #include <spdlog/spdlog.h>
@@ -66,8 +67,28 @@ copier::~copier() {
 }
 
 std::vector<base_name> copier::own_bases() const {
+  if (claim_.is_lost) throw claim_lost{};
   auto bases = to.bases();
-  claim_.require_right(bases);
+  claim_.require_installation(bases);
+  if (claim_.writers.empty()) {
+    throw storage_error{"offsite_unclaimed",
+                        "this server comes from a backup, and the off-site copy may hold later "
+                        "sales. Restore that instead, or save these settings again to replace it",
+                        "本服务器由备份恢复，异地副本中可能有更新的销售记录；请改用异地副本恢复，"
+                        "或重新保存本设置以取代它"};
+  }
+  if (claim_.is_overtaken_in(bases)) {
+    to.read(to_text(bases.back()));  // only a holder of the recovery key may stop the sales
+    try {
+      record_loss(from_.folder, claim_);
+    } catch (std::system_error const& e) {
+      spdlog::error("off-site copy: a restart will not know of the takeover: {}", e.what());
+    }
+    throw claim_lost{};
+  }
+  if (run_.number != 0 && !bases.empty() && bases.back().run > run_) {
+    throw std::runtime_error{"an interrupted upload has arrived late, so a new run begins"};
+  }
   return bases;
 }
 
@@ -165,9 +186,13 @@ void copier::write_base() {
     if (tries == kTries) throw std::runtime_error{"the data folder's files keep changing"};
     copy_changes(true);
   }
-  auto const name = base_name{
-      run_,         after, last_.number, last_.at, claim_.installation, to.key_fingerprint(),
-      claim_.writer};
+  auto const name = base_name{run_,
+                              after,
+                              last_.number,
+                              last_.at,
+                              claim_.installation,
+                              to.key_fingerprint(),
+                              claim_.writers.front()};
   to.write(to_text(name), encode(base));
   base_ = name;
   base_chunks_ = base.chunks();

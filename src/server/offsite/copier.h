@@ -35,7 +35,7 @@ class copier {
   bool is_base_due() const;
   void write_base();
 
-  // The repository's bases. Throws storage_error if another server has taken it over.
+  // The repository's bases. Throws claim_lost if another server has taken it over.
   std::vector<base_name> own_bases() const;
   // The objects that a restore of the newest moment reads.
   std::vector<std::string> needed_objects() const;

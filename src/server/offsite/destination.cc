@@ -33,7 +33,7 @@ std::unique_ptr<object_store> open_store(destination const& to,
   if (auto const* const bucket = std::get_if<s3_address>(&to.place)) {
     return std::make_unique<s3_store>(*bucket, client, std::move(stop));
   }
-  return std::make_unique<folder_store>(std::get<std::filesystem::path>(to.place));
+  return std::make_unique<folder_store>(std::get<std::filesystem::path>(to.place), std::move(stop));
 }
 
 }  // namespace chepiao::app::offsite

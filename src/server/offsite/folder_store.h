@@ -1,8 +1,10 @@
 #pragma once
 
 #include <filesystem>
+#include <stop_token>
 #include <utility>
 
+#include "platform/base/instant.h"
 #include "server/offsite/object_store.h"
 
 namespace chepiao::app::offsite {
@@ -11,12 +13,15 @@ namespace chepiao::app::offsite {
 // has it too, so that it can be downloaded and restored as a folder.
 inline constexpr auto kStoreMarker = "chepiao-off-site-copy";
 
-// An object store in a folder.
+// An object store in a folder. Its methods time out if the mount hangs.
 class folder_store final : public object_store {
  public:
-  explicit folder_store(std::filesystem::path folder) : folder_{std::move(folder)} {}
+  explicit folder_store(std::filesystem::path folder, std::stop_token stop = {})
+      : folder_{std::move(folder)}, stop_{std::move(stop)} {}
 
   static bool is_marked(std::filesystem::path const&);
+  // Whether it has the marker. If not, it checks that mark() could write there, and leaves nothing.
+  bool probe() const;
   // Creates the folder and its marker.
   void mark() const;
 
@@ -27,9 +32,10 @@ class folder_store final : public object_store {
   void list(std::string const& folder, name_visitor const&) override;
 
  private:
-  void require_marker() const;
+  auto run(seconds timeout, auto work) const;
 
   std::filesystem::path folder_;
+  std::stop_token stop_;
 };
 
 }  // namespace chepiao::app::offsite

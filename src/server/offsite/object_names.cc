@@ -46,7 +46,11 @@ std::string chunk_name(digest256 const& id) {
 }
 
 std::string changes_folder(run_id run) {
-  return fmt::format("{}{:08}-{}/", kChanges, run.number, run.token);
+  return fmt::format("{}{}/", changes_folder(run.number), run.token);
+}
+
+std::string changes_folder(std::uint64_t run_number) {
+  return fmt::format("{}{:08}/", kChanges, run_number);
 }
 
 std::optional<base_name> parse_base_name(std::string_view name) {

@@ -53,6 +53,7 @@ std::string to_text(base_name const&);
 std::string to_text(change_name const&);
 std::string chunk_name(digest256 const&);
 std::string changes_folder(run_id);
+std::string changes_folder(std::uint64_t run_number);  // of all runs with this number
 
 // Nothing for a name that is not ours.
 std::optional<base_name> parse_base_name(std::string_view);

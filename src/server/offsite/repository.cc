@@ -50,9 +50,9 @@ std::vector<base_name> repository::bases() const {
   return out;
 }
 
-std::vector<change_name> repository::changes_of(run_id run) const {
+std::vector<change_name> repository::changes_in(std::string const& folder) const {
   auto out = std::vector<change_name>{};
-  store.list(changes_folder(run), [&](std::string const& name) {
+  store.list(folder, [&](std::string const& name) {
     if (auto const change = parse_change_name(name)) out.push_back(*change);
   });
   std::ranges::sort(out);

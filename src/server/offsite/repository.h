@@ -40,7 +40,7 @@ class repository {
 
   // In ascending order. Throws storage_error if one has another key.
   std::vector<base_name> bases() const;
-  std::vector<change_name> changes_of(run_id) const;
+  std::vector<change_name> changes_in(std::string const& folder) const;
 
   object_store& store;
 

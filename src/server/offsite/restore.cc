@@ -48,7 +48,7 @@ class route_finder {
       for (auto const& each : changes_of(base.run)) {
         if (each.is_point && each.at <= until_) out = std::max(out, each);
       }
-      return out;
+      return last_without_base(base.run.number + 1, out.at).value_or(out);
     }
     return std::nullopt;
   }
@@ -81,8 +81,22 @@ class route_finder {
   std::set<std::string> const& omitted_files() const { return omitted_; }
 
  private:
+  // The last moment of a run whose base is lost, or was not complete. Its first seconds do not
+  // count, since any restore may lack as many.
+  std::optional<change_name> last_without_base(std::uint64_t run_number, instant after) const {
+    constexpr auto kUsualLoss = seconds{5};
+    auto out = std::optional<change_name>{};
+    auto began = std::map<run_id, instant>{};
+    for (auto const& each : from_.changes_in(changes_folder(run_number))) {
+      auto const first = began.try_emplace(each.run, each.at).first->second;
+      if (each.at > std::max(first + kUsualLoss, out ? out->at : after) && each.at <= until_)
+        out = each;
+    }
+    return out;
+  }
+
   std::vector<change_name> const& changes_of(run_id run) {
-    if (!changes_.contains(run)) changes_[run] = from_.changes_of(run);
+    if (!changes_.contains(run)) changes_[run] = from_.changes_in(changes_folder(run));
     return changes_[run];
   }
 
@@ -140,7 +154,7 @@ restored_copy restore_copy(repository const& from,
   if (!wanted) refuse_without_moment(finder.bases());
   create_private_folder(folder);
   auto const before = entries_of(folder);
-  auto fault = std::string{"an object is missing"};
+  auto fault = std::string{"an object is missing, or was never uploaded"};
   while (auto const route = finder.best()) {
     try {
       system_io{}.write_atomic(folder / kUnfinishedRestore, {});

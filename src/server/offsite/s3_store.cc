@@ -1,10 +1,7 @@
 #include "server/offsite/s3_store.h"
 
 #include <algorithm>
-#include <condition_variable>
-#include <expected>
-#include <memory>
-#include <mutex>
+#include <array>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +9,7 @@
 #include "platform/crypto/hash.h"
 #include "platform/http_client/destination.h"
 #include "platform/http_client/no_answer_text.h"
+#include "platform/http_client/send_and_wait.h"
 #include "platform/text/ascii.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/form.h"
@@ -21,8 +19,6 @@
 
 namespace chepiao::app::offsite {
 namespace {
-
-using s3_outcome = std::expected<outbound::answer, outbound::no_answer>;
 
 // Other characters are escaped in different ways by libcurl's versions and by the services.
 std::string plain_name(std::string_view field, std::string_view value, std::string_view others) {
@@ -40,23 +36,15 @@ std::string region_in(std::string const& host) {
   return std::string{label.contains('-') ? label : "us-east-1"};
 }
 
-s3_outcome send_and_wait(outbound::caller& client,
-                         outbound::call request,
-                         std::stop_token const& stop) {
-  struct pending {
-    std::mutex mutex;
-    std::condition_variable_any answered;
-    std::optional<s3_outcome> outcome;
-  };
-  auto const shared = std::make_shared<pending>();
-  client.send(std::move(request), [shared](s3_outcome got) {
-    auto const lock = std::lock_guard{shared->mutex};
-    shared->outcome = std::move(got);
-    shared->answered.notify_one();
-  });
-  auto lock = std::unique_lock{shared->mutex};
-  shared->answered.wait(lock, stop, [&] { return shared->outcome.has_value(); });
-  return std::move(shared->outcome).value_or(std::unexpected{outbound::no_answer::stopping});
+// Services quote names in their messages.
+std::string with_quotation_marks(std::string text) {
+  for (auto const entity :
+       std::to_array<std::string_view>({"&#39;", "&apos;", "&#34;", "&quot;"})) {
+    for (auto at = text.find(entity); at != text.npos; at = text.find(entity, at)) {
+      text.replace(at, entity.size(), "'");
+    }
+  }
+  return text;
 }
 
 }  // namespace
@@ -111,9 +99,9 @@ std::optional<std::string> s3_store::call(char const* method,
   auto const code = between(got->body, "<Code>", "</Code>");
   if (got->status == 404 && code == "NoSuchKey" && body.empty()) return std::nullopt;
   auto const said = fmt::format("{} {}", code, between(got->body, "<Message>", "</Message>"));
-  throw store_unavailable{fmt::format("the storage answered {} with status {}: {}", method,
-                                      got->status,
-                                      shortened(repaired_utf8(said), kQuotedBytesMax))};
+  throw store_unavailable{
+      fmt::format("the storage answered {} with status {}: {}", method, got->status,
+                  shortened(repaired_utf8(with_quotation_marks(said)), kQuotedBytesMax))};
 }
 
 void s3_store::put(std::string const& name, std::string_view bytes) {

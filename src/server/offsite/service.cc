@@ -9,7 +9,6 @@
 #include <pthread.h>
 #include <spdlog/spdlog.h>
 
-#include "platform/journal/archive_file.h"
 #include "platform/runtime/backoff.h"
 #include "server/offsite/copier.h"
 #include "server/offsite/folder_store.h"
@@ -19,7 +18,7 @@ namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kCheckInterval = std::chrono::hours{1};
-constexpr auto kWriterCheckInterval = seconds{30};
+constexpr auto kWriterCheckInterval = seconds{15};
 constexpr auto kStoreRetries = backoff_schedule{seconds{1}, seconds{2}, seconds{5}, seconds{10}};
 constexpr auto kRunRetries = backoff_schedule::exponential(seconds{1}, 4, std::chrono::minutes{5});
 
@@ -76,8 +75,11 @@ class service::patient_store final : public object_store {
   worker& worker_;
 };
 
-service::service(source& from, outbound::caller& client, clock const& time)
-    : from_{from}, client_{client}, time_{time} {}
+service::service(source& from,
+                 outbound::caller& client,
+                 clock const& time,
+                 std::function<void(bool)> on_replaced)
+    : from_{from}, client_{client}, time_{time}, on_replaced_{std::move(on_replaced)} {}
 
 service::~service() {
   end_worker(seconds{0});
@@ -104,13 +106,16 @@ void service::succeed() {
   if (!std::exchange(status_.error, {}).empty()) spdlog::info("the off-site copy works again");
 }
 
+void service::set_replaced(bool is_replaced) {
+  update([&](copy_status& now) { now.is_replaced = is_replaced; });
+  on_replaced_(is_replaced);
+}
+
 void service::test(destination const& to) {
   auto const store = open_store(to, client_);
   // Marking it would let the running copy write to a mount point without its disk.
   if (auto const* const folder = std::get_if<std::filesystem::path>(&to.place);
-      folder != nullptr && !folder_store::is_marked(*folder)) {
-    journal::write_archive_file(*folder / "chepiao-write-test", {});
-    std::filesystem::remove(*folder / "chepiao-write-test");
+      folder != nullptr && !folder_store{*folder}.probe()) {
     return;
   }
   auto repo = repository{*store, to.key};
@@ -138,6 +143,7 @@ void service::use(std::optional<plan> next) {
     now = {
         .is_on = plan_.has_value(), .on_since = time_.now(), .uploaded_bytes = now.uploaded_bytes};
   });
+  set_replaced(plan_ && read_claim(from_.folder).is_lost);
   if (is_started_ && plan_) {
     auto& thread = worker_.emplace();
     thread.done = std::async(std::launch::async, [this, &thread] { work(*plan_, thread); });
@@ -169,6 +175,10 @@ void service::work(plan const& wanted, worker& thread) {
     auto const copied_before = status().copied_until;
     try {
       copy_one_run(wanted, thread);
+    } catch (claim_lost const& e) {
+      fail(e.what());
+      set_replaced(true);
+      return;
     } catch (std::exception const& e) {
       if (thread.sleep.is_over()) {
         spdlog::warn("the off-site copy has ended without the last changes: {}", e.what());

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <future>
 #include <mutex>
 #include <optional>
@@ -27,6 +28,7 @@ struct copy_status {
   std::string error{};                    // of the last attempt
   std::string damage{};                   // what the last check found, and a new base replaces
   std::uint64_t uploaded_bytes = 0;
+  bool is_replaced = false;  // another server has taken the copy over
 
   milliseconds lag(instant now) const { return now - copied_until.value_or(on_since); }
 };
@@ -35,7 +37,8 @@ struct copy_status {
 // and stop() one at a time.
 class service {
  public:
-  service(source&, outbound::caller&, clock const&);
+  // `on_replaced` learns of changes to the status's `is_replaced`, on any thread.
+  service(source&, outbound::caller&, clock const&, std::function<void(bool)> on_replaced);
   ~service();
 
   // Writes, reads and deletes an object, and throws why this server cannot use the destination.
@@ -64,11 +67,13 @@ class service {
   void copy_one_run(plan const&, worker&);
   void fail(std::string const& why);
   void succeed();
+  void set_replaced(bool);
   void update(auto const& change);
 
   source& from_;
   outbound::caller& client_;
   clock const& time_;
+  std::function<void(bool)> const on_replaced_;
   std::optional<plan> plan_;
   bool is_started_ = false;
   std::optional<worker> worker_;

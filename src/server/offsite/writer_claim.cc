@@ -4,18 +4,26 @@
 #include <string>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/scan.h"
-#include "server/storage/storage_error.h"
 #include "server/storage/store_manifest.h"
 
 namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kClaimFile = "offsite.writer";
+// The base of an interrupted run may still arrive, and is not another server's.
+constexpr auto kWritersKept = std::size_t{8};
+
+void write_claim(std::filesystem::path const& data_folder, writer_claim const& claim) {
+  auto const text =
+      fmt::format("{:d} {} {}", claim.is_lost, claim.replaces, fmt::join(claim.writers, " "));
+  system_io{}.write_atomic(data_folder / kClaimFile, bytes_of(text));
+}
 
 }  // namespace
 
@@ -29,35 +37,48 @@ void writer_claim::require_installation(std::span<base_name const> bases) const 
   }
 }
 
-void writer_claim::require_right(std::span<base_name const> bases) const {
-  require_installation(bases);
-  auto const follows =
-      bases.empty() || bases.back().writer == writer || bases.back().run.number <= replaces;
-  if (writer == 0 || !follows) {
-    throw storage_error{"offsite_replaced",
-                        "another server has taken this off-site copy over, and may be selling the "
-                        "same seats. Stop one of them, and save the settings again on the other",
-                        "另一台服务器已接管该异地副本，可能正在出售相同的座位；请停止其中一台，并在"
-                        "另一台上重新保存设置"};
-  }
+bool writer_claim::is_overtaken_in(std::span<base_name const> bases) const {
+  return !bases.empty() && bases.back().run.number > replaces &&
+         std::ranges::count(writers, bases.back().writer) == 0;
 }
 
+claim_lost::claim_lost()
+    : storage_error{"offsite_replaced",
+                    "another server has taken this off-site copy over, so this one sells nothing. "
+                    "If this one is to sell, stop the other, and save these settings again",
+                    "另一台服务器已接管该异地副本，本服务器已停止售票；如需由本服务器售票，请先停止"
+                    "另一台，再重新保存本设置"} {}
+
 writer_claim read_claim(std::filesystem::path const& data_folder) {
-  constexpr auto kBytesMax = 100;
+  constexpr auto kBytesMax = 1000;
   auto const bytes = system_io{}.read(data_folder / kClaimFile, kBytesMax);
   auto text = bytes ? chars_of(*bytes) : std::string_view{};
   auto const next = [&] { return parse_integer<std::uint64_t>(take_field(text, ' ')).value_or(0); };
-  auto const manifest = read_manifest(data_folder).value_or(store_manifest{});
-  return {.installation = static_cast<std::uint64_t>(manifest.folder_id),
-          .writer = next(),
-          .replaces = next()};
+  auto out = writer_claim{};
+  out.installation =
+      static_cast<std::uint64_t>(read_manifest(data_folder).value_or(store_manifest{}).folder_id);
+  out.is_lost = next() == 1;
+  out.replaces = next();
+  for (auto writer = next(); writer != 0; writer = next()) {
+    out.writers.push_back(writer);
+  }
+  return out;
 }
 
 void claim_repository(std::filesystem::path const& data_folder, std::span<base_name const> bases) {
-  read_claim(data_folder).require_installation(bases);
-  auto const text = fmt::format("{} {}", system_rng{}.next_u64() | 1U,
-                                bases.empty() ? 0 : bases.back().run.number);
-  system_io{}.write_atomic(data_folder / kClaimFile, bytes_of(text));
+  auto claim = read_claim(data_folder);
+  claim.require_installation(bases);
+  claim.writers.insert(claim.writers.begin(), system_rng{}.next_u64() | 1U);
+  claim.writers.resize(std::min(claim.writers.size(), kWritersKept));
+  claim.replaces = bases.empty() ? 0 : bases.back().run.number;
+  claim.is_lost = false;
+  write_claim(data_folder, claim);
+}
+
+void record_loss(std::filesystem::path const& data_folder, writer_claim claim) {
+  if (read_claim(data_folder).writers != claim.writers) return;
+  claim.is_lost = true;
+  write_claim(data_folder, claim);
 }
 
 }  // namespace chepiao::app::offsite

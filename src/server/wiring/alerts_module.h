@@ -18,12 +18,14 @@ namespace chepiao::app {
 class alerts_module final : public server_module {
  public:
   // `list_checks` is called by start(), when the modules that the checks read have started.
+  // A second server's heartbeat would hide the death of the one that sells.
   alerts_module(module_environment const&,
                 identity&,
                 post_office&,
                 live_value<std::string> heartbeat_url,
                 outbound::caller& heartbeat_client,
-                std::function<health::check_list()> list_checks);
+                std::function<health::check_list()> list_checks,
+                std::function<bool()> sends_heartbeat);
   void start() override;
   void stop() override;
 
@@ -44,6 +46,7 @@ class alerts_module final : public server_module {
   identity& accounts_;
   post_office& post_;
   std::function<health::check_list()> list_checks_;
+  std::function<bool()> sends_heartbeat_;
   health::check_list checks_;
   health::alerter alerter_;
   instant recipients_found_at_;

@@ -35,7 +35,7 @@ health::check service_check(server& s,
           .alert_after = kLastsFor,
           .resolve_after = kStaysAwayFor,
           .run = [&s, service, is_used = std::move(is_used), counts]() -> maybe_finding {
-            if (!is_used()) return std::nullopt;
+            if (!is_used() || s.config.is_rehearsal) return std::nullopt;
             return health::service_finding(s.failures, service, counts);
           }};
 }
@@ -60,8 +60,9 @@ bool is_fault_of_sign_on(service_failure const& failure) {
 }
 
 maybe_finding check_stuck_payments(server& s) {
-  if (std::ranges::none_of(kEnumValues<payment::brand>,
-                           [&](auto each) { return s.payments.counter.find(each) != nullptr; })) {
+  if (s.config.is_rehearsal || std::ranges::none_of(kEnumValues<payment::brand>, [&](auto each) {
+        return s.payments.counter.find(each) != nullptr;
+      })) {
     return std::nullopt;
   }
   auto const all = s.payments.counter.worries();
@@ -199,9 +200,10 @@ health::check_list health_checks(server& s) {
        .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
-       .advice = {"请检查存储服务，并在上线设置中测试异地副本。",
-                  "Check the storage, and test the off-site copy under Go live."},
+       .advice = {"请在上线设置的“异地副本”中查看原因和处理办法。",
+                  "See the cause, and what to do, under Go live, Off-site copy."},
        .page = "/go-live",
+       .alert_after = seconds{10},  // the copy looks late just after the clock was confirmed
        .resolve_after = std::chrono::minutes{1},
        .run = [&s, time]() -> maybe_finding {
          auto const copy = s.offsite_copy.status();
@@ -213,8 +215,8 @@ health::check_list health_checks(server& s) {
                           why->second};
          }
          if (!copy.is_on) return std::nullopt;
-         return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage},
-                                        time());
+         return health::offsite_finding(
+             {copy.on_since, copy.copied_until, copy.error, copy.damage, copy.is_replaced}, time());
        }},
       {.name = "timetable",
        .label = {"时刻表", "Timetable"},

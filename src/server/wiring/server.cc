@@ -140,7 +140,8 @@ server::server(server_config settings, server_overrides overrides)
              notify.post,
              connected.heartbeat_url,
              console_client.dialer,
-             [this] { return health_checks(*this); }} {
+             [this] { return health_checks(*this); },
+             [this] { return !config.is_rehearsal && !offsite_copy.status().is_replaced; }} {
   try {
     start();
   } catch (...) {  // the modules' threads call each other, so they must stop in order

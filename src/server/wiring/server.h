@@ -115,7 +115,8 @@ class server {
   order_notices_module order_notices;
   sign_in_module sign_in;
   payments_module payments;
-  offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time};
+  offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time,
+                                [this](bool is_replaced) { sales.writer.suspend(is_replaced); }};
   connections::service connected;
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,

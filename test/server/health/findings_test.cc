@@ -35,7 +35,7 @@ TEST(health_findings, of_the_off_site_copy_allow_a_minute_and_an_hour_for_the_fi
   EXPECT_EQ(level_of(minutes{90}, kNow - seconds{30}, "away"), level::notice);
   EXPECT_EQ(level_of(minutes{90}, kNow - minutes{2}, "away"), level::critical);
   EXPECT_EQ(level_of(minutes{90}, kNow - minutes{2}, ""), level::warning);
-  EXPECT_EQ(level_of(minutes{0}, {}, "offsite_replaced: ..."), level::critical);
+  EXPECT_EQ(offsite_finding({kNow, {}, "", "", true}, kAfterAWeek).is, level::critical);
   EXPECT_EQ(level_of(minutes{30}, {}, ""), level::notice);
   EXPECT_EQ(level_of(minutes{30}, {}, "away"), level::critical);
   EXPECT_EQ(level_of(minutes{90}, {}, ""), level::warning);

@@ -6,8 +6,10 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <future>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -21,6 +23,7 @@
 #include "server/offsite/copier.h"
 #include "server/offsite/destination.h"
 #include "server/offsite/folder_store.h"
+#include "server/offsite/mount_call.h"
 #include "server/offsite/restore.h"
 #include "server/offsite/upkeep.h"
 #include "server/storage/storage_error.h"
@@ -237,7 +240,7 @@ TEST_F(offsite_copy, is_written_only_by_its_installation_key_and_writer) {
 
   auto const claim = data.path() / "offsite.writer";
   fs::rename(claim, other.path() / "original");
-  EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced") << "as after the restore of a backup";
+  EXPECT_EQ(code_of([&] { start(); }), "offsite_unclaimed") << "as after the restore of a backup";
   claim_repository(data.path(), repo.bases());
   EXPECT_EQ(code_of([&] { start(); }), "ok");
   fs::rename(other.path() / "original", claim);
@@ -253,6 +256,40 @@ TEST_F(offsite_copy, notices_that_a_clone_of_its_folder_has_taken_over) {
   cloned.journals = from.journals;
   copier{cloned, repo, time, [](instant) {}}.write_base();
   EXPECT_EQ(code_of([&] { writer->own_bases(); }), "offsite_replaced");
+  EXPECT_TRUE(read_claim(data.path()).is_lost);
+  claim_repository(data.path(), repo.bases());
+  EXPECT_EQ(code_of([&] { start(); }), "ok");
+}
+
+TEST_F(offsite_copy, does_not_give_way_to_a_base_that_was_made_without_the_key) {
+  auto forged = repo.bases().back();
+  forged.run.number += 1;
+  forged.writer += 1;
+  store.put(to_text(forged), "anything");
+  EXPECT_THROW(writer->own_bases(), bad_object);
+  EXPECT_FALSE(read_claim(data.path()).is_lost);
+}
+
+TEST_F(offsite_copy, takes_a_late_base_of_its_own_for_no_takeover_and_begins_a_later_run) {
+  auto late = repo.bases().back();
+  start();
+  late.run = {writer->run().number, writer->run().token + 1};
+  repo.write(to_text(late), {});
+  EXPECT_ANY_THROW(writer->own_bases());
+  EXPECT_FALSE(read_claim(data.path()).is_lost);
+  start();
+  sell_and_copy();
+  EXPECT_EQ(restored(), "1 1 first");
+}
+
+TEST_F(offsite_copy, says_that_a_run_is_lost_with_its_base) {
+  sell_and_copy();
+  start();
+  sell_and_copy();
+  sell_and_copy();
+  fs::remove(place.path() / objects(kBases).back());
+  EXPECT_EQ(restored(), "1 1 first short");
+  EXPECT_EQ(restored(time.now() - 6s), "1 1 first");
 }
 
 TEST_F(offsite_copy, restores_without_a_lost_archive_file_and_prunes_nothing_while_one_is_missing) {
@@ -278,6 +315,29 @@ TEST_F(offsite_copy, writes_nothing_to_a_mount_point_without_its_disk) {
   EXPECT_THROW(folder_store{mount_point.path()}.put("chunks/0", "x"), store_unavailable);
   EXPECT_THROW(folder_store{mount_point.path()}.get("chunks/0"), store_unavailable);
   EXPECT_TRUE(fs::is_empty(mount_point.path()));
+}
+
+TEST(folder_store, is_probed_without_a_trace_and_not_in_a_mistyped_place) {
+  auto const disk = test::temporary_folder{};
+  EXPECT_FALSE(folder_store{disk.path() / "copy/"}.probe());
+  EXPECT_THROW(folder_store{disk.path() / "mistyped/copy"}.probe(), store_unavailable);
+  EXPECT_TRUE(fs::is_empty(disk.path()));
+}
+
+TEST(mount_call, leaves_work_that_hangs_and_begins_no_more_until_it_has_ended) {
+  auto answer = std::promise<void>{};
+  auto stop = std::stop_source{};
+  auto const hang = [stop, answered = answer.get_future().share()] {
+    std::stop_source{stop}.request_stop();
+    answered.wait();
+  };
+  EXPECT_THROW(call_on_mount("hung", hang, 1h, stop.get_token()), store_unavailable);
+  auto calls = 0;
+  EXPECT_THROW(call_on_mount("hung", [&] { ++calls; }, 1ms, {}), store_unavailable);
+  call_on_mount("other", [&] { ++calls; }, 1h, {});
+  answer.set_value();
+  call_on_mount("hung", [&] { ++calls; }, 1h, {});
+  EXPECT_EQ(calls, 2);
 }
 
 TEST(recovery_key, is_taken_as_people_type_and_save_it) {

@@ -17,6 +17,7 @@ export function useFormat() {
     // Of minor units in the operator's currency.
     money: (amount: number) => money({ amount, currency: store.settings?.currency ?? 'XXX', exponent: store.settings?.currency_exponent }),
     dateTime: (instant: string) => clock(instant, { year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' }),
+    exactDateTime: (instant: string) => clock(instant, { dateStyle: 'medium', timeStyle: 'medium' }),
     time: (instant: string) => clock(instant, { hour: '2-digit', minute: '2-digit' }),
   }
 }

@@ -13,7 +13,7 @@ useIntervalFn(() => emit('outdated'), 5000)
 </script>
 
 <template>
-  <p v-if="copy.copied_until || !copy.error" class="font-medium">{{ copy.copied_until ? $t('c.goLive.offsite.copiedUntil', { time: format.dateTime(copy.copied_until) }) : $t('c.goLive.offsite.firstCopy') }}</p>
+  <p v-if="copy.copied_until || !copy.error" class="font-medium">{{ copy.copied_until ? $t('c.goLive.offsite.copiedUntil', { time: format.exactDateTime(copy.copied_until) }) : $t('c.goLive.offsite.firstCopy') }}</p>
   <UiNotice v-if="copy.error" tone="danger" class="wrap-anywhere">{{ $t('c.goLive.offsite.failed', { reason: copy.error }) }}</UiNotice>
   <UiNotice v-if="copy.damage" tone="warn" class="wrap-anywhere">{{ $t('c.goLive.offsite.damaged', { reason: copy.damage }) }}</UiNotice>
 </template>
