@@ -495,6 +495,7 @@ schemas:
             provider_in_use,
             public_demo,
             backup_folder_unwritable,
+            server_replaced,
             catching_up,
             node_unfit,
             guest_checkout_off,

@@ -931,6 +931,7 @@ schemas:
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
+      replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       sign_in_provider:
         type: [object, "null"]

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { S3Server } from '../support/s3-server.mjs'
 import { startSmtpServer } from '../support/smtp_server.mjs'
-import { traveller } from './client.mjs'
-import { OffsiteShop } from './offsite-shop.mjs'
+import { day, departureOn, traveller } from './client.mjs'
+import { OffsiteShop, runAside } from './offsite-shop.mjs'
 import { newFolder, removeFolder } from './server.mjs'
 
 export const title = 'offsite-faults: sales go on whatever the bucket does, somebody is told, and the copy catches up'
@@ -62,7 +62,7 @@ async function checkDamage(check, shop, emails) {
 async function checkTakeover(check, shop) {
   const isSelling = async (each) => {
     const held = await each.hold()
-    assert(held.status === 201 || held.body.code === 'stopping', held.text)
+    assert(held.status === 201 || held.body.code === 'server_replaced', held.text)
     return held.status === 201
   }
   const second = shop.twin(join(shop.home, 'second'))
@@ -72,6 +72,11 @@ async function checkTakeover(check, shop) {
     await second.start()
     await until('the old server to learn of the new one', async () => /offsite_replaced/.test((await shop.copy()).error), { seconds: 120 })
     check('a replaced server sells nothing, and the new one does', !(await isSelling(shop)) && await isSelling(second))
+    const { id: departure } = await departureOn(shop.client, 'S0', 'S4', day(3))
+    const refusals = [await shop.call('POST', 'admin/shifts', { opening_float: 0 }), await shop.client.call('GET', '/readyz')]
+    check('it takes no other change, and is not ready', refusals.every(({ body }) => body.code === 'server_replaced'), refusals.map(({ text }) => text))
+    check('nor a command', (await runAside(['departure', 'cancel', departure, '--data', shop.data])).code !== 0)
+    check('and its pages know', (await shop.call('GET', 'settings')).body.replaced)
     await shop.close()
     await shop.start()
     check('also after a restart', !(await isSelling(shop)))
@@ -80,6 +85,12 @@ async function checkTakeover(check, shop) {
   }
   await shop.save(shop.values())
   check('until its settings are saved again', await isSelling(shop))
+
+  const restored = shop.twin(join(shop.home, 'from-backup'))
+  await runAside(['backup', join(shop.home, 'backup'), '--data', shop.data])
+  await runAside(['restore', join(shop.home, 'backup'), '--data', restored.data])
+  await restored.start()
+  check('a server from a backup does not sell while the copy may be newer', !(await isSelling(restored).finally(() => restored.close())))
 }
 
 async function checkRehearsal(check, shop, link) {

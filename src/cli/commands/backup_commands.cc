@@ -121,6 +121,10 @@ int restore_from_copy(restore_arguments const& arguments, restore_options const&
         "A server on this folder takes the off-site copy over. Stop the old one for good "
         "first, or restore with --rehearsal.\n");
   }
+  if (!restored.shortfall.empty()) {
+    append_to_restore_report(arguments.data,
+                             fmt::format("\nINCOMPLETE: {}.\n", restored.shortfall));
+  }
   require_segments(arguments.data, kIncompleteRestore);
   if (!restored.shortfall.empty()) {
     throw storage_error{"offsite_incomplete",
@@ -219,6 +223,7 @@ std::string finish_restore(std::filesystem::path const& data_folder,
   auto const summary = describe_restore(record);
   write_restore_record(data_folder, record);
   append_to_restore_report(data_folder, summary);
+  std::filesystem::remove(data_folder / "alerts");  // so that this server announces its own
   std::filesystem::remove(data_folder / kUnfinishedRestore);
   auto payments = std::string{};
   try {
@@ -259,6 +264,11 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
   auto const end = restore_folder(arguments, options.until);
   auto const report = finish_restore(arguments.data, end.at, options);
   fmt::print("restored to {}: journal up to row {}\n{}", arguments.data.string(), end.seq, report);
+  if (!options.is_rehearsal) {
+    fmt::print(
+        "If you keep an off-site copy, it has the later sales: restore that instead. A server on "
+        "this folder would sell only after the copy's settings are saved again.\n");
+  }
   require_segments(arguments.data, kIncompleteRestore);
   return kDone;
 }

@@ -135,8 +135,9 @@ void pipeline::impl::enqueue(request&& r) {
   auto wake = false;
   if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
     refused = no_room_refusal.load();
-  } else if (std::holds_alternative<command_request>(r) &&
-             (is_suspended || status_of(given.time) == clock_status::unconfirmed)) {
+  } else if ((is_suspended && !std::holds_alternative<read_request>(r)) ||
+             (std::holds_alternative<command_request>(r) &&
+              status_of(given.time) == clock_status::unconfirmed)) {
     // An unconfirmed time may be months too early. Every channel takes this code for "try again".
     refused = refusal_code::stopping;
   } else {

@@ -227,7 +227,7 @@ class pipeline {
   void accept_test_money(bool);
   bool accepts_test_money() const;
 
-  // While it is suspended, commands are refused as `stopping`, and reads go on. Any thread.
+  // While it is suspended, all but reads are refused as `stopping`. Any thread.
   void suspend(bool);
 
   // Any thread.

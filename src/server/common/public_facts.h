@@ -28,6 +28,7 @@ struct public_facts {
   bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
   bool rehearsal = false;    // as server_config::is_rehearsal
   live_value<connected_services> connected = {};
+  live_value<bool> is_replaced{false};  // as offsite::copy_status::is_replaced
 };
 
 }  // namespace chepiao::api

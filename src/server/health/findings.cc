@@ -146,8 +146,8 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
 finding offsite_finding(offsite_facts const& copy, check_time const& time) {
   if (copy.is_replaced) {
     return {.is = level::critical,
-            .summary = {"已被另一台服务器接管，售票已停止",
-                        "Taken over by another server, sales stopped"},
+            .summary = {"售票已停止：副本中可能有更新的销售记录",
+                        "Sales stopped: the copy may hold newer sales"},
             .cause = copy.error,
             .subjects = {"replaced"}};
   }

@@ -67,16 +67,9 @@ copier::~copier() {
 }
 
 std::vector<base_name> copier::own_bases() const {
-  if (claim_.is_lost) throw claim_lost{};
+  if (!claim_.is_held()) claim_.refuse();
   auto bases = to.bases();
   claim_.require_installation(bases);
-  if (claim_.writers.empty()) {
-    throw storage_error{"offsite_unclaimed",
-                        "this server comes from a backup, and the off-site copy may hold later "
-                        "sales. Restore that instead, or save these settings again to replace it",
-                        "本服务器由备份恢复，异地副本中可能有更新的销售记录；请改用异地副本恢复，"
-                        "或重新保存本设置以取代它"};
-  }
   if (claim_.is_overtaken_in(bases)) {
     to.read(to_text(bases.back()));  // only a holder of the recovery key may stop the sales
     try {
@@ -84,7 +77,7 @@ std::vector<base_name> copier::own_bases() const {
     } catch (std::system_error const& e) {
       spdlog::error("off-site copy: a restart will not know of the takeover: {}", e.what());
     }
-    throw claim_lost{};
+    claim_.refuse();
   }
   if (run_.number != 0 && !bases.empty() && bases.back().run > run_) {
     throw std::runtime_error{"an interrupted upload has arrived late, so a new run begins"};

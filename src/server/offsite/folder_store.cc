@@ -8,6 +8,7 @@
 #include "platform/journal/archive_file.h"
 #include "platform/text/byte_view.h"
 #include "server/offsite/mount_call.h"
+#include "server/offsite/object_names.h"
 
 namespace chepiao::app::offsite {
 namespace {
@@ -41,7 +42,7 @@ auto folder_store::run(seconds timeout, auto work) const {
 
 bool folder_store::is_marked(fs::path const& folder) {
   auto ignored = std::error_code{};
-  return exists(folder / kStoreMarker, ignored);
+  return exists(folder / kStoreMarker, ignored) || exists(folder / kBases, ignored);
 }
 
 bool folder_store::probe() const {

@@ -19,6 +19,7 @@ class folder_store final : public object_store {
   explicit folder_store(std::filesystem::path folder, std::stop_token stop = {})
       : folder_{std::move(folder)}, stop_{std::move(stop)} {}
 
+  // Bases count too, so that a lost marker costs nothing.
   static bool is_marked(std::filesystem::path const&);
   // Whether it has the marker. If not, it checks that mark() could write there, and leaves nothing.
   bool probe() const;

@@ -143,7 +143,7 @@ void service::use(std::optional<plan> next) {
     now = {
         .is_on = plan_.has_value(), .on_since = time_.now(), .uploaded_bytes = now.uploaded_bytes};
   });
-  set_replaced(plan_ && read_claim(from_.folder).is_lost);
+  set_replaced(plan_ && !read_claim(from_.folder).is_held());
   if (is_started_ && plan_) {
     auto& thread = worker_.emplace();
     thread.done = std::async(std::launch::async, [this, &thread] { work(*plan_, thread); });

@@ -28,7 +28,7 @@ struct copy_status {
   std::string error{};                    // of the last attempt
   std::string damage{};                   // what the last check found, and a new base replaces
   std::uint64_t uploaded_bytes = 0;
-  bool is_replaced = false;  // another server has taken the copy over
+  bool is_replaced = false;  // the copy may hold newer sales than this server
 
   milliseconds lag(instant now) const { return now - copied_until.value_or(on_since); }
 };

@@ -42,12 +42,21 @@ bool writer_claim::is_overtaken_in(std::span<base_name const> bases) const {
          std::ranges::count(writers, bases.back().writer) == 0;
 }
 
-claim_lost::claim_lost()
-    : storage_error{"offsite_replaced",
-                    "another server has taken this off-site copy over, so this one sells nothing. "
-                    "If this one is to sell, stop the other, and save these settings again",
-                    "另一台服务器已接管该异地副本，本服务器已停止售票；如需由本服务器售票，请先停止"
-                    "另一台，再重新保存本设置"} {}
+void writer_claim::refuse() const {
+  if (writers.empty()) {
+    throw claim_lost{"offsite_unclaimed",
+                     "this server comes from a backup, and the off-site copy may hold later sales. "
+                     "Restore that instead, or save these settings again to replace it",
+                     "本服务器由备份恢复，异地副本中可能有更新的销售记录；请改用异地副本恢复，或重"
+                     "新保存本设置以取代它"};
+  }
+  throw claim_lost{
+      "offsite_replaced",
+      "another server has taken this off-site copy over. Check this one's last sales, "
+      "which the other lacks. To sell here instead, stop the other, and save these settings again",
+      "另一台服务器已接管该异地副本；请核对本服务器最后售出的车票，另一台上没有这些记录。如需改由本"
+      "服务器售票，请先停止另一台，再重新保存本设置"};
+}
 
 writer_claim read_claim(std::filesystem::path const& data_folder) {
   constexpr auto kBytesMax = 1000;

@@ -18,15 +18,17 @@ struct writer_claim {
   std::uint64_t replaces = 0;          // the last run of other writers that it may follow
   bool is_lost = false;                // another server was seen to take over
 
+  bool is_held() const { return !is_lost && !writers.empty(); }
+  [[noreturn]] void refuse() const;  // with claim_lost
   bool is_overtaken_in(std::span<base_name const>) const;
   // Throws storage_error.
   void require_installation(std::span<base_name const>) const;
 };
 
-// The error of a server that had the right, when another has taken it.
+// The error of a server whose copy may hold newer sales than it has. It must not sell.
 class claim_lost : public storage_error {
  public:
-  claim_lost();
+  using storage_error::storage_error;
 };
 
 writer_claim read_claim(std::filesystem::path const& data_folder);

@@ -148,6 +148,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
   out.rehearsal = facts.rehearsal;
+  out.replaced = facts.is_replaced.get();
   out.languages = contract::list_of(current_wording()->languages, language_code);
   auto& minimums = out.payment_minimums.emplace();
   for (auto const method : c.offered_payments.methods(c.schedule.money)) {

@@ -31,14 +31,12 @@ alerts_module::alerts_module(module_environment const& env,
                              post_office& post,
                              live_value<std::string> heartbeat_url,
                              outbound::caller& heartbeat_client,
-                             std::function<health::check_list()> list_checks,
-                             std::function<bool()> sends_heartbeat)
+                             std::function<health::check_list()> list_checks)
     : heartbeat{std::move(heartbeat_url), heartbeat_client, env.time},
       env_{env},
       accounts_{accounts},
       post_{post},
       list_checks_{std::move(list_checks)},
-      sends_heartbeat_{std::move(sends_heartbeat)},
       alerter_{checks_, env.config.folder / "alerts", env.files, env.time} {}
 
 void alerts_module::start() {
@@ -53,7 +51,7 @@ void alerts_module::stop() {
 
 milliseconds alerts_module::run() {
   if (is_paused()) return milliseconds::max();  // another node may lead by now
-  if (sends_heartbeat_()) heartbeat.send_if_due();
+  if (sends_heartbeat()) heartbeat.send_if_due();
   if (alerter_.observe() ||
       health::has_elapsed(kRecipientsLastFor, recipients_found_at_, env_.time.now())) {
     find_recipients();

@@ -18,20 +18,22 @@ namespace chepiao::app {
 class alerts_module final : public server_module {
  public:
   // `list_checks` is called by start(), when the modules that the checks read have started.
-  // A second server's heartbeat would hide the death of the one that sells.
   alerts_module(module_environment const&,
                 identity&,
                 post_office&,
                 live_value<std::string> heartbeat_url,
                 outbound::caller& heartbeat_client,
-                std::function<health::check_list()> list_checks,
-                std::function<bool()> sends_heartbeat);
+                std::function<health::check_list()> list_checks);
   void start() override;
   void stop() override;
 
   health::check_list const& checks() const { return checks_; }  // after start()
   // Whether alerts can reach anybody. Any thread.
   std::optional<health::finding> reach() const { return reach_.get(); }
+  // A second server's heartbeat would hide the death of the one that sells. Any thread.
+  bool sends_heartbeat() const {
+    return !env_.config.is_rehearsal && !env_.config.facts.is_replaced.get();
+  }
   // One round of the thread, for callers without timers. Returns the time until the next.
   milliseconds run();
 
@@ -46,7 +48,6 @@ class alerts_module final : public server_module {
   identity& accounts_;
   post_office& post_;
   std::function<health::check_list()> list_checks_;
-  std::function<bool()> sends_heartbeat_;
   health::check_list checks_;
   health::alerter alerter_;
   instant recipients_found_at_;

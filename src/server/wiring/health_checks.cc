@@ -43,7 +43,7 @@ health::check service_check(server& s,
 health::check provider_check(server& s, payment::brand brand, health::bilingual label) {
   return service_check(
       s, name_of(brand), std::move(label),
-      {"请检查支付平台的状态、商户账户，以及上线设置中的密钥。",
+      {"请检查支付平台的状态、商户账户，以及上线准备中的密钥。",
        "Check the provider's status page, your merchant account, and the keys under Go live."},
       [&s, brand] { return s.payments.counter.find(brand) != nullptr; },
       [](service_failure const& failure) {
@@ -200,7 +200,7 @@ health::check_list health_checks(server& s) {
        .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
-       .advice = {"请在上线设置的“异地副本”中查看原因和处理办法。",
+       .advice = {"请在上线准备的“异地副本”中查看原因和处理办法。",
                   "See the cause, and what to do, under Go live, Off-site copy."},
        .page = "/go-live",
        .alert_after = seconds{10},  // the copy looks late just after the clock was confirmed
@@ -231,7 +231,7 @@ health::check_list health_checks(server& s) {
        .alert_after = std::chrono::minutes{1},  // a file may be read while it is replaced
        .run = [&s, time] { return health::certificates_finding(certificates_in_use(s), time()); }},
       service_check(s, "mail", {"邮件服务器", "Mail server"},
-                    {"请检查邮件服务器及上线设置中的账号。未发出的邮件最多保留三天。",
+                    {"请检查邮件服务器及上线准备中的账号。未发出的邮件最多保留三天。",
                      "Check the mail server, and its account under Go live. Emails wait for up "
                      "to three days."},
                     [&s] { return s.notify.post.has_mail(); }),
@@ -262,11 +262,14 @@ health::check_list health_checks(server& s) {
                     [&feeds] { return !feeds.urls.empty(); }),
       {.name = "heartbeat",
        .label = {"心跳监控", "Heartbeat"},
-       .advice = {"请在上线设置中测试心跳地址。", "Test the heartbeat URL under Go live."},
+       .advice = {"请在上线准备中测试心跳地址。", "Test the heartbeat URL under Go live."},
        .page = "/go-live",
        .alert_after = std::chrono::minutes{30},  // the monitor reports it first
        .resolve_after = kStaysAwayFor,
-       .run = [&s] { return s.alerts.heartbeat.status(); }},
+       .run =
+           [&s] {
+             return s.alerts.sends_heartbeat() ? s.alerts.heartbeat.status() : std::nullopt;
+           }},
       {.name = "alerts",
        .label = {"告警通知", "Alerts"},
        .advice = {},

@@ -11,6 +11,7 @@
 #include "server/console/maintenance/clock.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/middleware_chain.h"
+#include "server/middleware/replacement_gate.h"
 #include "server/ops/ops_endpoints.h"
 #include "server/v1/endpoints.h"
 #include "server/wiring/event_metrics.h"
@@ -237,7 +238,10 @@ std::vector<http::route> api_routes(server& s) {
                                   row.operation.pool == api::pool_name::agency;
     auto const chain =
         chain_of(s, is_agency_change ? s.agencies.state()->desk : shared.audit_writer);
-    routes.push_back(chain.build(std::move(row)));
+    auto const& operation = row.operation;
+    auto& route = routes.emplace_back(chain.build(std::move(row)));
+    route.handle =
+        api::with_replacement_gate(operation, s.config.facts.is_replaced, std::move(route.handle));
   }
   return routes;
 }

@@ -140,8 +140,7 @@ server::server(server_config settings, server_overrides overrides)
              notify.post,
              connected.heartbeat_url,
              console_client.dialer,
-             [this] { return health_checks(*this); },
-             [this] { return !config.is_rehearsal && !offsite_copy.status().is_replaced; }} {
+             [this] { return health_checks(*this); }} {
   try {
     start();
   } catch (...) {  // the modules' threads call each other, so they must stop in order
@@ -152,6 +151,11 @@ server::server(server_config settings, server_overrides overrides)
 
 bool server::can_copy_off_site() const {
   return own_journal_ && !postgres::find_mount(config.folder) && !config.is_rehearsal;
+}
+
+void server::set_replaced(bool is_replaced) {
+  sales.writer.suspend(is_replaced);
+  config.facts.is_replaced.set(is_replaced);
 }
 
 server::~server() {

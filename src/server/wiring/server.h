@@ -68,6 +68,7 @@ class server {
  private:
   void start();
   bool can_copy_off_site() const;
+  void set_replaced(bool);
   void copy_to(std::filesystem::path const& folder, std::filesystem::path const& earlier);
   std::function<std::string()> archive_job();
   std::vector<job> list_daily_jobs();
@@ -116,7 +117,7 @@ class server {
   sign_in_module sign_in;
   payments_module payments;
   offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time,
-                                [this](bool is_replaced) { sales.writer.suspend(is_replaced); }};
+                                [this](bool is_replaced) { set_replaced(is_replaced); }};
   connections::service connected;
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,

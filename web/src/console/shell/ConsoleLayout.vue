@@ -74,6 +74,7 @@ watch(
     <main id="main" ref="main" tabindex="-1" class="mx-auto w-full max-w-[110rem] px-3 py-5 outline-none sm:px-6 print:p-0! neutral:pb-12 neutral:lg:px-10 neutral:lg:pt-9">
       <UiProblem v-if="!route.meta.offline" :problem="store.problem" :retry="store.load" class="mb-4" />
       <p v-if="store.settings?.rehearsal" data-banner="rehearsal" class="mb-3 rounded-lg bg-danger-soft px-3 py-1.5 text-sm text-danger">{{ $t('c.ui.rehearsal') }}</p>
+      <p v-if="store.settings?.replaced" role="alert" data-banner="replaced" class="mb-3 rounded-lg bg-danger-soft px-3 py-1.5 font-medium text-danger">{{ $t('c.ui.replaced') }}</p>
       <LoadingRows v-if="!ready" />
       <SecondFactorSetup v-else-if="access.lacksSecondFactor" />
       <template v-else-if="allowed">

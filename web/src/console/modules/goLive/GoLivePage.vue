@@ -12,6 +12,7 @@ import { useSettingsStore } from '@/stores/settings'
 import LanguageChoice from '../wording/LanguageChoice.vue'
 import type { Connections, Section } from './api'
 import BackupList from './BackupList.vue'
+import { stopReason } from './offsite'
 import OffsiteState from './OffsiteState.vue'
 import SectionCard from './SectionCard.vue'
 import SectionForm from './SectionForm.vue'
@@ -49,11 +50,13 @@ function show(next: Connections): void {
   connections.data = next
   // Not loaded again, because a follower would answer with the old settings for a few seconds.
   const hasMail = next.sections.some(({ name, active }) => name === 'mail' && active)
-  store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: hasMail }
+  const replaced = next.sections.some(({ copy }) => stopReason(copy))
+  store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: hasMail, replaced }
 }
 
 watch(missing, (steps) => {
   for (const step of steps) if (!isElsewhere(step) && step !== 'test_mode') opened[sectionFor(step)] = true
+  if (store.settings?.replaced) opened.offsite = true
 }, { once: true })
 </script>
 

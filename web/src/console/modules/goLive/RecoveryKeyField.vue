@@ -18,9 +18,17 @@ const created = ref<string>()
 // The file names the place.
 const hasPlace = computed(() => (values['storage'] === 'folder' ? ['folder'] : ['endpoint', 'bucket']).every((name) => values[name]?.trim()))
 
+const command = computed(() => restoreCommand(values, fileName))
+const savedCommand = ref<string>()
+
+function download(): void {
+  savedCommand.value = command.value
+  saveFile(new Blob([`${created.value}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
+}
+
 function create(): void {
-  const key = (value.value = created.value = newRecoveryKey())
-  saveFile(new Blob([`${key}\n\n${t('c.goLive.offsite.sheet')}\n\n${restoreCommand(values, fileName)}\n`], { type: 'text/plain' }), fileName)
+  value.value = created.value = newRecoveryKey()
+  download()
 }
 </script>
 
@@ -30,6 +38,7 @@ function create(): void {
     <UiNotice v-if="created && created === value" tone="warn">
       <code class="block font-semibold wrap-anywhere">{{ created }}</code>
       {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
+      <UiButton v-if="savedCommand !== command" class="mt-2 flex" @click="download">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
     </UiNotice>
     <UiButton v-else :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
   </div>

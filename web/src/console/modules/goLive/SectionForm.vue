@@ -10,7 +10,7 @@ import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Connections, Section } from './api'
-import { isUnusedField } from './offsite'
+import { isUnusedField, stopReason } from './offsite'
 import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
 
@@ -84,7 +84,7 @@ async function removeSection(): Promise<void> {
   const isProvider = section.fields.some(({ name }) => name === 'only_refunds')
   await confirmAction({
     heading: t('c.goLive.removeHeading', { name: t(`c.goLive.sections.${section.name}.title`) }),
-    text: t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
+    text: stopReason(section.copy) ? t('c.goLive.offsite.removeReplaced') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
     action: t('c.goLive.remove'),
     danger: true,
     async run() {
