@@ -43,6 +43,7 @@ async function measurePurchases() {
       const data = unsold(imported, 'sale')
       const server = await launch(program, data, easySettings)
       const catchUp = mode === 'on' && (await copyTo(`sale-${round}`, server.port, data))
+      await sleep(catchUp ? 0 : 4000) // as long as the first copy takes, so that neither shares its round with the start's jobs
       const bought = await load(server.port, { scenario: 'purchase', connections: 256, seconds: options.seconds })
       succeeded(bought, 'pay')
       rates[mode].push(bought.scenarios.purchase.per_second)

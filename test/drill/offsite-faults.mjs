@@ -59,7 +59,7 @@ async function checkDamage(check, shop, emails) {
   check('damage is noticed, replaced and reported', await until('the alert', () => emails().length > mailed))
 }
 
-async function checkTakeover(check, shop) {
+async function checkTakeover(check, shop, link) {
   const isSelling = async (each) => {
     const held = await each.hold()
     assert(held.status === 201 || held.body.code === 'server_replaced', held.text)
@@ -89,8 +89,15 @@ async function checkTakeover(check, shop) {
   const restored = shop.twin(join(shop.home, 'from-backup'))
   await runAside(['backup', join(shop.home, 'backup'), '--data', shop.data])
   await runAside(['restore', join(shop.home, 'backup'), '--data', restored.data])
-  await restored.start()
-  check('a server from a backup does not sell while the copy may be newer', !(await isSelling(restored).finally(() => restored.close())))
+  link.fault = 'away'
+  try {
+    await restored.start()
+    check('a server from a backup does not sell while the copy may be newer', !(await isSelling(restored)))
+    await until('it to say why, although the storage is away', async () => /offsite_unclaimed/.test((await restored.copy()).error))
+  } finally {
+    link.fault = undefined
+    await restored.close()
+  }
 }
 
 async function checkRehearsal(check, shop, link) {
@@ -134,7 +141,7 @@ export async function drill(check, { short }) {
     await checkSettings(check, shop)
     await checkOutages(check, shop, link, short ? 7 : 3600, emails)
     await checkDamage(check, shop, emails)
-    await checkTakeover(check, shop)
+    await checkTakeover(check, shop, link)
     await checkRehearsal(check, shop, link)
   } finally {
     await shop.close()

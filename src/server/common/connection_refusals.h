@@ -23,9 +23,8 @@ inline constexpr auto kConnections = std::to_array<refusal_row>({
     {"public_demo", 409, "公开演示站不提供此功能", "This is not available in a public demo"},
     {"backup_folder_unwritable", 409, "服务器无法写入备份文件夹，请检查磁盘和文件夹的权限",
      "The server cannot write to the backup folder. Check the disk and the folder's permissions"},
-    {"server_replaced", 503, "本服务器的数据可能已过时，已停止售票和办理业务，请联系运营方的管理员",
-     "This server's data may be out of date, so it has stopped selling. Contact the operator's "
-     "administrator"},
+    {"server_replaced", 503, "本服务器的数据可能已过时，已停止售票和办理业务，请联系运营方",
+     "This server's data may be out of date, so it has stopped selling. Contact the operator"},
 });
 
 inline constexpr auto connection_overridden = refusal_id{kConnections, "connection_overridden"};

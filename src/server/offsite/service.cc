@@ -192,6 +192,8 @@ void service::work(plan const& wanted, worker& thread) {
 }
 
 void service::copy_one_run(plan const& wanted, worker& thread) {
+  // Before the storage is asked, since an outage must not hide why nothing is sold.
+  if (auto const claim = read_claim(from_.folder); !claim.is_held()) claim.refuse();
   auto store =
       patient_store{open_store(wanted.to, client_, thread.abort.get_token()), *this, thread};
   auto repo = repository{store, wanted.to.key};

@@ -69,11 +69,16 @@ function errorAt(name: string): string | undefined {
   return t(te(key) ? key : 'c.goLive.checkField')
 }
 
+async function confirmResuming(): Promise<boolean> {
+  const reason = stopReason(section.copy)
+  return !reason || confirmAction({ heading: t('c.goLive.offsite.resumeHeading'), text: t(`c.goLive.offsite.${reason}`), action: t('c.goLive.offsite.resume'), danger: true })
+}
+
 async function submit(action: Action): Promise<void> {
   if (pending.value) return
   attempted.value = action
   succeeded.value = false
-  if (emptyFields.value.length === 0) await run(action)
+  if (emptyFields.value.length === 0 && (action === 'test' || await confirmResuming())) await run(action)
   await nextTick()
   const wrong = form.value?.querySelector<HTMLElement>('[aria-invalid=true]')
   if (wrong && advanced.value?.contains(wrong)) advanced.value.open = true
