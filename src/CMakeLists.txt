@@ -34,8 +34,8 @@ chepiao_library(platform/cluster
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(platform/render
   PUBLIC platform/base
-  PRIVATE platform/text
-  EXTERNAL PkgConfig::pangocairo PkgConfig::qrencode PkgConfig::xlsxwriter zint)
+  PRIVATE platform/runtime platform/text
+  EXTERNAL PkgConfig::isal PkgConfig::pangocairo PkgConfig::qrencode PkgConfig::xlsxwriter zint)
 
 chepiao_domain(catalog USES platform)
 chepiao_library(catalog/feed

@@ -1,99 +1,76 @@
 #include "platform/render/page_pen.h"
 
 #include <algorithm>
-#include <stdexcept>
+#include <cstdint>
+#include <cstring>
+#include <iterator>
+#include <new>
+#include <utility>
 
-#include <cairo-pdf.h>
+#include <fmt/compile.h>
+#include <fmt/format.h>
+
+#include "platform/render/png_image.h"
 
 namespace chepiao {
 namespace {
 
-// The usual fallback for Arabic, DejaVu, lacks letters of Urdu and Uyghur, and letters from two
-// fonts do not join.
-constexpr auto kFont = "Noto Sans CJK SC, Noto Sans, Noto Naskh Arabic, sans-serif";
 constexpr auto kShrinkStep = 0.92;
 constexpr auto kWholeWordScaleMin = 0.7;  // below this a word is split rather than shrunk further
 constexpr auto kFontSizeMin = 1.0;
+constexpr auto kThinGreyStroke = "0.75 G 0.8 w";
 
-cairo_status_t append(void* out, unsigned char const* data, unsigned int size) {
-  static_cast<std::string*>(out)->append(reinterpret_cast<char const*>(data), size);
-  return CAIRO_STATUS_SUCCESS;
+text_block wrapped(std::string_view what, text_style style, double width, overflow mode) {
+  auto const shaped = shape_text({what, style.size, style.bold, mode, width});
+  return {.shaped = shaped, .grey = style.grey, .width = shaped->width, .height = shaped->height};
 }
 
-// The apostrophe of the Chinese font is as wide as a character, which tears French words apart.
-void narrow_apostrophes(PangoAttrList* attributes, std::string_view text) {
-  constexpr auto kApostrophe = std::string_view{"’"};
-  for (auto at = text.find(kApostrophe); at != std::string_view::npos;
-       at = text.find(kApostrophe, at + 1)) {
-    auto* const family = pango_attr_family_new("Noto Sans");
-    family->start_index = static_cast<guint>(at);
-    family->end_index = static_cast<guint>(at + kApostrophe.size());
-    pango_attr_list_insert(attributes, family);
+// On white, as the page is.
+std::size_t add_image(pdf_file& file, cairo_surface_t* pixels) {
+  auto const width = cairo_image_surface_get_width(pixels);
+  auto const height = cairo_image_surface_get_height(pixels);
+  auto const flat = cairo_image{cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height),
+                                cairo_surface_destroy};
+  auto const painter =
+      std::unique_ptr<cairo_t, decltype(&cairo_destroy)>{cairo_create(flat.get()), cairo_destroy};
+  cairo_set_source_rgb(painter.get(), 1, 1, 1);
+  cairo_paint(painter.get());
+  cairo_set_source_surface(painter.get(), pixels, 0, 0);
+  cairo_paint(painter.get());
+  cairo_surface_flush(flat.get());
+  auto const* row = cairo_image_surface_get_data(flat.get());
+  if (row == nullptr) throw std::bad_alloc{};
+  auto samples = std::string{};
+  for (auto y = 0; y < height; ++y, row += cairo_image_surface_get_stride(flat.get())) {
+    for (auto x = std::size_t{0}; std::cmp_less(x, width); ++x) {
+      auto pixel = std::uint32_t{};
+      std::memcpy(&pixel, row + (x * sizeof pixel), sizeof pixel);
+      for (auto const shift : {16U, 8U, 0U}) samples += static_cast<char>(pixel >> shift);
+    }
   }
+  return file.add_compressed(
+      fmt::format("/Subtype/Image/Width {}/Height {}/ColorSpace/DeviceRGB/BitsPerComponent 8",
+                  width, height),
+      samples);
 }
 
 }  // namespace
 
-page_pen::layout page_pen::laid_out(std::string_view what, text_style style) {
-  auto out = layout{pango_cairo_create_layout(cairo_.get()), g_object_unref};
-  auto const font = std::unique_ptr<PangoFontDescription, decltype(&pango_font_description_free)>{
-      pango_font_description_from_string(kFont), pango_font_description_free};
-  pango_font_description_set_absolute_size(font.get(), style.size * PANGO_SCALE);
-  pango_font_description_set_weight(font.get(),
-                                    style.bold ? PANGO_WEIGHT_BOLD : PANGO_WEIGHT_NORMAL);
-  pango_layout_set_font_description(out.get(), font.get());
-  pango_layout_set_text(out.get(), what.data(), static_cast<int>(what.size()));
-  return out;
-}
+page_pen::page_pen(pdf_file::sink to) : file_{std::move(to)} {}
 
-void page_pen::show(layout const& what, double x, double y, text_style style) {
-  cairo_set_source_rgb(cairo_.get(), style.grey, style.grey, style.grey);
-  font_.show(cairo_.get(), what.get(), x, y, style.size);
+void page_pen::show(shaped_text const& what, double x, double y, double grey) {
+  fmt::format_to(std::back_inserter(page_), "{:.2f} g ", grey);
+  font_.show(page_, what, x, y);
 }
 
 void page_pen::text(double x, double y, std::string_view what, text_style style, double width) {
-  auto const laid = laid_out(what, style);
-  if (width > 0) {
-    pango_layout_set_width(laid.get(), static_cast<int>(width * PANGO_SCALE));
-    pango_layout_set_ellipsize(laid.get(), PANGO_ELLIPSIZE_END);
-  }
-  show(laid, x, y, style);
+  auto const mode = width > 0 ? overflow::ellipsis : overflow::none;
+  show(*shape_text({what, style.size, style.bold, mode, width}), x, y, style.grey);
 }
 
 void page_pen::text_before(double x, double y, std::string_view what, text_style style) {
-  auto const laid = laid_out(what, style);
-  auto width = 0;
-  pango_layout_get_size(laid.get(), &width, nullptr);
-  show(laid, x - static_cast<double>(width) / PANGO_SCALE, y, style);
-}
-
-text_block page_pen::wrapped(std::string_view what,
-                             text_style style,
-                             double width,
-                             PangoWrapMode mode) {
-  auto laid = laid_out(what, style);
-  // Positions rounded to whole points make small letters run into each other.
-  pango_context_set_round_glyph_positions(pango_layout_get_context(laid.get()), FALSE);
-  pango_layout_set_width(laid.get(), pango_units_from_double(width));
-  pango_layout_set_wrap(laid.get(), mode);
-  // A hyphen at a line break would read as part of a name or number.
-  auto const attributes = std::unique_ptr<PangoAttrList, decltype(&pango_attr_list_unref)>{
-      pango_attr_list_new(), pango_attr_list_unref};
-  pango_attr_list_insert(attributes.get(), pango_attr_insert_hyphens_new(FALSE));
-  narrow_apostrophes(attributes.get(), what);
-  pango_layout_set_attributes(laid.get(), attributes.get());
-
-  auto ink = PangoRectangle{};
-  auto lines = PangoRectangle{};
-  pango_layout_get_extents(laid.get(), &ink, &lines);
-  auto const top = std::min(ink.y, lines.y);
-  auto const bottom = std::max(ink.y + ink.height, lines.y + lines.height);
-  return {.layout = std::move(laid),
-          .style = style,
-          .left = pango_units_to_double(lines.x),
-          .top = pango_units_to_double(top),
-          .width = pango_units_to_double(lines.width),
-          .height = pango_units_to_double(bottom - top)};
+  auto const shaped = shape_text({what, style.size, style.bold});
+  show(*shaped, x - shaped->width, y, style.grey);
 }
 
 text_block page_pen::fit(std::string_view what, text_style style, text_room room) {
@@ -102,13 +79,13 @@ text_block page_pen::fit(std::string_view what, text_style style, text_room room
     return block.width <= room.width && block.height <= room.height;
   };
   while (style.size >= full_size * kWholeWordScaleMin) {
-    if (auto block = wrapped(what, style, room.width, PANGO_WRAP_WORD); fits(block)) {
+    if (auto block = wrapped(what, style, room.width, overflow::wrap_words); fits(block)) {
       return block;
     }
     style.size *= kShrinkStep;
   }
   while (true) {
-    auto block = wrapped(what, style, room.width, PANGO_WRAP_WORD_CHAR);
+    auto block = wrapped(what, style, room.width, overflow::wrap_anywhere);
     if (fits(block) || style.size < kFontSizeMin) {
       return block;
     }
@@ -117,69 +94,83 @@ text_block page_pen::fit(std::string_view what, text_style style, text_room room
 }
 
 void page_pen::text(double x, double y, text_block const& block) {
-  show(block.layout, x - block.left, y - block.top, block.style);
+  show(*block.shaped, x - block.shaped->left, y - block.shaped->top, block.grey);
 }
 
 double page_pen::image(double x, double y, cairo_surface_t* pixels, text_room room) {
-  auto const width = cairo_image_surface_get_width(pixels);
-  auto const height = cairo_image_surface_get_height(pixels);
-  auto const scale = std::min(room.width / width, room.height / height);
-  cairo_save(cairo_.get());
-  cairo_translate(cairo_.get(), x, y + (room.height - height * scale) / 2);
-  cairo_scale(cairo_.get(), scale, scale);
-  cairo_set_source_surface(cairo_.get(), pixels, 0, 0);
-  cairo_paint(cairo_.get());
-  cairo_restore(cairo_.get());
-  return width * scale;
+  auto const columns = cairo_image_surface_get_width(pixels);
+  auto const rows = cairo_image_surface_get_height(pixels);
+  auto const scale = std::min(room.width / columns, room.height / rows);
+  if (!images_.contains(pixels)) images_.emplace(pixels, add_image(file_, pixels));
+  page_ +=
+      fmt::format("q {:.2f} 0 0 {:.2f} {:.2f} {:.2f} cm/I{} Do Q\n", columns * scale, -rows * scale,
+                  x, y + ((room.height + (rows * scale)) / 2), images_.at(pixels));
+  return columns * scale;
 }
 
 void page_pen::frame(double x, double y, double width, double height) {
-  cairo_set_source_rgb(cairo_.get(), 0.75, 0.75, 0.75);
-  cairo_set_line_width(cairo_.get(), 0.8);
-  cairo_rectangle(cairo_.get(), x, y, width, height);
-  cairo_stroke(cairo_.get());
+  page_ +=
+      fmt::format("{} {:.2f} {:.2f} {:.2f} {:.2f} re S\n", kThinGreyStroke, x, y, width, height);
 }
 
 void page_pen::line(double x, double y, double width) {
-  cairo_set_source_rgb(cairo_.get(), 0.75, 0.75, 0.75);
-  cairo_set_line_width(cairo_.get(), 0.8);
-  cairo_move_to(cairo_.get(), x, y);
-  cairo_line_to(cairo_.get(), x + width, y);
-  cairo_stroke(cairo_.get());
+  page_ +=
+      fmt::format("{0} {1:.2f} {2:.2f} m {3:.2f} {2:.2f} l S\n", kThinGreyStroke, x, y, x + width);
 }
 
-void page_pen::add_square(double x, double y, double side) {
-  cairo_rectangle(cairo_.get(), x, y, side, side);
+void page_pen::square(double x, double y, double side) {
+  page_ += fmt::format("0 g {0:.2f} {1:.2f} {2:.2f} {2:.2f} re f\n", x, y, side);
 }
 
-void page_pen::fill_squares() {
-  cairo_set_source_rgb(cairo_.get(), 0, 0, 0);
-  cairo_fill(cairo_.get());
+// One path, so that no reader shows seams between the squares.
+void page_pen::barcode(double x, double y, double side, aztec_code const& code) {
+  page_ += fmt::format("q 0 g {0:.5f} 0 0 {0:.5f} {1:.2f} {2:.2f} cm\n",
+                       side / static_cast<double>(code.side), x, y);
+  for (auto row = std::size_t{0}; row < code.side; ++row) {
+    for (auto column = std::size_t{0}; column < code.side; ++column) {
+      auto const first = column;
+      while (column < code.side && code.is_black(row, column)) ++column;
+      if (column > first)
+        page_ += fmt::format(FMT_COMPILE("{} {} {} 1 re\n"), first, row, column - first);
+    }
+  }
+  page_ += "f Q\n";
 }
 
 void page_pen::next_page() {
-  cairo_show_page(cairo_.get());
+  auto const content = file_.add_compressed(
+      "", fmt::format("1 0 0 -1 0 {:.2f} cm\n{}", height_, std::exchange(page_, {})));
+  auto const page = file_.add(fmt::format(
+      "<</Type/Page/Parent {} 0 R/MediaBox[0 0 {:.2f} {:.2f}]/Resources {} 0 R/Contents {} 0 R>>",
+      page_tree_, width_, height_, resources_, content));
+  page_references_ += fmt::format("{} 0 R ", page);
+  ++page_count_;
 }
 
 void page_pen::set_page_size(double width, double height) {
-  cairo_pdf_surface_set_size(cairo_get_target(cairo_.get()), width, height);
+  width_ = width;
+  height_ = height;
 }
 
-std::string pdf_drawn(char const* title, std::function<void(page_pen&)> const& draw) {
+void page_pen::finish(std::string_view title) {
+  next_page();
+  auto const font = file_.reserve();
+  font_.write(file_, font);
+  auto images = std::string{};
+  for (auto const& [pixels, number] : images_) {
+    images += fmt::format("/I{0} {0} 0 R", number);
+  }
+  file_.set(resources_, fmt::format("<</Font<</F {} 0 R>>/XObject<<{}>>>>", font, images));
+  file_.set(page_tree_,
+            fmt::format("<</Type/Pages/Kids[{}]/Count {}>>", page_references_, page_count_));
+  file_.finish(page_tree_, title);
+}
+
+std::string pdf_drawn(std::string_view title, std::function<void(page_pen&)> const& draw) {
   auto out = std::string{};
-  auto const surface = std::unique_ptr<cairo_surface_t, decltype(&cairo_surface_destroy)>{
-      cairo_pdf_surface_create_for_stream(append, &out, kPageWidth, kPageHeight),
-      cairo_surface_destroy};
-  cairo_pdf_surface_set_metadata(surface.get(), CAIRO_PDF_METADATA_TITLE, title);
-  {
-    auto pen = page_pen{surface.get()};
-    draw(pen);
-    pen.next_page();
-  }
-  cairo_surface_finish(surface.get());
-  if (cairo_surface_status(surface.get()) != CAIRO_STATUS_SUCCESS) {
-    throw std::runtime_error{"a page cannot be drawn"};
-  }
+  auto pen = page_pen{[&](std::string_view bytes) { out += bytes; }};
+  draw(pen);
+  pen.finish(title);
   return out;
 }
 

@@ -1,13 +1,18 @@
 #pragma once
 
+#include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 
-#include <pango/pangocairo.h>
+#include <cairo.h>
 
-#include "platform/render/page_font.h"
+#include "platform/render/aztec.h"
+#include "platform/render/pdf_file.h"
+#include "platform/render/pdf_font.h"
+#include "platform/render/shaped_text.h"
 
 namespace chepiao {
 
@@ -30,10 +35,8 @@ struct text_room {
 // A text that is laid out and measured, but not yet drawn. Its size includes accents that reach
 // beyond the line.
 struct text_block {
-  std::unique_ptr<PangoLayout, decltype(&g_object_unref)> layout;
-  text_style style;
-  double left = 0;  // of the text within the layout
-  double top = 0;
+  std::shared_ptr<shaped_text const> shaped;
+  double grey = 0;
   double width = 0;
   double height = 0;
 };
@@ -41,7 +44,8 @@ struct text_block {
 // Draws on the pages of one PDF. Places are the upper left corner, in points.
 class page_pen {
  public:
-  explicit page_pen(cairo_surface_t* on) : cairo_{cairo_create(on), cairo_destroy} {}
+  // The sink gets the file in pieces, a page at a time.
+  explicit page_pen(pdf_file::sink);
 
   // Cut with an ellipsis where it is wider than `width`.
   void text(double x, double y, std::string_view what, text_style, double width = -1);
@@ -50,30 +54,37 @@ class page_pen {
   // Lays a text out whole: wrapped, and in smaller type where the room requires it.
   text_block fit(std::string_view what, text_style, text_room);
   void text(double x, double y, text_block const&);
-  // As large as fits, and centred in the room's height. Returns the width that it took.
+  // As large as fits, and centred in the room's height. Returns the width that it took. The
+  // pixels must not change while the pen is used.
   double image(double x, double y, cairo_surface_t*, text_room);
   void frame(double x, double y, double width, double height);
   void line(double x, double y, double width);
-  // Black squares, all drawn at once.
-  void add_square(double x, double y, double side);
-  void fill_squares();
+  void square(double x, double y, double side);  // black
+  // As squares, which print sharply at any size.
+  void barcode(double x, double y, double side, aztec_code const&);
   void next_page();
   // For this page and the following ones. Call it before anything is drawn on the page.
   void set_page_size(double width, double height);
+  // Ends the last page, and the file.
+  void finish(std::string_view title);
 
  private:
-  using layout = std::unique_ptr<PangoLayout, decltype(&g_object_unref)>;
+  void show(shaped_text const&, double x, double y, double grey);
 
-  layout laid_out(std::string_view what, text_style);
-  text_block wrapped(std::string_view what, text_style, double width, PangoWrapMode);
-  void show(layout const&, double x, double y, text_style);
-
-  page_font font_;
-  std::unique_ptr<cairo_t, decltype(&cairo_destroy)> cairo_;
+  pdf_file file_;
+  std::size_t const page_tree_ = file_.reserve();
+  std::size_t const resources_ = file_.reserve();
+  pdf_font font_;
+  std::map<cairo_surface_t*, std::size_t> images_;  // their objects
+  std::string page_references_;
+  std::size_t page_count_ = 0;
+  std::string page_;  // its operators so far
+  double width_ = kPageWidth;
+  double height_ = kPageHeight;
 };
 
 // A PDF of at least one page. Texts are set with what fonts the machine has: fonts-noto-cjk and
 // fonts-noto-core cover the major scripts. Throws std::runtime_error.
-std::string pdf_drawn(char const* title, std::function<void(page_pen&)> const& draw);
+std::string pdf_drawn(std::string_view title, std::function<void(page_pen&)> const& draw);
 
 }  // namespace chepiao

@@ -1,9 +1,8 @@
 #include <algorithm>
-#include <memory>
+#include <fstream>
 #include <stdexcept>
 #include <string>
 
-#include <cairo-pdf.h>
 #include <fmt/format.h>
 
 #include "platform/render/cell_text.h"
@@ -136,22 +135,18 @@ void draw(table const& t, tally& rows, page_pen& pen) {
   if (rows.has_sums()) {
     out.add_sums(rows.sums());
   }
-  pen.next_page();
 }
 
 }  // namespace
 
 void write_pdf(table const& t, tally& rows, std::filesystem::path const& file) {
-  auto const surface = std::unique_ptr<cairo_surface_t, decltype(&cairo_surface_destroy)>{
-      cairo_pdf_surface_create(file.c_str(), kWidth, kHeight), cairo_surface_destroy};
-  cairo_pdf_surface_set_metadata(surface.get(), CAIRO_PDF_METADATA_TITLE,
-                                 text_of(t.title, {}, {}).c_str());
-  {
-    auto pen = page_pen{surface.get()};
-    draw(t, rows, pen);
-  }
-  cairo_surface_finish(surface.get());
-  if (cairo_surface_status(surface.get()) != CAIRO_STATUS_SUCCESS) {
+  auto out = std::ofstream{file, std::ios::binary};
+  auto pen = page_pen{[&](std::string_view bytes) { out << bytes; }};
+  pen.set_page_size(kWidth, kHeight);
+  draw(t, rows, pen);
+  pen.finish(text_of(t.title, {}, {}));
+  out.close();
+  if (!out) {
     throw std::runtime_error{"a page cannot be written"};
   }
 }

@@ -33,7 +33,7 @@ void add_card(slip_layout& slip,
 }
 
 std::string card_pdf(paper_card const& card, paper_order const& order, paper_language language) {
-  return pdf_drawn(card.title.c_str(), [&](page_pen& pen) {
+  return pdf_drawn(card.title, [&](page_pen& pen) {
     auto slip = slip_layout{pen, paper_size::a4};
     add_card(slip, card, order, language);
     slip.draw();

@@ -109,7 +109,7 @@ std::string counter_pdf(paper_order const& order,
                         paper_language language,
                         paper_size paper) {
   auto const& labels = ticket_labels_in(language);
-  return pdf_drawn(labels.title.c_str(), [&](page_pen& pen) {
+  return pdf_drawn(labels.title, [&](page_pen& pen) {
     auto y = 0.0;
     if (paper == paper_size::roll) {
       for (auto const& ticket : order.tickets) {

@@ -165,7 +165,7 @@ void draw(page_pen& p, paper_invoice const& i) {
 
 std::string pdf_of(std::span<paper_invoice const> all) {
   auto const title = all.empty() ? "" : invoice_text("invoice.title", all.front().in);
-  return pdf_drawn(title.c_str(), [&](page_pen& p) {
+  return pdf_drawn(title, [&](page_pen& p) {
     for (auto const& i : all) {
       if (&i != all.data()) {
         p.next_page();

@@ -87,9 +87,8 @@ void slip_layout::draw_row(row const& r, double y) const {
   }
   if (r.is_rule) {
     for (auto dot = 0; dot * kRuleDotPitch < width_; ++dot) {
-      pen_.add_square(left_ + dot * kRuleDotPitch, y + kRuleHeight / 2, kRuleDot);
+      pen_.square(left_ + dot * kRuleDotPitch, y + kRuleHeight / 2, kRuleDot);
     }
-    pen_.fill_squares();
   }
   if (r.barcode) {
     draw_barcode(pen_, left_ + (width_ - kSlipBarcodeSide) / 2, y + kSlipBarcodePadding,

@@ -144,17 +144,7 @@ ticket_labels ticket_labels_in(paper_language language) {
 }
 
 void draw_barcode(page_pen& p, double x, double y, double side, std::string const& says) {
-  auto const code = aztec_of(says);
-  auto const square = side / static_cast<double>(code.side);
-  for (auto row = std::size_t{0}; row < code.side; ++row) {
-    for (auto column = std::size_t{0}; column < code.side; ++column) {
-      if (code.is_black(row, column)) {
-        p.add_square(x + square * static_cast<double>(column),
-                     y + square * static_cast<double>(row), square);
-      }
-    }
-  }
-  p.fill_squares();
+  p.barcode(x, y, side, aztec_of(says));
 }
 
 double draw_tickets(page_pen& p, paper_order const& order, paper_language language) {
@@ -185,7 +175,7 @@ double draw_tickets(page_pen& p, paper_order const& order, paper_language langua
 }
 
 std::string pdf_of(paper_order const& order, paper_language language) {
-  return pdf_drawn(ticket_labels_in(language).title.c_str(),
+  return pdf_drawn(ticket_labels_in(language).title,
                    [&](page_pen& p) { draw_tickets(p, order, language); });
 }
 

@@ -10,8 +10,7 @@
 
 namespace chepiao::test {
 
-// The number of pages by Poppler, or 0 if it cannot read the file. A search of the bytes would not
-// do, because Cairo 1.18 compresses the page tree.
+// The number of pages by Poppler, or 0 if it cannot read the file.
 inline int pdf_pages(std::string const& pdf) {
   auto const folder = temporary_folder{};
   std::ofstream{folder.path() / "a.pdf", std::ios::binary} << pdf;

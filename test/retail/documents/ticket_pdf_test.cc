@@ -16,6 +16,13 @@ TEST(ticket_pdf, has_a_page_for_three_tickets) {
   EXPECT_EQ(test::pdf_pages(pdf_of(test::some_order(4), paper_language::en)), 2);
 }
 
+TEST(ticket_pdf, is_small_and_the_same_with_warm_caches) {
+  auto const first = pdf_of(test::some_order(1), paper_language::zh);
+  EXPECT_LE(first.size(), 40'000U);
+  pdf_of(test::some_order(3), paper_language::en);
+  EXPECT_EQ(pdf_of(test::some_order(1), paper_language::zh), first);
+}
+
 TEST(aztec, is_square_with_a_bullseye_in_the_middle) {
   auto const code = aztec_of("CP1");
   auto const middle = code.side / 2;

@@ -213,8 +213,7 @@ class manifest_pages {
 }  // namespace
 
 std::string manifest_pdf(crew_manifest const& manifest) {
-  return pdf_drawn(manifest.title.c_str(),
-                   [&](page_pen& pen) { manifest_pages{manifest, pen}.draw(); });
+  return pdf_drawn(manifest.title, [&](page_pen& pen) { manifest_pages{manifest, pen}.draw(); });
 }
 
 }  // namespace chepiao::api
