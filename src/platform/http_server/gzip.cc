@@ -17,6 +17,7 @@
 namespace chepiao::http {
 namespace {
 
+constexpr auto kGzipEtagEnd = std::string_view{"-gzip\""};
 constexpr auto kEmptyFinalBlock = std::string_view{"\x01\0\0\xff\xff", 5};
 
 // Fitting Huffman codes to shorter text takes longer than compressing it with the fixed ones.
@@ -70,17 +71,36 @@ response_coding coding_for(request const& from) {
 }
 
 void apply_coding(response& out, response_coding coding) {
-  if (coding == response_coding::fixed || out.status != 200 ||
-      out.content().size() < kCompressedSizeMin || std::ranges::any_of(out.headers, names_coding) ||
-      !is_compressible(out.content_type)) {
+  // The response that a 304 stands for may have been long.
+  auto const is_negotiated =
+      out.status == 304 || (out.status == 200 && out.content().size() >= kCompressedSizeMin &&
+                            is_compressible(out.content_type));
+  if (coding == response_coding::fixed || !is_negotiated ||
+      std::ranges::any_of(out.headers, names_coding)) {
     return;
   }
   out.headers.emplace_back("Vary", "Accept-Encoding");
-  if (coding != response_coding::gzip) return;
+  if (coding != response_coding::gzip || out.status == 304) return;
+  for (auto& [name, value] : out.headers) {
+    if (equals_ignoring_case(name, "etag")) value = gzip_etag(value);
+  }
   repair_text_body(out);
   out.body = gzip(out.content());
   out.shared_body = nullptr;
   out.headers.emplace_back("Content-Encoding", "gzip");
+}
+
+std::string gzip_etag(std::string_view plain_etag) {
+  if (!plain_etag.ends_with('"')) return std::string{plain_etag};
+  return std::string{plain_etag.substr(0, plain_etag.size() - 1)}.append(kGzipEtagEnd);
+}
+
+std::string with_plain_etags(std::string_view header) {
+  auto out = std::string{header};
+  for (auto at = out.find(kGzipEtagEnd); at != std::string::npos; at = out.find(kGzipEtagEnd, at)) {
+    out.erase(at, kGzipEtagEnd.size() - 1);
+  }
+  return out;
 }
 
 std::string gzip(std::string_view plain) {

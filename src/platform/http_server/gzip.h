@@ -25,9 +25,14 @@ enum class response_coding : std::uint8_t {
 // Another site cannot make them as the user, because all cookies are SameSite=Strict.
 response_coding coding_for(request const&);
 
-// Compresses a long, successful text response, unless its handler has chosen the coding. The ETag
-// stays, because clients send it back in If-Match.
+// Compresses a long, successful text response, unless its handler has chosen the coding. It then
+// has its own ETag.
 void apply_coding(response&, response_coding);
+
+// The ETag, with its quotes, of the compressed form.
+std::string gzip_etag(std::string_view plain_etag);
+// An If-Match header with the ETags of the plain forms.
+std::string with_plain_etags(std::string_view);
 
 // Tuned for speed, since it runs while a request waits.
 std::string gzip(std::string_view plain);

@@ -2,15 +2,23 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "platform/crypto/hash.h"
+#include "platform/http_server/gzip.h"
 #include "platform/text/hex.h"
 
 namespace chepiao::api {
 namespace {
 
-bool has_tag(http::request const& request, std::string_view tag) {
-  return request.header("if-none-match").value_or("").find(tag) != std::string_view::npos;
+// Adds the ETag. If the client has the body, plain or compressed, it is that one's, with a 304.
+void set_tag(http::response& answer, http::request const& request, std::string tag) {
+  if (auto const known = request.header("if-none-match")) {
+    if (auto compressed = http::gzip_etag(tag); known->contains(compressed))
+      tag = std::move(compressed);
+    if (known->contains(tag)) answer.status = 304;
+  }
+  answer.headers.emplace_back("ETag", std::move(tag));
 }
 
 }  // namespace
@@ -37,11 +45,9 @@ http::response shared_answer(http::request const& request,
   auto const tag = '"' + to_hex(digest) + '"';
   auto answer = http::response{};
   answer.content_type = content_type;
-  answer.headers.emplace_back("ETag", tag);
+  set_tag(answer, request, tag);
   answer.headers.emplace_back("Cache-Control", "public, max-age=60");
-  if (has_tag(request, tag)) {
-    answer.status = 304;
-  } else {
+  if (answer.status != 304) {
     answer.body = std::move(body);
   }
   return answer;
@@ -52,11 +58,9 @@ http::response tagged_answer(http::request const& request,
                              std::shared_ptr<std::string const> body) {
   auto answer = http::response{};
   answer.headers.reserve(4);
-  answer.headers.emplace_back("ETag", tag);
+  set_tag(answer, request, tag);
   answer.headers.emplace_back("Cache-Control", "no-cache");
-  if (has_tag(request, tag)) {
-    answer.status = 304;
-  } else {
+  if (answer.status != 304) {
     answer.shared_body = std::move(body);
   }
   return answer;

@@ -69,6 +69,17 @@ TEST(gzip_coding, is_applied_to_long_text_that_a_read_returns) {
   EXPECT_EQ(client.post("/token", "{}", headers).body, text);
 }
 
+TEST(gzip_coding, has_its_own_etag_and_varies_a_304) {
+  auto out = response{.headers = {{"ETag", "\"a\""}}, .body = std::string(kCompressedSizeMin, 'x')};
+  apply_coding(out, response_coding::gzip);
+  EXPECT_EQ(out.headers.at(0).second, "\"a-gzip\"");
+  EXPECT_EQ(with_plain_etags(R"("a-gzip", W/"b-gzip", "c")"), R"("a", W/"b", "c")");
+  auto unchanged = response{.status = 304};
+  apply_coding(unchanged, response_coding::gzip);
+  ASSERT_EQ(unchanged.headers.size(), 1U);
+  EXPECT_EQ(unchanged.headers[0].second, "Accept-Encoding");
+}
+
 TEST(patchable_body, equals_its_items_after_any_replacements) {
   auto random = chepiao::test::seeded_rng{2};
   auto const any_item = [&] {

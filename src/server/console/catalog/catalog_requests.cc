@@ -9,6 +9,7 @@
 #include "identity/accounts/identity.h"
 #include "planning/catalog_versions/catalog_json.h"
 #include "planning/catalog_versions/refusals.h"
+#include "platform/http_server/gzip.h"
 #include "platform/text/scan.h"
 #include "server/endpoint/typed_call.h"
 
@@ -20,7 +21,7 @@ draft_result<boost::json::object> draft_body(request_context const& c) {
 }
 
 precondition precondition_of(request_context const& c) {
-  return {.if_match = std::optional<std::string>{c.request.header("if-match")},
+  return {.if_match = c.request.header("if-match").transform(http::with_plain_etags),
           .must_be_new = c.request.header("if-none-match") == "*"};
 }
 

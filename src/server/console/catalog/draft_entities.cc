@@ -9,6 +9,7 @@
 #include "planning/catalog_drafts/line_diagram.h"
 #include "planning/catalog_drafts/refusals.h"
 #include "planning/catalog_drafts/station_matches.h"
+#include "platform/http_server/gzip.h"
 #include "platform/text/scan.h"
 #include "server/console/catalog/catalog_requests.h"
 #include "server/console/endpoints.h"
@@ -151,7 +152,7 @@ draft_result<draft_service::entity_write> entity_write_in(field_reader const& in
                    "对列表中的项必填，对单个设置不能填");
   }
   if (in.has("etag")) {
-    out.expected.if_match = TRY(in.text("etag"));
+    out.expected.if_match = http::with_plain_etags(TRY(in.text("etag")));
   }
   // A forgotten value must not delete the entity.
   auto const* const value = in.object().if_contains("value");
