@@ -14,7 +14,7 @@ const replies = [
   ['postponed', '550 RP:QRC'],
   ['postponed', '552 5.2.2 Mailbox full'],
   ['failed', '550 5.1.1 No such user'],
-  ['failed', '554 5.7.1 Host 10.5.4.5 is blocked'],
+  ['postponed', '554 5.7.1 Host 10.5.4.5 is blocked'],
 ]
 
 // Gives the recipient buyerN@... the N-th reply.

@@ -144,14 +144,14 @@ class smtp_receiver {
     for (auto line = client.read_line(); line != "."; line = client.read_line()) {
       letter.message += (line.starts_with('.') ? line.substr(1) : line) + "\r\n";
     }
-    if (now() == mood::falls_silent) {
-      client.wait_for_the_end();
-    }
     {
       auto const guard = std::lock_guard{mutex_};
       letters_.push_back(std::move(letter));
     }
     arrived_.notify_all();
+    if (now() == mood::falls_silent) {
+      client.wait_for_the_end();
+    }
     if (now() == mood::breaks_off_last) {
       throw hung_up{};
     }

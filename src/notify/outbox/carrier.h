@@ -21,10 +21,14 @@ struct mail {
 // What came of one attempt.
 struct receipt {
   enum class outcome : std::uint8_t { taken, try_again, refused };
+  // What stands in the way, with try_again. All but the first hold for other messages too, and
+  // an `unclear` refusal may.
+  enum class obstacle : std::uint8_t { recipient, rate, connections, server, unclear };
   outcome is{};
-  std::string said;  // the server's last words, or what went wrong; may name the address
+  std::string said;             // the server's last words, or what went wrong; may name the address
   milliseconds retry_after{0};  // with try_again: the receiver wants no attempt before this delay
   bool is_gone = false;         // with refused: the address will never take a message again
+  obstacle because = obstacle::recipient;
 };
 
 // Who takes letters away.

@@ -14,6 +14,7 @@
 #include "notify/outbox/carrier.h"
 #include "notify/outbox/letter_bytes.h"
 #include "notify/outbox/letter_rows.h"
+#include "notify/outbox/send_pace.h"
 #include "platform/base/clock.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
@@ -39,6 +40,12 @@ struct new_message {
   instant give_up_at{};  // no retry is scheduled at or after this time
   std::string content;
   letter_trace trace;
+  delivery_lane lane = delivery_lane::direct;
+  bool goes_first = false;  // before all others that are not urgent
+  // Messages of one topic are sent in order, and one replaces the unsent ones that have the same
+  // `news`. 0: neither applies.
+  std::int64_t topic = 0;
+  std::int64_t news = 0;
 };
 
 // The transport of one message, ready for one attempt.
@@ -52,9 +59,12 @@ struct delivery {
 // It has no thread; its owner calls it from one thread at a time. Throws sql::error.
 class delivery_queue {
  public:
+  static constexpr auto kMailConnectionsMax = std::size_t{64};
+  static constexpr auto kInFlightMax =
+      kMailConnectionsMax + send_pace::kFirstWindow + (2 * send_pace::kUrgentSlots);
+
   struct options {
     backoff_schedule retry_delays;
-    std::size_t in_flight_max = 16;  // messages that are not urgent get half
     letter_seal seal;
     // Chooses the transport, given the row and its decrypted content. Throws corrupt_bytes to fail
     // the message permanently.
@@ -84,10 +94,11 @@ class delivery_queue {
   result<void> retry(std::uint64_t id, instant give_up_at_if_failed);
   result<void> drop(std::uint64_t id);
   void fail(std::uint64_t id, std::string const& reason);  // without an attempt
+  void use_new_mail_server();  // forgets what the old one allowed, and tries all emails again
 
   // Starts the attempts that are due and have a free slot. Does not wait for the network.
   void send_due();
-  // Until the next message becomes due; milliseconds::max() if none will.
+  // After send_due(): until the next message becomes due; milliseconds::max() if none will.
   milliseconds time_to_next();
   // Waits for the attempts in flight and records them, so that they are not repeated after a
   // restart. Does not throw sql::error.
@@ -100,7 +111,10 @@ class delivery_queue {
  private:
   struct attempt {
     std::string destination;
-    bool is_urgent = false;
+    delivery_lane lane{};
+    std::uint64_t round = 0;  // of the lane's pace
+    bool is_repeat = false;
+    bool is_answered = false;
   };
   struct response {
     std::uint64_t id = 0;
@@ -108,7 +122,14 @@ class delivery_queue {
   };
   struct mailbox;
 
-  bool has_slot(bool is_urgent) const;
+  send_pace& pace_of(delivery_lane lane) {
+    return lane == delivery_lane::mail ? mail_pace_ : direct_pace_;
+  }
+  std::size_t in_flight_in(delivery_lane) const;
+  void send_due(delivery_lane);
+  void take_receipts();
+  void remove(letter_row const&);
+  void order_topic(std::int64_t topic, bool has_news);
   void send(letter_row const&);
   carrier::on_receipt receipt_callback(std::uint64_t id) const;
   void record(response const&);
@@ -122,6 +143,10 @@ class delivery_queue {
   statistics stats_;
   std::map<std::uint64_t, attempt> in_flight_;
   std::vector<response> unrecorded_;
+  send_pace direct_pace_{send_pace::kFirstWindow};  // learns nothing
+  send_pace mail_pace_{kMailConnectionsMax};
+  instant looked_at_{};  // by send_due(); what became due since must not wait for another event
+  bool has_outage_ended_ = false;  // and the postponed emails are not yet due
   std::shared_ptr<mailbox> const mailbox_;
 };
 

@@ -82,6 +82,10 @@ constexpr auto kAttachmentBytesMax = std::uint32_t{4} << 20U;
 // file is attached, and whether its tickets are too.
 inline constexpr auto kFilesOfFact = "files_of";
 inline constexpr auto kWithTicketsFact = "with_tickets";
+// Two optional facts that are not sent. An address gets the messages of one topic in order, and one
+// replaces the unsent ones of its topic that have the same news.
+inline constexpr auto kTopicFact = "topic";
+inline constexpr auto kNewsFact = "news";
 
 struct letter {
   std::string to;  // an address, with or without a name

@@ -1,6 +1,5 @@
 #include "notify/outbox/letter_rows.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -33,8 +32,29 @@ CREATE TABLE progress (
 ) STRICT;
 )sql";
 
+constexpr auto kOrderColumns = R"sql(
+ALTER TABLE letters ADD COLUMN lane INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE letters ADD COLUMN topic INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE letters ADD COLUMN news INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE letters ADD COLUMN is_held INTEGER NOT NULL DEFAULT 0;
+DROP INDEX letters_due;
+CREATE INDEX letters_ready ON letters (lane, rank, next_at, id) WHERE state = 0 AND is_held = 0;
+CREATE INDEX letters_postponed ON letters (next_at) WHERE state = 0 AND attempts > 0;
+CREATE INDEX letters_by_topic ON letters (topic) WHERE topic != 0;
+)sql";
+
 constexpr auto kLetterColumns =
-    "id, kind, state, rank, posted_at, next_at, give_up_at, attempts, content, trace";
+    "id, kind, state, rank, posted_at, next_at, give_up_at, attempts, content, trace, lane, topic, "
+    "news, is_held";
+
+constexpr auto kUrgentRank = std::int64_t{0};
+constexpr auto kUsualRank = std::int64_t{1};
+constexpr auto kFirstRank = std::int64_t{2};  // it was added later, and is sent before the usual
+
+std::int64_t rank_of(letter_row const& row) {
+  if (row.is_urgent) return kUrgentRank;
+  return row.goes_first ? kFirstRank : kUsualRank;
+}
 
 instant instant_in(sql::statement const& row, int column) {
   return instant{milliseconds{row.integer(column)}};
@@ -49,13 +69,18 @@ letter_row letter_in(sql::statement const& row) {
   return {.id = static_cast<std::uint64_t>(row.integer(0)),
           .kind = static_cast<std::uint8_t>(row.integer(1)),
           .state = static_cast<letter_state>(row.integer(2)),
-          .is_urgent = row.integer(3) == 0,
+          .is_urgent = row.integer(3) == kUrgentRank,
           .posted_at = instant_in(row, 4),
           .next_at = instant_in(row, 5),
           .give_up_at = instant_in(row, 6),
           .attempts = static_cast<std::uint32_t>(row.integer(7)),
           .content = blob_in(row, 8),
-          .trace = blob_in(row, 9)};
+          .trace = blob_in(row, 9),
+          .lane = static_cast<delivery_lane>(row.integer(10)),
+          .goes_first = row.integer(3) == kFirstRank,
+          .topic = row.integer(11),
+          .news = row.integer(12),
+          .is_held = row.integer(13) != 0};
 }
 
 std::int64_t in_sql(instant at) {
@@ -76,7 +101,8 @@ store_definition outbox_store() {
           .has_personal_data = true,
           .backup = backup_phase::before_journal,
           .depends_on = {"identity.key"},
-          .migrations = {{1, kLetterTables}},
+          .migrations = {{1, kLetterTables}, {2, kOrderColumns}},
+          .additive_migrations = {{1, 2}},
           .key = [](key_ring const& keys) { return keys.outbox; },
           .encrypted = {{"letters", "content", "'outbox'", "id"},
                         {"letters", "trace", "'outbox'", "id"}},
@@ -86,31 +112,38 @@ store_definition outbox_store() {
 
 letter_rows::letter_rows(sql::connection db)
     : db_{std::move(db)},
-      put_{db_.prepare(
-          fmt::format("INSERT OR REPLACE INTO letters ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                      kLetterColumns))},
+      put_{db_.prepare(fmt::format("INSERT OR REPLACE INTO letters ({}) VALUES "
+                                   "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                                   kLetterColumns))},
       remove_{db_.prepare("DELETE FROM letters WHERE id = ?")},
       remove_ended_{db_.prepare("DELETE FROM letters WHERE state = ? AND next_at < ?")},
       find_{db_.prepare(fmt::format("SELECT {} FROM letters WHERE id = ?", kLetterColumns))},
-      due_{db_.prepare("SELECT id FROM letters WHERE state = 0 AND rank = ? AND next_at <= ? "
-                       "ORDER BY next_at, id LIMIT ?")},
-      next_{db_.prepare("SELECT next_at FROM letters WHERE state = 0 AND rank = ? AND next_at > ? "
-                        "ORDER BY next_at LIMIT 1")},
+      due_{db_.prepare("SELECT id FROM letters WHERE state = 0 AND is_held = 0 AND lane = ? "
+                       "AND rank = ? AND next_at <= ? ORDER BY next_at, id LIMIT ?")},
+      next_{db_.prepare(
+          "SELECT next_at FROM letters WHERE state = 0 AND attempts > 0 AND next_at > ? "
+          "ORDER BY next_at LIMIT 1")},
       page_{db_.prepare(
           fmt::format("SELECT {} FROM letters WHERE state = ? AND id < ? ORDER BY id DESC LIMIT ?",
-                      kLetterColumns))} {}
+                      kLetterColumns))},
+      topic_{db_.prepare(fmt::format(
+          "SELECT {} FROM letters WHERE topic != 0 AND topic = ? ORDER BY id", kLetterColumns))} {}
 
 void letter_rows::put(letter_row const& row) {
   put_.bind(1, in_sql(row.id))
       .bind(2, std::int64_t{row.kind})
       .bind(3, std::int64_t{std::to_underlying(row.state)})
-      .bind(4, std::int64_t{row.is_urgent ? 0 : 1})
+      .bind(4, rank_of(row))
       .bind(5, in_sql(row.posted_at))
       .bind(6, in_sql(row.next_at))
       .bind(7, in_sql(row.give_up_at))
       .bind(8, std::int64_t{row.attempts})
       .bind_blob(9, row.content)
       .bind_blob(10, row.trace)
+      .bind(11, std::int64_t{std::to_underlying(row.lane)})
+      .bind(12, row.topic)
+      .bind(13, row.news)
+      .bind(14, std::int64_t{row.is_held ? 1 : 0})
       .run();
 }
 
@@ -146,11 +179,14 @@ std::optional<letter_row> letter_rows::find(std::uint64_t id) {
   return find_.step() ? std::optional{letter_in(find_)} : std::nullopt;
 }
 
-std::vector<std::uint64_t> letter_rows::due(instant now, std::size_t limit) {
+std::vector<std::uint64_t> letter_rows::due(delivery_lane lane, instant now, std::size_t limit) {
   auto out = std::vector<std::uint64_t>{};
-  for (auto const rank : {0, 1}) {
+  for (auto const rank : {kUrgentRank, kFirstRank, kUsualRank}) {
     auto const reset = reset_after{due_};
-    due_.bind(1, std::int64_t{rank}).bind(2, in_sql(now)).bind(3, in_sql(limit - out.size()));
+    due_.bind(1, std::int64_t{std::to_underlying(lane)})
+        .bind(2, rank)
+        .bind(3, in_sql(now))
+        .bind(4, in_sql(limit - out.size()));
     while (due_.step()) {
       out.push_back(static_cast<std::uint64_t>(due_.integer(0)));
     }
@@ -159,15 +195,26 @@ std::vector<std::uint64_t> letter_rows::due(instant now, std::size_t limit) {
 }
 
 std::optional<instant> letter_rows::next_after(instant now) {
-  auto next = std::optional<instant>{};
-  for (auto const rank : {0, 1}) {
-    auto const reset = reset_after{next_};
-    next_.bind(1, std::int64_t{rank}).bind(2, in_sql(now));
-    if (next_.step()) {
-      next = std::min(next.value_or(instant::max()), instant_in(next_, 0));
-    }
+  auto const reset = reset_after{next_};
+  next_.bind(1, in_sql(now));
+  return next_.step() ? std::optional{instant_in(next_, 0)} : std::nullopt;
+}
+
+void letter_rows::make_all_due(delivery_lane lane, instant now) {
+  db_.execute(
+      fmt::format("UPDATE letters SET next_at = {0} "
+                  "WHERE state = 0 AND attempts > 0 AND next_at > {0} AND lane = {1}",
+                  in_sql(now), std::to_underlying(lane)));
+}
+
+std::vector<letter_row> letter_rows::of_topic(std::int64_t topic) {
+  auto const reset = reset_after{topic_};
+  topic_.bind(1, topic);
+  auto out = std::vector<letter_row>{};
+  while (topic_.step()) {
+    out.push_back(letter_in(topic_));
   }
-  return next;
+  return out;
 }
 
 std::vector<letter_row> letter_rows::page(letter_state state,
@@ -187,7 +234,7 @@ std::vector<letter_row> letter_rows::page(letter_state state,
 std::vector<letter_row> letter_rows::newest(std::size_t limit) {
   auto query = db_.prepare(
       "SELECT id, kind, state, rank, posted_at, next_at, give_up_at, attempts, "
-      "x'', trace FROM letters ORDER BY id DESC LIMIT ?");
+      "x'', trace, lane, topic, news, is_held FROM letters ORDER BY id DESC LIMIT ?");
   query.bind(1, in_sql(limit));
   auto out = std::vector<letter_row>{};
   while (query.step()) {
@@ -216,6 +263,10 @@ void letter_rows::set_position(std::uint64_t seq) {
 
 std::string letter_tables() {
   return kLetterTables;
+}
+
+std::string letter_order_columns() {
+  return kOrderColumns;
 }
 
 letter_rows open_letter_writer(std::filesystem::path const& file) {

@@ -21,8 +21,9 @@ constexpr auto kWordBytes = std::size_t{39};
 
 std::string in_lines(std::string const& text) {
   auto out = std::string{};
+  out.reserve(text.size() + (2 * (text.size() / kLine + 1)));
   for (auto at = std::size_t{0}; at < text.size(); at += kLine) {
-    out += text.substr(at, kLine) + "\r\n";
+    out.append(text, at, kLine).append("\r\n");
   }
   return out;
 }
@@ -82,10 +83,11 @@ std::string with_files(std::string const& boundary, std::string words, letter_te
 
 std::string with_crlf(std::string_view text) {
   auto out = std::string{};
-  for (auto const c : text) {
-    out += c == '\n' ? "\r\n" : std::string_view{&c, 1};
+  for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+    out.append(text.substr(0, end)).append("\r\n");
+    text.remove_prefix(end + 1);
   }
-  return out;
+  return out.append(text);
 }
 
 // RFC 2387: the logo travels with the HTML, so that nothing is loaded from a server.

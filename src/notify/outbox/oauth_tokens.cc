@@ -80,9 +80,9 @@ void oauth_tokens::finish(std::expected<answer, no_answer> const& response) {
   }
 }
 
-void oauth_tokens::discard() {
+void oauth_tokens::discard(std::string const& token) {
   auto const lock = std::lock_guard{mutex_};
-  valid_until_ = {};
+  if (token == token_) valid_until_ = {};
 }
 
 }  // namespace chepiao::outbound

@@ -36,8 +36,8 @@ class oauth_tokens : public std::enable_shared_from_this<oauth_tokens> {
 
   // Never blocks. Concurrent calls share one request.
   void get(on_token);
-  // The mail server has rejected the cached token.
-  void discard();
+  // The mail server has rejected this token. A newer one stays.
+  void discard(std::string const& token);
 
  private:
   void finish(std::expected<answer, no_answer> const&);

@@ -20,8 +20,10 @@
 #include "platform/db/sql.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
+#include "platform/runtime/cpu_count.h"
 #include "platform/runtime/live_value.h"
 #include "platform/runtime/worker_pool.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
 
 namespace chepiao::outbound {
@@ -37,10 +39,10 @@ constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
 constexpr auto kPauseAfterFailure = milliseconds{1000};
-// Emails leave in order, and a PDF costs far more than the rest of an email. If the news of a
-// disruption, or a long queue, has waited this long, emails go without it: their link leads to it.
-constexpr auto kRenderingWaitMax = seconds{4};
-constexpr auto kLongQueuePercent = std::size_t{1};  // of waiting_max
+// Which takes over an hour. Then a link to the tickets is better than no news.
+constexpr auto kRenderingAttemptsMax = 5U;
+constexpr auto kRenderingFailed = "its attachments are not ready";
+constexpr auto kRenderingThreadsMax = std::size_t{16};
 
 using on_written = std::move_only_function<void(result<void>)>;
 
@@ -79,8 +81,7 @@ struct outbox_request {
 struct outgoing_email {
   letter about;
   mail_head head;
-  bool is_first_attempt = true;
-  instant tickets_deadline = instant::max();  // see kRenderingWaitMax
+  bool may_lack_files = false;
   carrier::on_receipt done = {};
 };
 
@@ -92,7 +93,6 @@ struct outbox::impl {
         time{t},
         queue{open_letter_writer(folder / outbox_store().name),
               {.retry_delays = kRetryDelays,
-               .in_flight_max = options.under_way_max,
                .seal = seal,
                .route = [this](letter_row const& row,
                                std::string_view text) { return route(row, text); },
@@ -111,11 +111,12 @@ struct outbox::impl {
   milliseconds work();
   bool commit_requests();
   void publish_figures();
-  void add(letter const&);
+  void add(letter);
+  std::int64_t take_key(letter&, char const* fact) const;
   void forget(std::string const& address, instant posted_until);
   bool is_to(letter_row const&, std::string const& address) const;
   delivery route(letter_row const&, std::string_view content);
-  void dispatch(std::uint64_t id, outgoing_email);
+  void dispatch(outgoing_email);
   // These also run on the renderer.
   void render_and_send(outgoing_email&);
   void send(outgoing_email&, std::vector<mail_attachment> files);
@@ -129,8 +130,6 @@ struct outbox::impl {
   bell_thread worker{"outbox", {.sleep_max = kSleepLongest}};
   delivery_queue queue;
   instant tidied_at{};
-  std::uint64_t last_disruption = 0;  // the id of the newest such message that waits; 0: none
-  instant disruption_waits_since{};
   email_assets assets;  // constant once it is sending
   std::atomic<bool> is_sending{!options.waits_for_assets};
   std::mutex carrier_mutex;
@@ -143,8 +142,10 @@ struct outbox::impl {
   std::mutex reader_mutex;
   letter_rows reader;
   std::mutex stop_mutex;
-  api::worker_pool renderer{
-      {.threads = 1, .queue_max = options.under_way_max, .name = "attachments", .niceness = 5}};
+  api::worker_pool renderer{{.threads = std::min<std::size_t>(cpu_count(), kRenderingThreadsMax),
+                             .queue_max = delivery_queue::kInFlightMax,
+                             .name = "attachments",
+                             .niceness = 5}};
 };
 
 std::optional<refusal_id> outbox::impl::why_full(bool is_urgent_letter) const {
@@ -186,11 +187,12 @@ milliseconds outbox::impl::work() {
     return kPauseAfterFailure;
   }
   try {
-    if (is_sending) {
+    auto const is_sending_now = is_sending.load();
+    if (is_sending_now) {
       queue.send_due();
     }
     publish_figures();
-    return queue.time_to_next();
+    return is_sending_now ? queue.time_to_next() : milliseconds::max();
   } catch (sql::error const& e) {
     report_failure("sending queued messages", e);
     return kPauseAfterFailure;
@@ -241,15 +243,31 @@ void outbox::impl::publish_figures() {
              .failed = now.failed};
 }
 
-void outbox::impl::add(letter const& about) {
-  auto const id = queue.add({.kind = std::to_underlying(about.kind),
-                             .is_urgent = is_urgent(about.kind),
-                             .give_up_at = worth_until(about, time.now()),
-                             .content = bytes_of(about),
-                             .trace = {.to = masked(recipient_of(about)), .said = {}}});
-  if (is_disruption(about.kind) && std::exchange(last_disruption, id) == 0) {
-    disruption_waits_since = time.now();
-  }
+// 0 if the letter lacks the fact.
+std::int64_t outbox::impl::take_key(letter& about, char const* fact) const {
+  auto const found = about.facts.extract(fact);
+  if (found.empty()) return 0;
+  auto const text = found.mapped() + ' ' + recipient_of(about).address;
+  return static_cast<std::int64_t>(
+      first_u64(hmac_sha256(options.topic_key, chepiao::bytes_of(text))) | 1U);
+}
+
+void outbox::impl::add(letter about) {
+  auto const to = recipient_of(about);
+  auto const topic = take_key(about, kTopicFact);
+  auto const news = take_key(about, kNewsFact);
+  // No mail server has such an address (RFC 2606). It stands for a push channel.
+  auto const is_push = to.address.ends_with(".invalid");
+  queue.add(
+      {.kind = std::to_underlying(about.kind),
+       .is_urgent = is_urgent(about.kind),
+       .give_up_at = worth_until(about, time.now()),
+       .content = bytes_of(about),
+       .trace = {.to = masked(to), .said = {}},
+       .lane = is_push ? delivery_lane::direct : delivery_lane::mail,
+       .goes_first = is_disruption(about.kind) || about.kind == letter_kind::departure_message,
+       .topic = topic,
+       .news = news});
 }
 
 bool outbox::impl::is_to(letter_row const& row, std::string const& address) const {
@@ -284,24 +302,19 @@ delivery outbox::impl::route(letter_row const& row, std::string_view content) {
                               .at = row.posted_at,
                               .id = to_hex(sha256_of(row.content)).substr(0, 32),
                               .in = about.in};
-  auto start = [this, id = row.id,
-                email = outgoing_email{std::move(about), head, row.attempts == 0}](
+  auto const may_lack_files =
+      row.attempts >= kRenderingAttemptsMax && trace_of(row, seal).said == kRenderingFailed;
+  auto start = [this, email = outgoing_email{std::move(about), head, may_lack_files}](
                    carrier::on_receipt done) mutable {
     email.done = std::move(done);
-    dispatch(id, std::move(email));
+    dispatch(std::move(email));
   };
-  return {.destination = head.to.address, .send = std::move(start)};
+  // An email's topic keeps its order, and an agency with many bookings must not hold up others.
+  auto const is_ordered = row.lane == delivery_lane::mail && row.topic != 0;
+  return {.destination = is_ordered ? "" : head.to.address, .send = std::move(start)};
 }
 
-void outbox::impl::dispatch(std::uint64_t id, outgoing_email email) {
-  if (queue.stats().waiting * 100 > options.waiting_max * kLongQueuePercent) {
-    email.tickets_deadline = email.head.at + kRenderingWaitMax;
-  } else if (id <= last_disruption) {
-    email.tickets_deadline = disruption_waits_since + kRenderingWaitMax;
-  }
-  if (id >= last_disruption && !is_urgent(email.about.kind)) {
-    last_disruption = 0;
-  }
+void outbox::impl::dispatch(outgoing_email email) {
   if (!assets.files || !email.about.facts.contains(kFilesOfFact)) {
     send(email, {});
     return;
@@ -312,17 +325,13 @@ void outbox::impl::dispatch(std::uint64_t id, outgoing_email email) {
 }
 
 void outbox::impl::render_and_send(outgoing_email& email) {
-  if (time.now() > email.tickets_deadline && email.about.facts.erase(kWithTicketsFact) > 0) {
-    log_repeating_error(
-        "emails are sent without the ticket PDF, because others wait for their turn");
-  }
   auto files = std::vector<mail_attachment>{};
   try {
     files = assets.files(email.about);
   } catch (std::exception const& e) {
     report_failure("rendering the attachments of an email", e);
-    if (email.is_first_attempt) {
-      email.done({.is = receipt::outcome::try_again, .said = "its attachments are not ready"});
+    if (!email.may_lack_files) {
+      email.done({.is = receipt::outcome::try_again, .said = kRenderingFailed});
       return;
     }
   }
@@ -368,7 +377,14 @@ outbox::~outbox() {
 }
 
 void outbox::set_sender(std::optional<mail_address> from) {
+  auto const has_server = from.has_value();
   impl_->sender.set(std::move(from));
+  if (!has_server) return;
+  auto const apply = [&self = *impl_] {
+    self.queue.use_new_mail_server();
+    return result<void>{};
+  };
+  impl_->submit({.apply = apply, .done = [](result<void> const&) {}});
 }
 
 bool outbox::sends_email() const {

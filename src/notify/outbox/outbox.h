@@ -16,6 +16,7 @@
 #include "notify/outbox/letter_text.h"
 #include "notify/outbox/mail_address.h"
 #include "platform/base/clock.h"
+#include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 
@@ -47,26 +48,26 @@ struct outbox_options {
   // The operator's name, which can change while the server runs. It signs emails, and names the
   // sender if `from` has no name. Without it, emails are signed with `from`.
   std::function<std::string()> operator_name = {};
-  std::size_t waiting_max = 200'000;  // letters about orders get half of the places
-  std::size_t under_way_max = 16;  // one for each address; not urgent ones get half of the places
+  std::size_t waiting_max = 1'000'000;     // letters about orders get half of the places
   milliseconds patience_at_the_end{5000};  // for those under way when it stops
   bool waits_for_assets = false;           // nothing is sent before use_assets()
+  digest256 topic_key{};  // so that a stored topic does not confirm a guess at its address
 };
 
 // What is added to an email when it is sent, so that the queue stays small. Any thread.
 struct email_assets {
   std::function<email_brand()> brand = {};
-  // The files of an email with kFilesOfFact. Runs on a thread of low priority and may
-  // block. If it throws, the email is tried again once, and then goes without them.
+  // The files of an email with kFilesOfFact. Runs on several threads of low priority and may
+  // block. If it throws, the email is tried again; only after the fifth time it goes without them.
   std::function<std::vector<mail_attachment>(letter const&)> files = {};
 };
 
 // The server's delivery_queue and its worker thread.
 // DIR/outbox.db: letters that wait, and what became of the others. A letter is tried again after 15
 // seconds, then after four times as long each time, at most four hours, for three days; one with a
-// code only as long as that is good for anything. It is sent at least once: should the program die
-// between the server's word and ours, again. What was sent is remembered for three days without its
-// text, what failed for 14 days.
+// code only as long as that is good for anything. Trouble of the mail server does not count, for up
+// to 30 days. It is sent at least once: should the program die between the server's word and ours,
+// again. What was sent is remembered for three days without its text, what failed for 14 days.
 class outbox final : public letter_box {
  public:
   // What it is given outlives it, but for the carrier's answers, which may come later. Throws

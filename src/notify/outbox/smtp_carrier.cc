@@ -1,16 +1,15 @@
 #include "notify/outbox/smtp_carrier.h"
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstring>
-#include <optional>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
 
 #include <curl/curl.h>
 
+#include "notify/outbox/smtp_reply.h"
 #include "platform/http_client/curl_pointers.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
@@ -18,7 +17,8 @@
 namespace chepiao::outbound {
 namespace {
 
-constexpr auto kSmtpTimeout = seconds{60};
+// A server may take minutes to accept a message (RFC 5321, 4.5.3.2), and giving up sends it twice.
+constexpr auto kSmtpTimeout = seconds{300};
 constexpr auto kLinesBytesMax = std::size_t{65'536};
 constexpr auto kSaidBytesMax = std::size_t{400};
 
@@ -38,41 +38,6 @@ std::string_view reason(no_answer why) {
       return "the program was stopped";
   }
   std::unreachable();
-}
-
-// Large providers report limits that pass by themselves with a permanent reply code.
-bool is_temporary_limit(std::string_view reply) {
-  constexpr auto kMarkers = std::to_array<std::string_view>({
-      "5.4.5 ",                    // mail system congestion (RFC 3463); Gmail's daily quota
-      "5.2.2 ",                    // mailbox full, which RFC 3463 calls transient
-      "receiving mail at a rate",  // Gmail
-      "submissionquotaexceeded",   // Exchange Online
-      "frequency limited",         // QQ Mail
-      "rp:qrc",                    // NetEase
-      "rp:trc",
-  });
-  auto const text = lower_case(reply);
-  return std::ranges::any_of(kMarkers, [&](std::string_view marker) {
-    // An enhanced status code follows the reply code. Elsewhere it could be part of an IP address.
-    return is_digit(marker.front()) ? text.find(marker) == 4 : text.contains(marker);
-  });
-}
-
-// Many servers wait for the recipient or the message before they object to the sender.
-bool is_about_sender(std::string_view reply) {
-  constexpr auto kMarkers = std::to_array<std::string_view>({
-      "sender address rejected",  // Postfix
-      "sender verify failed",     // Exim
-      "relay access denied", "relaying denied", "relay not permitted", "unable to relay",
-      "authentication required", "not authenticated",
-      "sendasdenied",  // Exchange Online
-      "send as this sender",
-      "address is not verified",   // Amazon SES
-      "verified sender identity",  // SendGrid
-      "from must equal",           // QQ Mail, NetEase
-  });
-  auto const text = lower_case(reply);
-  return std::ranges::any_of(kMarkers, [&](auto marker) { return text.contains(marker); });
 }
 
 void record_mail_failure(service_failures* failures, failure_reason reason, std::string message) {
@@ -104,8 +69,8 @@ class handing_over final : public transfer {
  private:
   static std::size_t give(char*, std::size_t, std::size_t, void*);
   static std::size_t hear(char*, std::size_t, std::size_t, void*);
-  receipt judge(std::expected<int, no_answer>) const;
-  std::optional<failure_reason> server_fault() const;
+  smtp_stage stage() const;
+  receipt failed(no_answer) const;
 
   std::shared_ptr<smtp_server const> server_;
   std::string access_token_;
@@ -131,6 +96,10 @@ void handing_over::set_up(curl_handle handle) {
   curl_easy_setopt(handle, CURLOPT_HEADERFUNCTION, &hear);
   curl_easy_setopt(handle, CURLOPT_HEADERDATA, this);
   curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, trouble_.data());
+  curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 0L);
+  curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 0L);
+  curl_easy_setopt(handle, CURLOPT_SERVER_RESPONSE_TIMEOUT,
+                   static_cast<long>(kSmtpTimeout.count()));
   set_smtp_sign_in(handle, *server_, access_token_);
 }
 
@@ -154,52 +123,34 @@ std::size_t handing_over::hear(char* bytes, std::size_t, std::size_t size, void*
   return one.heard_ > kLinesBytesMax ? 0 : size;
 }
 
-// Nothing if the failure is about this email or its recipient. libcurl names the failed command.
-std::optional<failure_reason> handing_over::server_fault() const {
+// libcurl names the command that failed.
+smtp_stage handing_over::stage() const {
   auto const error = std::string_view{trouble_.data()};
-  auto const has_named_email =
-      given_ > 0 || error.starts_with("RCPT failed") || error.starts_with("DATA failed");
-  if (!last_reply_.starts_with('5')) {
-    return has_named_email ? std::nullopt : std::optional{failure_reason::unavailable};
-  }
-  if (last_reply_.starts_with("53") || error.starts_with("Login denied")) {
-    return failure_reason::credentials;
-  }
-  return has_named_email && !is_about_sender(last_reply_)
-             ? std::nullopt
-             : std::optional{failure_reason::not_permitted};
+  if (error.starts_with("RCPT failed")) return smtp_stage::recipient;
+  if (given_ > 0 || error.starts_with("DATA failed")) return smtp_stage::message;
+  return error.starts_with("Login denied") || last_reply_.starts_with("334") ? smtp_stage::sign_in
+                                                                             : smtp_stage::session;
 }
 
-// Only a 55x about this email is final. Whatever is wrong with the server or the account can be put
-// right, and the email must still go out then.
-receipt handing_over::judge(std::expected<int, no_answer> outcome) const {
-  auto const reply = std::string{utf8_prefix(last_reply_, kSaidBytesMax)};
-  if (outcome) {
-    return {.is = receipt::outcome::taken, .said = reply};
+receipt handing_over::failed(no_answer why) const {
+  auto const is_no = last_reply_.starts_with('4') || last_reply_.starts_with('5');
+  auto said = is_no ? std::string{utf8_prefix(last_reply_, kSaidBytesMax)} : trouble_.data();
+  if (said.empty()) said = reason(why);
+  auto const verdict = judge_smtp_failure(stage(), last_reply_);
+  if (verdict.fault && why != no_answer::stopping) {
+    record_mail_failure(failures_, *verdict.fault, said);
+    if (server_->oauth && verdict.fault == failure_reason::credentials) {
+      server_->oauth->discard(access_token_);
+    }
   }
-  auto const is_no = reply.starts_with('4') || reply.starts_with('5');
-  auto said = is_no ? reply : std::string{trouble_.data()};
-  if (said.empty()) {
-    said = reason(outcome.error());
-  }
-  auto const is_final =
-      !server_fault() && reply.starts_with("55") && !is_temporary_limit(last_reply_);
-  return {.is = is_final ? receipt::outcome::refused : receipt::outcome::try_again,
-          .said = std::move(said)};
+  return {.is = verdict.is, .said = std::move(said), .because = verdict.because};
 }
 
 void handing_over::done(std::expected<int, no_answer> outcome) noexcept {
-  auto result = judge(outcome);
-  auto const has_failed = !outcome && outcome.error() != no_answer::stopping;
-  if (auto const fault = has_failed ? server_fault() : std::nullopt) {
-    record_mail_failure(failures_, *fault, result.said);
-    if (server_->oauth && fault == failure_reason::credentials) {
-      server_->oauth->discard();
-    }
-  } else if (outcome && failures_ != nullptr) {
-    failures_->record_success("mail");
-  }
-  tell_(std::move(result));
+  if (!outcome) return tell_(failed(outcome.error()));
+  if (failures_ != nullptr) failures_->record_success("mail");
+  tell_({.is = receipt::outcome::taken,
+         .said = std::string{utf8_prefix(last_reply_, kSaidBytesMax)}});
 }
 
 }  // namespace
@@ -248,7 +199,8 @@ void smtp_carrier::carry(mail what, on_receipt tell) {
         if (!token) {
           record_mail_failure(failures, token.error().reason, token.error().message);
           return tell({.is = receipt::outcome::try_again,
-                       .said = std::string{utf8_prefix(token.error().message, kSaidBytesMax)}});
+                       .said = std::string{utf8_prefix(token.error().message, kSaidBytesMax)},
+                       .because = receipt::obstacle::server});
         }
         way.run(std::make_unique<handing_over>(server, *std::move(token), failures, std::move(what),
                                                std::move(tell)));

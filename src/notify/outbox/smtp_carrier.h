@@ -17,13 +17,13 @@ struct smtp_server {
   // smtp:// only: nothing is encrypted, as with a relay on this machine. Else TLS is demanded.
   bool without_tls = false;
   std::shared_ptr<oauth_tokens> oauth = {};  // if set, XOAUTH2 replaces the password
-  std::string trusted_certificates = {};  // PEM; if set, it replaces the dialer's file
+  std::string trusted_certificates = {};     // PEM; if set, it replaces the dialer's file
 };
 
 // Sets the options for TLS and for signing in. `access_token` is empty without OAuth.
 void set_smtp_sign_in(curl_handle, smtp_server const&, std::string const& access_token);
 
-// Hands letters to a mail server, each over a connection of its own. The dialer outlives it.
+// Hands letters to a mail server, over connections that the dialer keeps. The dialer outlives it.
 class smtp_carrier final : public carrier {
  public:
   // Throws std::invalid_argument for another URL, and for a password that would go unencrypted.

@@ -60,8 +60,9 @@ bool has_version_1_table(sql::connection& db) {
 
 outbound::letter_rows open_message_store(std::filesystem::path const& file) {
   auto const tables = outbound::letter_tables();
-  auto rows =
-      outbound::letter_rows{open_database(file, durability::every_commit, {{1, ""}, {2, tables}})};
+  auto const order_columns = outbound::letter_order_columns();
+  auto rows = outbound::letter_rows{
+      open_database(file, durability::every_commit, {{1, ""}, {2, tables}, {3, order_columns}})};
   // Decided by the table, not the version, so that a crash after the upgrade loses nothing.
   // Under the write lock, because another process may be converting the same file.
   if (auto conversion = transaction{rows.connection()}; has_version_1_table(rows.connection())) {

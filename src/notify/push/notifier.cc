@@ -153,7 +153,8 @@ milliseconds notifier::work() {
     if (queue.stats().in_flight > 0) {
       return kLookForAnswers;
     }
-    auto const has_more = !queue.rows().due(impl_->with.time.now(), 1).empty();
+    auto const has_more =
+        !queue.rows().due(outbound::delivery_lane::direct, impl_->with.time.now(), 1).empty();
     return has_more ? milliseconds{0} : std::min(queue.time_to_next(), kSleepMax);
   } catch (sql::error const& e) {
     report_failure("sending notifications", e);

@@ -18,6 +18,7 @@
 #include "platform/base/lease_deadline.h"
 #include "platform/http_client/http_transfer.h"
 #include "platform/http_client/sending_block.h"
+#include "platform/http_client/smtp_threads.h"
 #include "platform/http_client/trip.h"
 #include "platform/runtime/worker_pool.h"
 
@@ -85,10 +86,15 @@ struct dialer::impl {
   std::mutex stop_mutex;
   api::worker_pool looking_up{
       {.threads = kLookupThreads, .queue_max = kLookupsQueuedMax, .name = "names"}};
+  smtp_threads mail{options, dns, [this](trip& ended, std::expected<int, no_answer> outcome) {
+                      count(outcome);
+                      ended.what->done(outcome);
+                    }};
   std::thread thread;
 };
 
 std::optional<no_answer> dialer::impl::take(std::unique_ptr<trip>& next) {
+  auto const is_mail = next->to.scheme.starts_with("smtp");
   {
     auto const guard = std::lock_guard{mutex};
     if (is_stopping) {
@@ -98,9 +104,13 @@ std::optional<no_answer> dialer::impl::take(std::unique_ptr<trip>& next) {
       return no_answer::too_many;
     }
     ++figures.open;
-    arrived.push_back(std::move(next));
+    if (!is_mail) arrived.push_back(std::exchange(next, nullptr));
   }
-  curl_multi_wakeup(multi.get());
+  if (is_mail) {
+    mail.run(std::move(next));
+  } else {
+    curl_multi_wakeup(multi.get());
+  }
   return std::nullopt;
 }
 
@@ -114,6 +124,7 @@ void dialer::impl::stop() {
   if (thread.joinable()) {
     thread.join();
   }
+  mail.stop();
   looking_up.stop();
 }
 

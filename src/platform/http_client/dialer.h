@@ -27,11 +27,12 @@ struct dialer_figures {
   std::array<std::uint64_t, kEnumCount<no_answer>> failed{};
 };
 
-// The only way out: nothing else in the program looks up names or connects. One thread connects;
-// others look up names. A name is looked up once a call, all its addresses are checked, the
-// connection goes to one of them, and the socket is opened only after its address was checked once
-// more. No proxy, no redirect, nothing unpacked; certificates are verified. Only calls with an
-// Idempotency-Key share connections: one that died while idle makes the library send a call again.
+// The only way out: nothing else in the program looks up names or connects. One thread speaks HTTP,
+// each SMTP connection has its own, and others look up names. A name is looked up once a call or
+// SMTP connection, all its addresses are checked, the connection goes to one of them, and the
+// socket is opened only after its address was checked once more. No proxy, no redirect, nothing
+// unpacked; certificates are verified. Only emails and calls with an Idempotency-Key share
+// connections: one that died while idle makes the library send a call again.
 class dialer final : public caller {
  public:
   // The resolver outlives it. Throws std::runtime_error.

@@ -16,10 +16,11 @@ class transfer {
   virtual ~transfer() = default;
   virtual std::string const& url() const = 0;
   virtual seconds timeout() const = 0;
-  // Says what is to be sent, and takes what comes; the way there is the dialer's. On its thread.
+  // Says what is to be sent, and takes what comes; the way there is the dialer's. On one of its
+  // threads.
   virtual void set_up(curl_handle) = 0;
   // Exactly once, after set_up or without it, with the last status that the server gave. On the
-  // dialer's thread, or within run().
+  // same thread, or within run().
   virtual void done(std::expected<int, no_answer>) noexcept = 0;
 };
 

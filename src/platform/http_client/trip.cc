@@ -72,7 +72,7 @@ void set_up(trip& next,
             std::uint64_t id,
             std::vector<ip_address> const& addresses,
             std::filesystem::path const& trusted) {
-  next.handle.reset(curl_easy_init());
+  if (!next.handle) next.handle.reset(curl_easy_init());
   auto* const handle = next.handle.get();
   CHECK(handle != nullptr);
   // A transfer that is safe to repeat may lift these two.

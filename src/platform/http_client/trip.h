@@ -29,7 +29,8 @@ struct found_name {
   std::vector<ip_address> addresses;
 };
 
-// Makes the handle, which connects to these addresses only. `trusted` as in dialer_options.
+// Sets up the handle, a new one if it has none, which connects to these addresses only. `trusted`
+// as in dialer_options.
 void set_up(trip&,
             std::uint64_t id,
             std::vector<ip_address> const&,

@@ -44,24 +44,34 @@ std::optional<std::vector<std::byte>> decode_padded(std::string_view text, unuse
   return text.size() - url.size() <= 2 ? decode_unpadded(url, rule) : std::nullopt;
 }
 
+// With padding. Every email's attachments pass through it.
+std::string encode_with(std::span<std::byte const> bytes, std::string_view letters) {
+  auto const* const alphabet = letters.data();
+  auto text = std::string((bytes.size() + 2) / 3 * 4, '=');
+  auto* out = text.data();
+  auto const* in = reinterpret_cast<unsigned char const*>(bytes.data());
+  auto left = bytes.size();
+  for (; left >= 3; left -= 3, in += 3) {
+    auto const bits = unsigned{in[0]} << 16U | unsigned{in[1]} << 8U | in[2];
+    *out++ = alphabet[bits >> 18U];
+    *out++ = alphabet[bits >> 12U & 63U];
+    *out++ = alphabet[bits >> 6U & 63U];
+    *out++ = alphabet[bits & 63U];
+  }
+  if (left > 0) {
+    auto const bits = unsigned{in[0]} << 16U | (left == 2 ? unsigned{in[1]} << 8U : 0U);
+    *out++ = alphabet[bits >> 18U];
+    *out++ = alphabet[bits >> 12U & 63U];
+    if (left == 2) *out = alphabet[bits >> 6U & 63U];
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string to_base64url(std::span<std::byte const> bytes) {
-  auto text = std::string{};
-  text.reserve((bytes.size() * 8 + 5) / 6);
-  auto bits = std::uint32_t{0};
-  auto waiting = 0;
-  for (auto const b : bytes) {
-    bits = bits << 8U | std::to_integer<std::uint32_t>(b);
-    waiting += 8;
-    while (waiting >= 6) {
-      waiting -= 6;
-      text += kAlphabet[bits >> waiting & 63U];
-    }
-  }
-  if (waiting > 0) {
-    text += kAlphabet[bits << (6 - waiting) & 63U];
-  }
+  auto text = encode_with(bytes, kAlphabet);
+  text.resize(((bytes.size() * 8) + 5) / 6);
   return text;
 }
 
@@ -70,11 +80,7 @@ std::optional<std::vector<std::byte>> from_base64url(std::string_view text) {
 }
 
 std::string to_base64(std::span<std::byte const> bytes) {
-  auto text = to_base64url(bytes);
-  std::ranges::replace(text, '-', '+');
-  std::ranges::replace(text, '_', '/');
-  text.append((4 - text.size() % 4) % 4, '=');
-  return text;
+  return encode_with(bytes, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
 }
 
 std::optional<std::vector<std::byte>> from_base64(std::string_view text) {

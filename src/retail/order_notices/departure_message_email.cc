@@ -10,6 +10,7 @@
 #include "platform/text/typed_text.h"
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
+#include "retail/order_notices/message_order.h"
 
 namespace chepiao {
 
@@ -39,6 +40,7 @@ outbound::letter departure_message_email(identity const& accounts,
   content.blocks.push_back({outbound::block_style::button, t("message.button"), link.address});
   auto out = outbound::letter{
       .to = to.address, .in = to.speaks, .kind = kKind, .content = std::move(content)};
+  keep_in_order(out, update);
   if (link.has_token) out.facts[outbound::kOrderLinkFact] = link.address;
   if (first.is_test) out.facts[outbound::kTestFact] = "true";
   return out;

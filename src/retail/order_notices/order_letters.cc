@@ -1,7 +1,6 @@
 #include "retail/order_notices/order_letters.h"
 
 #include <algorithm>
-#include <condition_variable>
 #include <deque>
 #include <exception>
 #include <mutex>
@@ -16,6 +15,7 @@
 #include "platform/runtime/bell_thread.h"
 #include "retail/order_notices/booking_email.h"
 #include "retail/order_notices/engine_remedies.h"
+#include "retail/order_notices/message_order.h"
 #include "retail/order_notices/order_news.h"
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
@@ -27,7 +27,6 @@ namespace {
 using outbound::letter;
 using outbound::letter_kind;
 
-constexpr auto kNewsMax = std::size_t{262'144};  // some 40 MB
 constexpr auto kNewsAtOnce = std::size_t{256};
 constexpr auto kRowsUntold = std::uint64_t{4096};
 constexpr auto kUnqueuedRecordsMax = std::size_t{16'384};  // a row may hold thousands
@@ -35,7 +34,7 @@ constexpr auto kUnqueuedRecordsMax = std::size_t{16'384};  // a row may hold tho
 constexpr auto kRetryInterval = milliseconds{100};
 constexpr auto kPayoutRetriesMax = 5;
 constexpr auto kPauseAfterRefusal = milliseconds{1000};
-constexpr auto kRoomWithin = seconds{10};  // a sale does not wait for a mail server
+constexpr auto kJournalBytesAtOnce = std::size_t{256} << 10U;
 
 // False if the tickets whose train changed are gone by now, or the waitlist request is.
 bool is_still_affected(order_news const& news, stored_order const& order) {
@@ -72,11 +71,14 @@ struct order_letters::impl {
       : with{std::move(p)},
         payments{with.data_folder},
         seen{begins_after},
+        noted{begins_after},
         queued_up_to{begins_after} {
     worker.start([this] { return work(); });
   }
 
-  bool is_full() const { return queued >= kNewsMax; }
+  row_of_news news_of(std::uint64_t seq, std::vector<record> const&) const;
+  void note(row_of_news, std::size_t records);  // with the mutex held
+  milliseconds catch_up();
   milliseconds work();
   bool take_batch();
   std::optional<std::vector<letter>> write(std::vector<row_of_news> const&);
@@ -95,14 +97,12 @@ struct order_letters::impl {
   std::vector<row_of_news> batch;  // taken from the queue and not stored yet; the worker's
   int payout_retries = 0;          // of that batch
   mutable std::mutex mutex;
-  std::condition_variable room;
   std::deque<row_of_news> queue;
   std::size_t queued = 0;          // news in it
   std::uint64_t seen = 0;          // the newest row
+  std::uint64_t noted = 0;         // the newest whose news was taken; less than `seen` while behind
   std::uint64_t queued_up_to = 0;  // the newest that was put in the queue
   std::size_t records_since = 0;   // in the rows after that
-  bool has_started = false;
-  bool has_given_up = false;
   bool is_stopping = false;
   bool is_idle = true;  // only then is the worker woken, so that it keeps its retry delays
   bell_thread worker{"letters"};
@@ -110,7 +110,7 @@ struct order_letters::impl {
 
 milliseconds order_letters::impl::work() {
   if (batch.empty() && !take_batch()) {
-    return milliseconds::max();
+    return catch_up();
   }
   auto const seq = batch.back().seq;
   if (with.projected.applied_seq() < seq) {
@@ -141,9 +141,59 @@ bool order_letters::impl::take_batch() {
     batch.push_back(std::move(queue.front()));
     queue.pop_front();
   }
-  room.notify_all();
   is_idle = batch.empty();
   return !is_idle;
+}
+
+milliseconds order_letters::impl::catch_up() {
+  auto lock = std::unique_lock{mutex};
+  if (noted == seen) return milliseconds::max();
+  auto const after = noted;
+  lock.unlock();
+  if (with.sales != nullptr && !with.sales->ready()) return kRetryInterval;
+  try {
+    auto const rows = with.read_journal(after, kJournalBytesAtOnce);
+    for (auto const& row : rows) {
+      auto const records =
+          row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<record>{};
+      auto news = news_of(row.seq, records);
+      auto const guard = std::lock_guard{mutex};
+      if (row.seq > noted && row.seq <= seen) note(std::move(news), records.size());
+    }
+    return rows.empty() ? kRetryInterval : milliseconds{0};
+  } catch (std::exception const& e) {
+    report_failure("reading the journal for emails about orders", e);
+    return kPauseAfterRefusal;
+  }
+}
+
+row_of_news order_letters::impl::news_of(std::uint64_t seq,
+                                         std::vector<record> const& records) const {
+  auto row = row_of_news{.seq = seq, .records = {}};
+  for (auto const& each : records) {
+    auto news = news_in(each);
+    if (!with.box.sends_email()) {
+      std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
+    }
+    if (!news.empty()) {
+      row.count += news.size();
+      row.records.push_back(std::move(news));
+    }
+  }
+  return row;
+}
+
+// A start reads what comes after the newest row that was queued, which is to be little.
+void order_letters::impl::note(row_of_news row, std::size_t records) {
+  noted = row.seq;
+  records_since += records;
+  if (row.count == 0 && row.seq - queued_up_to < kRowsUntold && records_since < kUnqueuedRecordsMax)
+    return;
+  records_since = 0;
+  queued_up_to = row.seq;
+  queued += row.count;
+  queue.push_back(std::move(row));
+  if (std::exchange(is_idle, false)) worker.ring();
 }
 
 // Nothing if the engine cannot be asked now, or a payout may be about to follow.
@@ -165,6 +215,7 @@ std::optional<std::vector<letter>> order_letters::impl::write(
       auto message = to.is_channel ? push_message(update, catalog->schedule(), to)
                                    : booking_email(update, catalog->schedule(), with.buyers, to);
       if (!is_about_guest_hold(message, update)) {
+        keep_in_order(message, update);
         out.push_back(std::move(message));
       }
     }
@@ -251,12 +302,7 @@ bool order_letters::impl::quote_remedies(std::vector<addressed_update>& updates)
   if (disrupted.empty() || with.sales == nullptr) {
     return true;
   }
-  if (!with.sales->ready()) {
-    // It starts after its replay, which waits while the queue is full: then go without offers.
-    auto const guard = std::lock_guard{mutex};
-    return !has_started && is_full();
-  }
-  return add_remedies(*with.sales, disrupted).has_value();
+  return with.sales->ready() && add_remedies(*with.sales, disrupted).has_value();
 }
 
 bool order_letters::impl::is_worth_a_letter(order_news const& news,
@@ -291,48 +337,12 @@ order_letters::~order_letters() {
 }
 
 void order_letters::on_durable(std::uint64_t seq, shared_records const& records) {
-  auto row = row_of_news{.seq = seq, .records = {}};
-  for (auto const& each : *records) {
-    auto news = news_in(each);
-    if (!impl_->with.box.sends_email()) {
-      std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
-    }
-    if (!news.empty()) {
-      row.count += news.size();
-      row.records.push_back(std::move(news));
-    }
-  }
-  auto lock = std::unique_lock{impl_->mutex};
-  impl_->room.wait_for(lock, kRoomWithin, [this] {
-    return !impl_->is_full() || impl_->has_started || impl_->has_given_up || impl_->is_stopping;
-  });
-  if (!impl_->has_given_up && impl_->is_full()) {
-    impl_->has_given_up = true;
-    if (impl_->with.on_given_up) {
-      impl_->with.on_given_up();
-    }
-  }
-  if (impl_->has_given_up) {
-    return;
-  }
-  impl_->seen = seq;
-  // A start reads what comes after the newest row that was told: it is to be little.
-  impl_->records_since += records->size();
-  if (row.count > 0 || seq - impl_->queued_up_to >= kRowsUntold ||
-      impl_->records_since >= kUnqueuedRecordsMax) {
-    impl_->records_since = 0;
-    impl_->queued_up_to = seq;
-    impl_->queued += row.count;
-    impl_->queue.push_back(std::move(row));
-    if (std::exchange(impl_->is_idle, false)) {
-      impl_->worker.ring();
-    }
-  }
-}
-
-void order_letters::has_started() {
+  auto row = impl_->news_of(seq, *records);
   auto const guard = std::lock_guard{impl_->mutex};
-  impl_->has_started = true;
+  auto const is_behind = impl_->noted != std::exchange(impl_->seen, seq);
+  if (is_behind) return;
+  if (impl_->queued < impl_->with.news_max) return impl_->note(std::move(row), records->size());
+  log_repeating_error("emails about orders are far behind, and wait in the journal");
 }
 
 void order_letters::stop() {
@@ -341,12 +351,11 @@ void order_letters::stop() {
     return;
   }
   lock.unlock();
-  impl_->room.notify_all();
   impl_->worker.stop();
   lock.lock();
   // Rows without news behind the last letters need not be read again.
-  if (impl_->batch.empty() && impl_->queue.empty() && !impl_->has_given_up) {
-    auto const end = impl_->seen;
+  if (impl_->batch.empty() && impl_->queue.empty()) {
+    auto const end = impl_->noted;
     lock.unlock();
     impl_->post({}, end);
   }

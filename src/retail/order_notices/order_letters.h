@@ -11,6 +11,7 @@
 #include "notify/outbox/outbox.h"
 #include "platform/base/clock.h"
 #include "platform/base/ids.h"
+#include "platform/journal/journal.h"
 #include "retail/order_notices/guest_link.h"
 #include "retail/order_notices/recipient.h"
 #include "retail/watch/watch_records.h"
@@ -28,8 +29,8 @@ namespace chepiao {
 // addresses are looked up on a thread of its own, as they are then. A booking gets one message for
 // a record, however many of its orders that touches.
 //
-// Should a quarter of a million be waiting, it gives up until the next start, which goes on from
-// where the letters end: the sale does not wait for them.
+// If more news waits than `news_max`, the rest is read from the journal when there is room again.
+// The sale does not wait for it.
 class order_letters final : public durable_listener {
  public:
   struct parts {
@@ -43,13 +44,14 @@ class order_letters final : public durable_listener {
     // All addresses to write to; none for who wants, or can have, no such letter. Blocks on the
     // disk at the most.
     std::function<std::vector<recipient>(account_id, outbound::letter_kind)> who;
-    // Called once when letters are so far behind that the rest is written after a restart. Any
-    // thread; must not block.
-    std::function<void()> on_given_up = {};
+    // As log::some_after, while `sales` is ready. Blocks.
+    std::function<std::vector<journal::row>(std::uint64_t after, std::size_t bytes)> read_journal =
+        {};
     buyer_lookup buyers;
     // Quotes the remedies of disrupted journeys; messages wait while it cannot. Null: none are
     // offered.
     pipeline* sales = nullptr;
+    std::size_t news_max = 262'144;  // some 40 MB
   };
 
   // To be added to the pipeline after `begins_after`. With the journal's end where there were no
@@ -57,10 +59,7 @@ class order_letters final : public durable_listener {
   order_letters(parts, std::uint64_t begins_after);
   ~order_letters() override;  // stop()
 
-  // Until has_started() it waits for room, but not for ever: a start reads what happened since the
-  // last letters.
   void on_durable(std::uint64_t seq, shared_records const&) override;
-  void has_started();
   // Before the outbox stops. What is not written yet is at the next start.
   void stop();
 

@@ -231,9 +231,9 @@ health::check_list health_checks(server& s) {
        .alert_after = std::chrono::minutes{1},  // a file may be read while it is replaced
        .run = [&s, time] { return health::certificates_finding(certificates_in_use(s), time()); }},
       service_check(s, "mail", {"邮件服务器", "Mail server"},
-                    {"请检查邮件服务器及上线准备中的账号。未发出的邮件最多保留三天。",
+                    {"请检查邮件服务器及上线准备中的账号。未发出的邮件最多保留 30 天。",
                      "Check the mail server, and its account under Go live. Emails wait for up "
-                     "to three days."},
+                     "to 30 days."},
                     [&s] { return s.notify.post.has_mail(); }),
       provider_check(s, payment::brand::stripe, {"Stripe", "Stripe"}),
       provider_check(s, payment::brand::alipay, {"支付宝", "Alipay"}),

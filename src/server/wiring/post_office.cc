@@ -10,6 +10,7 @@
 #include "notify/outbox/mail_message.h"
 #include "notify/outbox/smtp_carrier.h"
 #include "platform/base/await_result.h"
+#include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/text/byte_view.h"
 #include "server/settings/mail_setup.h"
@@ -42,9 +43,11 @@ post_office::post_office(mail_settings const& settings, parts with)
                  .chance = with.chance}} {
   static constexpr auto kColumn = std::string_view{"outbox"};
   mail_.inner.set(carrier_of(settings, with));
-  auto options = outbound::outbox_options{.from = sender_of(settings),
-                                          .operator_name = std::move(with.current_operator_name),
-                                          .waits_for_assets = with.waits_for_assets};
+  auto options = outbound::outbox_options{
+      .from = sender_of(settings),
+      .operator_name = std::move(with.current_operator_name),
+      .waits_for_assets = with.waits_for_assets,
+      .topic_key = hmac_sha256(with.key, bytes_of(std::string_view{"topics"}))};
   if (!options.operator_name) {
     options.operator_name = [name = with.operator_name] { return name; };
   }

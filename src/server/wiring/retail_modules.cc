@@ -15,6 +15,7 @@
 #include "retail/watch/watch_order.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/voucher_code.h"
+#include "server/wiring/pipeline_journal.h"
 
 namespace chepiao::app {
 namespace {
@@ -25,12 +26,6 @@ buyer_lookup buyers_with_voucher_codes(identity const& accounts) {
     return api::voucher_code(accounts.signature(), id);
   };
   return out;
-}
-
-void log_notices_given_up() {
-  spdlog::error(
-      "order emails are far behind: fix the mail server, "
-      "then restart to send the rest");
 }
 
 }  // namespace
@@ -149,7 +144,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .time = env.time,
               .box = notify.post.box(),
               .who = std::bind_front(&notify_module::recipients, &notify),
-              .on_given_up = log_notices_given_up,
+              .read_journal = journal_of(sales).read,
               .buyers = buyers_with_voucher_codes(accounts),
               .sales = &sales},
              resumes_after},
@@ -157,7 +152,6 @@ order_notices_module::order_notices_module(module_environment const& env,
       assets_{env, journal_end, read_model, accounts, shop} {}
 
 void order_notices_module::start() {
-  writer.has_started();
   outbox_.use_assets({.brand = std::bind_front(&email_asset_source::brand, &assets_),
                       .files = std::bind_front(&email_asset_source::files, &assets_)});
 }

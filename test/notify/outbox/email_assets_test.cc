@@ -67,33 +67,20 @@ TEST_F(email_attachments, do_not_delay_an_urgent_email) {
   EXPECT_EQ(next().about.kind, letter_kind::order_ticketed);
 }
 
-TEST_F(email_attachments, lack_the_tickets_while_those_hold_up_a_disruption) {
-  auto cancellation = test::some_letter(letter_kind::train_cancelled);
-  cancellation.to = confirmation.to;
-  post(confirmation);
-  post(cancellation);
-  post(confirmation);
-  time.advance(seconds{5});
-  box.use_assets({.files = files_for});
-  auto const hurried = next().message;
-  EXPECT_TRUE(hurried.contains("trip.ics") && !hurried.contains("trip.pdf"));
-  EXPECT_EQ(next().about.kind, letter_kind::train_cancelled);
-  EXPECT_TRUE(next().message.contains("trip.pdf"));
-}
-
-TEST_F(email_attachments, lack_the_tickets_while_the_queue_is_long) {
+TEST_F(email_attachments, are_there_however_long_the_emails_have_waited) {
   for (auto i = 0; i < 4; ++i) {
     post(confirmation);
   }
-  time.advance(seconds{5});
+  post(test::some_letter(letter_kind::train_cancelled));
+  time.advance(std::chrono::hours{5});
   box.use_assets({.files = files_for});
-  EXPECT_FALSE(next().message.contains("trip.pdf"));
-  for (auto i = 0; i < 3; ++i) {
+  EXPECT_EQ(next().about.kind, letter_kind::train_cancelled);
+  for (auto i = 0; i < 4; ++i) {
     EXPECT_TRUE(next().message.contains("trip.pdf"));
   }
 }
 
-TEST_F(email_attachments, that_fail_twice_are_left_out) {
+TEST_F(email_attachments, that_fail_for_over_an_hour_are_left_out) {
   box.use_assets({.files = [](letter const& email) {
     return email.facts.at(kFilesOfFact) == "1" ? throw std::runtime_error{"no fonts"}
                                                : files_for(email);
@@ -103,8 +90,12 @@ TEST_F(email_attachments, that_fail_twice_are_left_out) {
   post(confirmation);
   post(other);
   EXPECT_TRUE(next().message.contains("trip.pdf"));
-  time.advance(seconds{15});
-  box.wake();
+  for (auto attempts = 1U; attempts <= 5; ++attempts) {
+    while (box.figures().postponed < attempts) test::settle(box);
+    EXPECT_EQ(way.waiting(), 0U);
+    time.advance(std::chrono::hours{2});
+    box.wake();
+  }
   EXPECT_FALSE(next().message.contains("trip."));
 }
 

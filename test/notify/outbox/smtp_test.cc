@@ -70,6 +70,29 @@ TEST_F(mail_server, gets_nothing_unencrypted_unless_the_operator_says_so) {
   }
 }
 
+TEST_F(mail_server, gets_many_emails_over_one_connection) {
+  auto server = smtp_receiver{&files};
+  auto post = smtp_carrier{{.url = server.url(), .user = "chepiao", .password = "secret"}, way};
+  for (auto i = 0; i < 5; ++i) {
+    EXPECT_EQ(carry(post, some_mail()).is, taken);
+  }
+  EXPECT_EQ(server.connections(), 1);
+}
+
+TEST_F(mail_server, that_never_accepts_an_email_holds_up_neither_other_calls_nor_a_stop) {
+  auto silent = smtp_receiver{&files};
+  silent.be(smtp_receiver::mood::falls_silent);
+  auto ended = std::promise<receipt>{};
+  smtp_carrier{{.url = silent.url()}, way}.carry(
+      some_mail(), [&](receipt got) { ended.set_value(std::move(got)); });
+  silent.next();
+  auto other = smtp_receiver{&files};
+  auto post = smtp_carrier{{.url = other.url()}, way};
+  EXPECT_EQ(carry(post, some_mail()).is, taken);
+  way.stop();
+  EXPECT_EQ(ended.get_future().get().is, try_again);
+}
+
 TEST_F(mail_server, is_not_believed_with_another_certificate) {
   auto const others = certificate_files{};
   auto server = smtp_receiver{&others};

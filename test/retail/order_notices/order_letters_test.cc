@@ -98,8 +98,14 @@ class letters_about_orders : public testing::Test {
                                }
                                return {{"alice@example.org", outbound::language::en, is_channel_}};
                              },
+                             .read_journal =
+                                 [this](std::uint64_t after, std::size_t) {
+                                   auto const guard = std::lock_guard{journal_mutex_};
+                                   return std::vector{journal_.at(after)};
+                                 },
                              .buyers = buyers_,
-                             .sales = sales_},
+                             .sales = sales_,
+                             .news_max = news_max_},
         box_->position().value_or(0));
   }
   void close() {
@@ -112,6 +118,11 @@ class letters_about_orders : public testing::Test {
   void happens(std::vector<event> events) {
     auto const records = test::shared({test::record_of(std::move(events))});
     ++seq_;
+    {
+      auto const guard = std::lock_guard{journal_mutex_};
+      journal_.push_back(
+          {.seq = seq_, .kind = journal::row_kind::data, .payload = encode(*records)});
+    }
     projected_->on_durable(seq_, records);
     letters_->on_durable(seq_, records);
   }
@@ -149,6 +160,9 @@ class letters_about_orders : public testing::Test {
     }
   } way_;
   written_letters written_;
+  std::mutex journal_mutex_;
+  std::vector<journal::row> journal_;
+  std::size_t news_max_ = 1000;
   std::unique_ptr<projector> projected_;
   std::unique_ptr<outbound::outbox> box_;
   std::unique_ptr<order_letters> letters_;
@@ -158,6 +172,23 @@ class letters_about_orders : public testing::Test {
   std::uint64_t seq_ = 0;
   std::uint64_t newest_news_ = 0;
 };
+
+TEST_F(letters_about_orders, are_read_from_the_journal_once_and_in_order_when_too_many_wait) {
+  close();
+  news_max_ = 2;
+  open();
+  constexpr auto kOrders = 300U;
+  for (auto n = 1U; n <= kOrders; ++n) {
+    buy(n, kAlice);
+    happens({order_ticketed{order_number(n)}});
+  }
+  newest_news_ = seq_;
+  auto const all = told();
+  ASSERT_EQ(all.size(), kOrders);
+  for (auto n = 1U; n <= kOrders; ++n) {
+    EXPECT_EQ(all[n - 1].facts.at("order"), to_text(order_number(n)));
+  }
+}
 
 TEST_F(letters_about_orders, give_the_old_and_the_new_time_of_a_retimed_train_once) {
   buy(1, kAlice);

@@ -27,6 +27,7 @@ const columns = computed<Column<ServiceFailure>[]>(() => [
 
 function adviceFor({ service, operation, reason }: { service: string; operation: string; reason: string }): string {
   if (service === 'timetable_feed' || service === 'gtfs_realtime') return operation === 'fetch' ? 'feedAddress' : service
+  if (service === 'mail' && reason === 'unavailable') return 'mailServer'
   return service === 'mail' && reason === 'not_permitted' ? 'sender' : reason
 }
 </script>

@@ -1,0 +1,42 @@
+#include "retail/order_notices/message_order.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace chepiao {
+namespace {
+
+// The state that this kind reports whole. Other kinds report an event, such as new seats or money.
+std::optional<std::string_view> reported_state(outbound::letter_kind kind) {
+  switch (kind) {
+    case outbound::letter_kind::train_delayed:
+      return "delay";
+    case outbound::letter_kind::platform_changed:
+      return "platform";
+    case outbound::letter_kind::not_running:
+    case outbound::letter_kind::running_again:
+      return "running";
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+void keep_in_order(outbound::letter& message, booking_update const& update) {
+  message.facts[outbound::kTopicFact] = to_text(update.first_order().order);
+  auto states = std::string{};
+  for (auto const& each : update.news) {
+    auto const state = reported_state(each.kind);
+    if (!state || !each.departure) return;
+    states += fmt::format("{} {} {} {} {}\n", *state, std::to_underlying(each.departure->service),
+                          to_text(each.departure->day), to_text(each.order), each.tickets);
+  }
+  message.facts[outbound::kNewsFact] = std::move(states);
+}
+
+}  // namespace chepiao

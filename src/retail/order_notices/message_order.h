@@ -1,0 +1,12 @@
+#pragma once
+
+#include "notify/outbox/letter.h"
+#include "retail/order_notices/booking_update.h"
+
+namespace chepiao {
+
+// Marks a message about a booking, so that it follows the booking's earlier ones, and replaces
+// those that are unsent and that it makes untrue.
+void keep_in_order(outbound::letter&, booking_update const&);
+
+}  // namespace chepiao
