@@ -31,7 +31,7 @@ export class Client {
     )
   }
 
-  callOnce(method, path, { body, token, key, headers = {}, timeout = 30_000 } = {}) {
+  callOnce(method, path, { body, token, key, headers = {}, timeout = 30_000, isRead = true } = {}) {
     const payload = body === undefined ? undefined : typeof body === 'string' ? body : JSON.stringify(body)
     this.#closeIdleConnections()
     return new Promise((resolve, reject) => {
@@ -52,7 +52,7 @@ export class Client {
         response.on('error', reject)
         response.on('end', () => {
           const bytes = Buffer.concat(parts)
-          const text = bytes.toString('utf8')
+          const text = isRead || response.statusCode >= 300 ? bytes.toString('utf8') : ''
           const json = (response.headers['content-type'] ?? '').includes('json')
           resolve({ status: response.statusCode, headers: response.headers, bytes, text, body: json && text ? JSON.parse(text) : undefined })
         })

@@ -59,15 +59,21 @@ export async function mockProviders(folder) {
 
   // Tells the server at `url` that the payment was made, with `changes` to what is true. Returns the response's status.
   mock.notify = async (url, id, changes = {}) => {
-    const { provider, fen, currency = 'cny', key = secret } = { ...payments.get(id), ...changes }
+    const { provider, fen } = { ...payments.get(id), ...changes }
     const send = async (body, headers) => (await fetch(`${url}/api/v1/payment-notices/${provider}`, { method: 'POST', body, headers })).status
     if (provider === 'alipay') {
       const fields = { app_id: '1', out_trade_no: id, seller_id: '2', total_amount: yuan(fen), trade_no: `t_${id}`, trade_status: 'TRADE_SUCCESS' }
       return send(new URLSearchParams({ ...fields, sign_type: 'RSA2', sign: signed(Object.entries(fields).map((each) => each.join('=')).join('&')) }))
     }
+    const { body, headers } = mock.stripeNotice(id, changes)
+    return send(body, headers)
+  }
+
+  mock.stripeNotice = (id, changes = {}) => {
+    const { fen, currency = 'cny', key = secret } = { ...payments.get(id), ...changes }
     const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object: { id: `t_${id}`, amount_received: fen, currency, metadata: { payment: id } } } })
     const now = Math.floor(Date.now() / 1000)
-    return send(body, { 'stripe-signature': `t=${now},v1=${createHmac('sha256', key).update(`${now}.${body}`).digest('hex')}` })
+    return { body, headers: { 'stripe-signature': `t=${now},v1=${createHmac('sha256', key).update(`${now}.${body}`).digest('hex')}` } }
   }
 
   writeFileSync(join(folder, 'private.pem'), privateKey.export({ type: 'pkcs8', format: 'pem' }))
