@@ -8,27 +8,12 @@ const streamsOf = (pdf) =>
   [...pdf.toString('latin1').matchAll(/FlateDecode[^]*?stream\n([^]*?)\nendstream/g)]
     .map(([, data]) => inflateSync(Buffer.from(data, 'latin1')).toString('latin1'))
 
-// Where each run of text in a page's content stream starts, and its font size.
-function runsOf(content) {
-  let run
-  return [...content.matchAll(/([\d.]+) 0 0 -[\d.]+ ([\d.]+) ([\d.]+) Tm|(-?[\d.]+) (-?[\d.]+) Td/g)].map(([, size, x, y, dx, dy]) =>
-    (run = size ? { size: +size, x: +x, y: +y } : { size: run.size, x: run.x + dx * run.size, y: run.y - dy * run.size }))
-}
-
-// The words of each page: {text, left, top, right, bottom} in points. Poppler only guesses the size of fonts that are
-// drawn glyph by glyph, so the height of a word comes from the run on its baseline.
-export function pagesOf(pdf) {
-  const contents = streamsOf(pdf).filter((stream) => stream.includes(' Tm\n'))
-  return pdftotext(pdf, '-bbox').split('<page ').slice(1).map((page, index) => {
-    const runs = runsOf(contents[index])
-    return [...page.matchAll(/<word xMin="(.*?)" yMin="(.*?)" xMax="(.*?)" yMax="(.*?)">(.*?)<\/word>/g)].map(([, left, yMin, right, yMax, text]) => {
-      const baseline = yMax - (yMax - yMin) * 0.35 / 1.3
-      const distance = ({ x, y }) => 1000 * Math.abs(y - baseline) + (x > +left + 1 ? 500 : left - x)
-      const { size } = runs.reduce((best, run) => (distance(run) < distance(best) ? run : best))
-      return { text, left: +left, right: +right, top: baseline - 0.88 * size, bottom: baseline + 0.2 * size }
-    })
-  })
-}
+// The words of each page: {text, left, top, right, bottom} in points. Poppler's box is as high as the font's size, and
+// descenders reach a little further.
+export const pagesOf = (pdf) =>
+  pdftotext(pdf, '-bbox').split('<page ').slice(1).map((page) =>
+    [...page.matchAll(/<word xMin="(.*?)" yMin="(.*?)" xMax="(.*?)" yMax="(.*?)">(.*?)<\/word>/g)].map(([, left, top, right, yMax, text]) =>
+      ({ text, left: +left, right: +right, top: +top, bottom: +yMax + 0.08 * (yMax - top) })))
 
 // Pairs of words that cover each other.
 export function overlaps(words) {
@@ -44,7 +29,7 @@ export function missingTexts(pdf, texts) {
   return texts.filter((text) => !printed.includes(squeezed(text)))
 }
 
-// What each glyph in the PDF's fonts stands for. All letters that no font has share one glyph, the box.
+// What each glyph in the PDF's fonts stands for. All letters that no font has share one glyph, the box, which stands for U+FFFD.
 export const glyphTexts = (pdf) =>
   streamsOf(pdf)
     .flatMap((stream) => [...(stream.split('beginbfchar').slice(1).join('').matchAll(/^<\w+> <((?:\w{4})+)>$/gm))])

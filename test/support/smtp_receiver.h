@@ -28,7 +28,7 @@ class smtp_receiver {
     does_not_know,        // 550 for whoever it is for
     is_busy,              // 451 likewise
     is_closed,            // 554 instead of a greeting
-    wrong_password,       // 535
+    wrong_password,       // 535, or 530 to who has signed in before
     refuses_sender,       // 550 for whoever it is from
     refuses_sender_late,  // the same, in reply to the recipient
     hangs_up,             // in the middle of the letter
@@ -87,6 +87,8 @@ class smtp_receiver {
       } else if (verb == "AUTH") {
         letter.credentials = credentials_after(line, client);
         client.write(now() == mood::wrong_password ? "535 5.7.8 wrong\r\n" : "235 2.7.0 fine\r\n");
+      } else if (verb == "MAIL" && now() == mood::wrong_password) {
+        client.write("530 5.7.0 sign in again\r\n");
       } else if (verb == "MAIL") {
         letter.from = between_brackets(line);
         client.write(now() == mood::refuses_sender ? "550 5.7.30 no more passwords\r\n"

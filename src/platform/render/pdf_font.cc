@@ -11,11 +11,13 @@
 #include <fmt/compile.h>
 #include <fmt/format.h>
 
+#include "platform/text/utf8.h"
+
 namespace chepiao {
 namespace {
 
 constexpr auto kCodeMax = std::size_t{65'534};
-constexpr auto kMappedTextBytesMax = std::size_t{32};
+constexpr auto kMappedTextBytesMax = std::size_t{256};
 constexpr auto kZeroWidthSpace = std::string_view{"\u200B"};
 
 // The glyphs of a text object, as arrays for TJ. A new array begins with each baseline.
@@ -51,8 +53,8 @@ class glyph_arrays {
 };
 
 std::string_view mapped_text(placed_glyph const& glyph) {
-  auto const fits = !glyph.text.empty() && glyph.text.size() <= kMappedTextBytesMax;
-  return fits ? glyph.text : kZeroWidthSpace;
+  if (glyph.is_missing) return "\uFFFD";
+  return glyph.text.empty() ? kZeroWidthSpace : utf8_prefix(glyph.text, kMappedTextBytesMax);
 }
 
 // Readers that join documents take fonts of one name for the same.
@@ -85,7 +87,7 @@ void pdf_font::show(std::string& page, shaped_text const& text, double x, double
   auto left_in_span = std::size_t{0};
   for (auto const& each : text.glyphs) {
     // The map of codes cannot give one text to several glyphs.
-    if (each.cluster_size > 1 || each.text.size() > kMappedTextBytesMax) {
+    if (each.cluster_size > 1 || (each.cluster_size == 1 && mapped_text(each) != each.text)) {
       arrays.close();
       page += fmt::format("/Span<</ActualText<FEFF{}>>>BDC\n", utf16_digits(each.text));
       left_in_span = each.cluster_size;

@@ -181,10 +181,11 @@ class text_shaper {
     for (auto i = 0; i < run.glyphs->num_glyphs; ++i) {
       auto const& [glyph, geometry, attributes] = run.glyphs->glyphs[i];
       if (glyph != PANGO_GLYPH_EMPTY) {
-        // A character that no font has is drawn as the font's empty box.
-        out.push_back({.shape = face.shape((glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0 ? 0 : glyph),
+        auto const is_missing = glyph == 0 || (glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0;
+        out.push_back({.shape = face.shape(is_missing ? 0 : glyph),
                        .x = pango_units_to_double(x + geometry.x_offset),
-                       .y = pango_units_to_double(y + geometry.y_offset)});
+                       .y = pango_units_to_double(y + geometry.y_offset),
+                       .is_missing = is_missing});
         offsets.push_back(run.glyphs->log_clusters[i]);
       }
       x += geometry.width;

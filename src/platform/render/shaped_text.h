@@ -15,6 +15,7 @@ struct placed_glyph {
   shared_shape shape;
   double x = 0;  // of its origin, in points from the layout's upper left corner
   double y = 0;
+  bool is_missing = false;  // no font has the character, so it is an empty box
   // The first glyph of a cluster has its text and its number of glyphs. The others have neither.
   std::string text{};
   std::size_t cluster_size = 0;

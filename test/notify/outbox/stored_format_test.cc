@@ -23,6 +23,8 @@ CREATE TABLE letters (
   posted_at INTEGER NOT NULL, next_at INTEGER NOT NULL, give_up_at INTEGER NOT NULL,
   attempts INTEGER NOT NULL, content BLOB NOT NULL, trace BLOB NOT NULL
 ) STRICT;
+CREATE INDEX letters_due ON letters (rank, next_at) WHERE state = 0;
+CREATE INDEX letters_by_state ON letters (state, id);
 CREATE TABLE progress (one INTEGER PRIMARY KEY CHECK (one = 1), seq INTEGER NOT NULL) STRICT;
 PRAGMA user_version = 1;)sql");
   auto const seal = test::plain_seal().seal;
