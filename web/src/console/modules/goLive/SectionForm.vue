@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { post, put, remove } from '@/api/client'
+import { get, post, put, remove } from '@/api/client'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useProblemText } from '@/composables/useProblemText'
 import { confirmAction } from '@/console/composables/confirm'
@@ -69,10 +69,15 @@ function errorAt(name: string): string | undefined {
   return t(te(key) ? key : 'c.goLive.checkField')
 }
 
-async function confirmResuming(): Promise<boolean> {
-  const reason = stopReason(section.copy)
-  return !reason || confirmAction({ heading: t('c.goLive.offsite.resumeHeading'), text: t(`c.goLive.offsite.${reason}`), action: t('c.goLive.offsite.resume'), danger: true })
+// Asked anew, because another server may have taken over since the page last looked.
+async function wouldResumeSales(): Promise<boolean> {
+  if (!section.copy) return false
+  const sections = await get('/admin/connections').then((now) => now.sections, () => [section])
+  return sections.some(({ copy }) => stopReason(copy))
 }
+
+const confirmResuming = async (): Promise<boolean> =>
+  !(await wouldResumeSales()) || confirmAction({ heading: t('c.goLive.offsite.resumeHeading'), text: t('c.goLive.offsite.resumeRisk'), action: t('c.goLive.offsite.resume'), danger: true })
 
 async function submit(action: Action): Promise<void> {
   if (pending.value) return
@@ -89,7 +94,7 @@ async function removeSection(): Promise<void> {
   const isProvider = section.fields.some(({ name }) => name === 'only_refunds')
   await confirmAction({
     heading: t('c.goLive.removeHeading', { name: t(`c.goLive.sections.${section.name}.title`) }),
-    text: stopReason(section.copy) ? t('c.goLive.offsite.removeReplaced') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
+    text: await wouldResumeSales() ? t('c.goLive.offsite.resumeRisk') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
     action: t('c.goLive.remove'),
     danger: true,
     async run() {
