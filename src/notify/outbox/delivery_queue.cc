@@ -138,8 +138,8 @@ void delivery_queue::order_topic(std::int64_t topic, bool has_news) {
   auto is_first = true;
   for (auto at = all.begin(); at != all.end(); ++at) {
     auto const later = std::span{std::next(at), all.end()};
-    auto const attempt = in_flight_.find(at->id);
-    auto const is_on_its_way = attempt != in_flight_.end() && !attempt->second.is_answered;
+    auto const sending = in_flight_.find(at->id);
+    auto const is_on_its_way = sending != in_flight_.end() && !sending->second.is_answered;
     if (at->news != 0 && !is_on_its_way &&
         std::ranges::count(later, at->news, &letter_row::news) > 0) {
       remove(*at);

@@ -93,7 +93,8 @@ void pdf_font::show(std::string& page, shaped_text const& text, double x, double
       left_in_span = each.cluster_size;
     }
     arrays.add(code_of(each), each.shape->advance, x + each.x, y + each.y);
-    if (left_in_span > 0 && --left_in_span == 0) {
+    if (left_in_span == 0) continue;
+    if (--left_in_span == 0) {
       arrays.close();
       page += "EMC\n";
     }

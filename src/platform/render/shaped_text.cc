@@ -41,9 +41,9 @@ class face_outlines {
   explicit face_outlines(PangoFont* font) : font_{static_cast<PangoFont*>(g_object_ref(font))} {
     auto* const scaled = pango_cairo_font_get_scaled_font(PANGO_CAIRO_FONT(font));
     if (scaled == nullptr) throw std::runtime_error{"a font cannot be read"};
-    auto const surface = owned<cairo_surface_t, cairo_surface_destroy>{
+    auto const canvas = owned<cairo_surface_t, cairo_surface_destroy>{
         cairo_recording_surface_create(CAIRO_CONTENT_ALPHA, nullptr)};
-    tracer_.reset(cairo_create(surface.get()));
+    tracer_.reset(cairo_create(canvas.get()));
     cairo_set_font_face(tracer_.get(), cairo_scaled_font_get_font_face(scaled));
     cairo_set_font_size(tracer_.get(), kUnitsPerEm);
     cairo_set_font_options(tracer_.get(), unhinted().get());
