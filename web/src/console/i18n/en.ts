@@ -12,7 +12,7 @@ export default {
   account: 'Account',
   myAccount: 'My account',
   rehearsal: 'Restore rehearsal: this server sends no payments, refunds, emails or events, and makes no scheduled backups. Do not sell from it.',
-  replaced: 'This server has stopped selling, because another one or the off-site copy may have newer sales. What you see here may be out of date. An administrator decides under Go live, Off-site copy.',
+  replaced: 'This server has stopped selling, because another one or the off-site copy may have newer sales. What you see here may be out of date. An administrator can resolve this under Go live → Off-site copy.',
   commonPassword: 'Your password is one of the first that an attacker would try.',
   factorSetup: {
     heading: 'Set up two-step verification',

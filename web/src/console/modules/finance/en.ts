@@ -100,7 +100,7 @@ export default {
       amount_too_large: 'Ask the provider to raise the limit, or offer another payment method.',
       insufficient_funds: 'Add funds to the merchant account.',
       sender: 'Check the mail account’s sending limits, and that it may send from the address in mail-from. Emails wait meanwhile.',
-      mailServer: 'The mail server is away, or limits how fast it takes emails. They wait, and are sent at its pace.',
+      mailServer: 'The mail server is unreachable or is limiting the sending rate. Emails are queued and sent as it allows.',
       feedAddress: 'The feed could not be fetched. Check its address and its key.',
       gtfs_realtime: 'Check that the feed belongs to the timetable in force, or tell its publisher.',
       timetable_feed: 'Nothing has changed. A file that could be read waits under Drafts for your review.',
