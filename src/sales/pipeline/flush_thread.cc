@@ -58,6 +58,7 @@ pipeline::impl::work pipeline::impl::next_work() {
 }
 
 void pipeline::impl::flush(batch&& b) {
+  auto const began = std::chrono::steady_clock::now();
   // Once dead, answers alone are refused too: they may rest on records that were never written.
   if (dead || (!b.records.empty() && !make_durable(b))) {
     auto const code = no_room ? no_room_refusal.load() : refusal_code::stopping;
@@ -70,6 +71,10 @@ void pipeline::impl::flush(batch&& b) {
   tell(b);
   if (wrote) {
     keep_house(journal::lull::short_gap);
+    auto const interval = pace.interval_after(began, b.answers.size());
+    // The deciding thread naps in proportion.
+    last_flush_us = std::max(last_flush_us.load(), static_cast<std::uint32_t>(interval.count()));
+    std::this_thread::sleep_until(began + interval);
   }
 }
 

@@ -13,6 +13,7 @@
 
 #include "sales/pipeline/admission.h"
 #include "sales/pipeline/batch.h"
+#include "sales/pipeline/commit_pace.h"
 #include "sales/pipeline/lanes.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/pipeline/recovery.h"
@@ -25,8 +26,8 @@ namespace chepiao {
 // The deciding thread owns engine and writer, the flushing thread the log. Between them stand the
 // queue of requests and one slot for a sealed batch, both under one mutex. The deciding thread
 // fills the slot when the flushing thread is idle; when it goes to sleep it leaves its open batch
-// there, and takes it back if nobody took it. So a batch gathers for exactly as long as the flush
-// before it takes.
+// there, and takes it back if nobody took it. So a batch gathers for as long as the flush before it
+// takes, or the commit_pace asks.
 struct pipeline::impl {
   using job = std::move_only_function<void()>;
 
@@ -140,6 +141,8 @@ struct pipeline::impl {
   bool reads_refused = false;
   std::uint64_t bytes_at_snapshot = 0;
   instant last_snapshot{};
+
+  commit_pace pace;  // the flushing thread's own
 
   std::thread decide_thread;
   std::thread flush_thread;
