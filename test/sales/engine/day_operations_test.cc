@@ -118,6 +118,15 @@ TEST_F(day_operations, notify_a_delay_again_only_when_it_moves_substantially) {
   EXPECT_TRUE(route(1).fee_free);
 }
 
+TEST_F(day_operations, notify_the_end_of_a_delay_to_those_who_bought_during_it) {
+  delay(50);
+  sell(1, {leg_of(kFeeder.service, 0, 2)});
+  auto const on_time = delay(0);
+  ASSERT_EQ(on_time.size(), 1U);
+  EXPECT_EQ(on_time[0].delay, minutes{0});
+  EXPECT_TRUE(delay(2).empty());
+}
+
 TEST_F(day_operations, notify_nobody_who_gets_off_earlier_or_has_arrived) {
   sell(1, {leg_of(kFeeder.service, 0, 1)});
   sell(2, {leg_of(kFeeder.service, 1, 2)});

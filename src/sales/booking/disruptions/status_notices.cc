@@ -165,9 +165,15 @@ class status_change {
         .fee_free = not_yet_fee_free(order, leg)};
   }
 
+  bool is_notable(seconds late) const {
+    return late > seconds{0} && late >= sale_.rules.limits.delay_notice;
+  }
+
   bool is_news(seconds late, seconds notified, booked_leg const& leg) const {
     if (notified == seconds{0}) {
-      return late > seconds{0} && late >= sale_.rules.limits.delay_notice;
+      // Somebody who bought during a delay knows it from the confirmation.
+      return is_notable(late) ||
+             (is_notable(before_.delay_at(leg.from)) && now_ < leg.expected_departure());
     }
     // Somebody who is on board cannot miss a train that makes up time.
     return std::chrono::abs(late - notified) >= std::max(kRenotifyStep, notified / 4) &&
