@@ -313,6 +313,7 @@ schemas:
       next_attempt_at: {type: string, format: date-time, description: While it waits.}
       ended_at: {type: string, format: date-time, description: When it was sent or given up.}
       can_retry: {type: boolean, description: Its text is still there.}
+      booking_reference: {type: string, description: Of the booking that it is about.}
 
   LogbookPage:
     type: object

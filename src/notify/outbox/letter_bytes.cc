@@ -97,8 +97,11 @@ std::string bytes_of(letter_trace const& left) {
   auto out = byte_writer{};
   out.put_text(left.to);
   out.put_text(left.said);
-  if (!left.title.empty()) {
+  if (!left.title.empty() || !left.booking.empty()) {
     out.put_text(left.title);
+  }
+  if (!left.booking.empty()) {
+    out.put_text(left.booking);
   }
   return as_text(out);
 }
@@ -110,6 +113,9 @@ letter_trace trace_in(std::string_view bytes) {
   out.said = in.get_text();
   if (!in.at_end()) {
     out.title = in.get_text();
+  }
+  if (!in.at_end()) {
+    out.booking = in.get_text();
   }
   return out;
 }

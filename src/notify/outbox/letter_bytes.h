@@ -9,9 +9,10 @@ namespace chepiao::outbound {
 
 // What is left of a letter for those who look after it.
 struct letter_trace {
-  std::string to;          // masked
-  std::string said;        // by the mail server
-  std::string title = {};  // of a push message
+  std::string to;            // masked
+  std::string said;          // by the mail server
+  std::string title = {};    // of a push message
+  std::string booking = {};  // the reference, if it is about one
 };
 
 // As bytes to be sealed, and back. The latter throws corrupt_bytes.

@@ -15,7 +15,6 @@ namespace chepiao::outbound {
 namespace {
 
 constexpr auto kSender = std::string_view{"sender"};
-constexpr auto kReferenceFact = "reference";  // emails queued by older releases lack it
 
 std::string fact_name(std::string_view placeholder) {
   return std::string{placeholder.substr(placeholder.starts_with('#') ? 1 : 0)};

@@ -10,6 +10,9 @@
 
 namespace chepiao::outbound {
 
+// The optional fact with the booking's reference. Emails queued by older releases lack it.
+inline constexpr auto kReferenceFact = "reference";
+
 struct mail_attachment {
   std::string name;
   std::string type;

@@ -6,6 +6,7 @@
 #include <exception>
 #include <limits>
 #include <mutex>
+#include <thread>
 #include <tuple>
 #include <utility>
 
@@ -39,6 +40,9 @@ constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
 constexpr auto kPauseAfterFailure = milliseconds{1000};
+// With so many under way, it pays to record several receipts in one commit.
+constexpr auto kBusyInFlight = std::uint64_t{16};
+constexpr auto kBusyCommitInterval = milliseconds{5};
 // Which takes over an hour. Then a link to the tickets is better than no news.
 constexpr auto kRenderingAttemptsMax = 5U;
 constexpr auto kRenderingFailed = "its attachments are not ready";
@@ -183,6 +187,7 @@ void outbox::impl::stop() {
 }
 
 milliseconds outbox::impl::work() {
+  if (queue.stats().in_flight >= kBusyInFlight) std::this_thread::sleep_for(kBusyCommitInterval);
   if (!commit_requests()) {
     return kPauseAfterFailure;
   }
@@ -258,12 +263,14 @@ void outbox::impl::add(letter about) {
   auto const news = take_key(about, kNewsFact);
   // No mail server has such an address (RFC 2606). It stands for a push channel.
   auto const is_push = to.address.ends_with(".invalid");
+  auto const reference = about.facts.find(kReferenceFact);
+  auto const booking = reference == about.facts.end() ? "" : reference->second;
   queue.add(
       {.kind = std::to_underlying(about.kind),
        .is_urgent = is_urgent(about.kind),
        .give_up_at = worth_until(about, time.now()),
        .content = bytes_of(about),
-       .trace = {.to = masked(to), .said = {}},
+       .trace = {.to = masked(to), .said = {}, .booking = booking},
        .lane = is_push ? delivery_lane::direct : delivery_lane::mail,
        .goes_first = is_disruption(about.kind) || about.kind == letter_kind::departure_message,
        .topic = topic,
@@ -450,7 +457,8 @@ std::vector<sent_letter> outbox::list(letter_state state, std::uint64_t before, 
                    .attempts = row.attempts,
                    .posted_at = row.posted_at,
                    .next_at = row.next_at,
-                   .can_retry = !row.content.empty()});
+                   .can_retry = !row.content.empty(),
+                   .booking = std::move(left.booking)});
   }
   return out;
 }

@@ -33,6 +33,7 @@ struct sent_letter {
   instant posted_at{};
   instant next_at{};       // as in letter_row
   bool can_retry = false;  // its text is still there
+  std::string booking;     // the reference, if it is about one
 };
 
 struct outbox_figures {

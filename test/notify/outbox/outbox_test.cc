@@ -80,6 +80,15 @@ TEST_F(letters_that_wait, are_sent_once_and_leave_a_trace) {
   EXPECT_TRUE(list(letter_state::sent).empty());
 }
 
+TEST_F(letters_that_wait, name_their_booking_after_their_text_is_gone) {
+  auto email = some_letter(letter_kind::order_ticketed);
+  email.facts[kReferenceFact] = "K7M2QX9A";
+  ASSERT_TRUE(post(*box, email));
+  way.next(kTaken);
+  settle(*box);
+  EXPECT_EQ(list(letter_state::sent).at(0).booking, "K7M2QX9A");
+}
+
 TEST_F(letters_that_wait, are_tried_again_less_and_less_often_until_it_works) {
   ASSERT_TRUE(post(*box, some_letter(letter_kind::order_ticketed)));
   auto const first = way.next(kLater);

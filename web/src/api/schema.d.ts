@@ -12990,6 +12990,8 @@ export interface components {
         LegStatus: "scheduled" | "delayed" | "cancelled";
         Letter: {
             attempts: number;
+            /** @description Of the booking that it is about. */
+            booking_reference?: string;
             /** @description Its text is still there. */
             can_retry: boolean;
             /**

@@ -104,7 +104,8 @@ result<contract::LettersPage> list_emails(request_context const& c,
                            .written_at = c.local(each.posted_at),
                            .next_attempt_at = contract::only_if(is_waiting, c.local(each.next_at)),
                            .ended_at = contract::only_if(!is_waiting, c.local(each.next_at)),
-                           .can_retry = each.can_retry});
+                           .can_retry = each.can_retry,
+                           .booking_reference = contract::unless_empty(each.booking)});
   }
   out.waiting = c.mail->figures().waiting;
   if (found.size() == limit) out.next_cursor = found.back().id;

@@ -13,6 +13,7 @@ import { useList } from '../../composables/useList'
 import type { Column } from '../../ui/column'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import DataTable from '../../ui/DataTable.vue'
+import OrderLink from '../departures/OrderLink.vue'
 import { systemApi, type Email } from './api'
 
 const { t } = useI18n()
@@ -29,7 +30,7 @@ const list = useList({
 const hasActions = computed(() => list.filters.status !== 'sent' && (access.may('retryLetter') || access.may('dropLetter')))
 const columns = computed<Column<Email>[]>(() => [
   { id: 'created', header: t('c.system.emails.created'), text: ({ written_at }) => format.dateTime(written_at), secondary: true },
-  { id: 'kind', header: t('c.system.emails.kind'), text: ({ kind }) => t(`c.system.emails.kinds.${kind}`) },
+  { id: 'kind', header: t('c.system.emails.kind') },
   { id: 'to', header: t('c.system.emails.to') },
   { id: 'attempts', header: t('c.system.emails.attempts'), numeric: true, secondary: true },
   { id: 'response', header: t('c.system.emails.response') },
@@ -53,6 +54,10 @@ const { run: control, pending, problem } = useAsyncAction(async ({ letter_id }: 
     </div>
     <UiProblem :problem="problem" />
     <DataTable :label="t('c.system.emails.title')" :columns="columns" :list="list" :row-key="(row) => row.letter_id" :empty-heading="t('c.system.emails.empty')">
+      <template #kind="{ row }">
+        <p>{{ t(`c.system.emails.kinds.${row.kind}`) }}</p>
+        <OrderLink v-if="row.booking_reference" :order="{ order_id: row.booking_reference, reference: row.booking_reference }" />
+      </template>
       <template #response="{ row }">
         <p class="font-mono text-sm wrap-anywhere" :class="{ 'text-danger': row.status === 'failed' }">{{ row.said }}</p>
         <p v-if="row.next_attempt_at" class="text-sm text-muted">{{ t('c.system.emails.next', { time: format.dateTime(row.next_attempt_at) }) }}</p>

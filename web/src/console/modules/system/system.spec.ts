@@ -69,6 +69,11 @@ describe('emails', () => {
     expect(emails).toHaveBeenCalledTimes(3)
   })
 
+  it('links one to its booking', async () => {
+    const { view } = await shown({ letters: [sampleLetter(2, { booking_reference: 'K7M2QX9A' })] })
+    expect(view.get('a[href$="/orders/K7M2QX9A"]').text()).toBe('K7M2QX9A')
+  })
+
   it('does not offer to resend one whose text is gone', async () => {
     expect((await shown({ letters: [sampleLetter(2, { can_retry: false })] })).button('Send again')).toBeUndefined()
   })
