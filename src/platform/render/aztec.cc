@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <zint.h>
 
+#include "platform/text/append_all.h"
+
 namespace chepiao {
 
 aztec_code aztec_of(std::string_view text) {
@@ -41,7 +43,7 @@ std::string svg_of(aztec_code const& code, int pixels) {
   for (auto row = std::size_t{0}; row < code.side; ++row) {
     for (auto column = std::size_t{0}; column < code.side; ++column) {
       if (code.is_black(row, column)) {
-        fmt::format_to(std::back_inserter(out), "M{} {}h1v1h-1z", column + kMargin, row + kMargin);
+        append_all(out, "M", column + kMargin, " ", row + kMargin, "h1v1h-1z");
       }
     }
   }
