@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { MailServer } from '../compat/lib/mail-server.mjs'
 
-function decode(message) {
+export function decode(message) {
   const email = { files: {} }
   for (const [, type, headers, body] of message.matchAll(/^Content-Type: (?!multipart)([\w/]+)([^]*?)\n\n([^-]*)/gm)) {
     const [bytes, name] = [Buffer.from(body, 'base64'), /filename="(.*)"/.exec(headers)?.[1]]

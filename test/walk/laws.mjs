@@ -285,6 +285,10 @@ const nobodyStranded = {
 }
 
 const lastMessage = {
+  'the emails have the tickets, and the last one the right times and seats': {
+    needs: 'misbeliefs',
+    eachBooking: ({ booking, misbeliefs }) => misbeliefs.get(booking),
+  },
   'the lists of driver and gate have everybody with a ticket': {
     needs: 'manifest',
     check: ({ manifest: { run, tickets } }, { tally }) => differs('passengers', tickets.map((ticket) => `${ticket.ticket_id} ${ticket.seat}`).sort(),

@@ -13,6 +13,7 @@ import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
 import { WireClient } from '../drill/wire-client.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
 import { dailyLimits, dateOf, epoch, firstEdition, hour, minute, promoCodes, roles, services, writeFeed } from './company.mjs'
+import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
 
 export const customers = ['ann', 'bob', 'cyd']
@@ -46,6 +47,7 @@ export class Stage {
   data = join(this.folder, 'data')
   /** The folder for an off-site copy. */
   copy = join(this.folder, 'copy')
+  mailbox = new Mailbox(join(this.folder, 'mail'))
   provider = new Provider()
   tokens = new Map()
   /** By service: what its departure ids begin with. */
@@ -61,10 +63,10 @@ export class Stage {
     this.payments = await this.provider.start(this.folder)
     this.server = new Server(this.data, '--payments', this.payments, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
-      '--mail-server', join(this.folder, 'mail'), '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
+      '--mail-server', this.mailbox.folder, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
     this.server.port = port
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
-    mkdirSync(join(this.folder, 'mail'))
+    mkdirSync(this.mailbox.folder)
     this.clock = new Clock(startTime - 5 * minute)
     await this.import(firstEdition)
     await this.#start()
@@ -85,6 +87,11 @@ export class Stage {
     for (const username of ['boss', office, ...customers, ...roles]) {
       await this.call(null, 'POST', 'accounts', { username, password, email: `${username}@example.org` })
     }
+    await until('the links that confirm the addresses', () => {
+      this.mailbox.collect()
+      return customers.every((name) => this.mailbox.to(name).length > 0)
+    })
+    for (const name of customers) await this.call(name, 'POST', 'email-confirmations', { token: /#(\S+)/.exec(this.mailbox.to(name)[0].text)[1] })
     await this.command('staff', 'appoint', 'boss')
     for (const role of roles) await this.call('boss', 'PUT', 'admin/grants', { username: role, role })
     for (const [role, limits] of Object.entries(dailyLimits)) await this.call('boss', 'PUT', `admin/role-limits/${role}`, limits)
@@ -99,8 +106,9 @@ export class Stage {
 
   async reset() {
     await this.stop('kill')
-    for (const folder of [this.data, this.copy, join(this.folder, 'mail')]) removeFolder(folder)
-    mkdirSync(join(this.folder, 'mail'))
+    for (const folder of [this.data, this.copy, this.mailbox.folder]) removeFolder(folder)
+    mkdirSync(this.mailbox.folder)
+    this.mailbox = new Mailbox(this.mailbox.folder)
     cpSync(`${this.data}-template`, this.data, { recursive: true })
     this.tokens = new Map(this.firstTokens)
     this.provider.payments.clear()

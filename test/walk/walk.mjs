@@ -30,6 +30,7 @@ export const randomSteps = (seed, count) => function* (world) {
   }
   while (n <= count) yield* plan(random.pick(names))
   yield { n: n++, op: 'audit' }
+  yield { n: n++, op: 'readMail' }
   yield { n: n++, op: 'weeksLater' }
   for (let i = 0; i < count / 25; ++i) yield* plan(random.pick(['adjust', 'adjust', 'adjust', 'returnFee', 'reverse', 'correctTender']))
   yield { n: n++, op: 'audit' }

@@ -7,8 +7,9 @@ import { afterSale } from './after-sale.mjs'
 import { buying } from './buying.mjs'
 import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
+import { mail } from './mail.mjs'
 import { operator } from './operator.mjs'
 import { reading } from './reading.mjs'
 import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...operator, ...reading, ...recovery }
+export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...reading, ...recovery }
