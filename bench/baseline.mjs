@@ -5,6 +5,8 @@ import * as ours from './ours.mjs'
 
 const loads = {
   holds: { scenario: 'hold', connections: 256 },
+  'holds on 32 connections': { scenario: 'hold', connections: 32 },
+  'holds on one connection': { scenario: 'hold', connections: 1 },
   searches: { scenario: 'search', connections: 64 },
 }
 const mean = (numbers) => numbers.reduce((sum, each) => sum + each) / numbers.length

@@ -3,7 +3,7 @@
 # Prints nothing if the history lacks that commit.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-commit=2e9c6ed9
+commit=28f498b7
 home=$PWD/build/baseline-$commit
 
 if [[ ! -e $home/built ]]; then
@@ -13,6 +13,8 @@ if [[ ! -e $home/built ]]; then
   git archive "$commit" | tar -x -C "$home"
   mkdir -p "$home/build"
   cp -a build/unpacked "$home/build"
+  # It may need packages that we no longer do.
+  bash -ec 'cd "$1"; source tools/packages.sh; install_packages build gcc' - "$home" >&2
   bash "$home/tools/build.sh" release chepiao chepiao_bench
   touch "$home/built"
 fi

@@ -52,7 +52,7 @@ export async function launch(command, data, settings, env = {}) {
   const port = Number(server.output.match(address)[1])
   await listening(server, { port, host: '127.0.0.1' })
   const status = (name) => Number(readFileSync(`/proc/${server.pid}/status`, 'utf8').match(new RegExp(`${name}:\\s+(\\d+) kB`))[1]) * 1024
-  return { port, pid: server.pid, memory: () => status('VmRSS'), stop: () => server.stop() }
+  return { port, pid: server.pid, memory: () => status('VmRSS'), stop: server.stop }
 }
 
 export async function load(port, { scenario, connections, seconds, warmUpSeconds = limits.warmUpSeconds, lines = shape.lines, accounts = 8, more = [] }) {

@@ -4,7 +4,7 @@ import { cpus, loadavg, release, totalmem } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { compareWithBaseline } from './baseline.mjs'
-import { rows, tableText } from './bars.mjs'
+import { baselineRows, rows, tableText } from './bars.mjs'
 import { measureCluster } from './cluster/measure.mjs'
 import { clusterRows } from './cluster/rows.mjs'
 import { median, shown } from './figures.mjs'
@@ -13,11 +13,14 @@ import { run } from './programs.mjs'
 import { measureRealistic } from './realistic/measure.mjs'
 import { pageRows, realisticFigures, realisticRows } from './realistic/rows.mjs'
 import { measureInProcess, measureNation, measureNginx, measureOurs, measurePostgres, measureRedis, searchReplyBytes } from './rounds.mjs'
+import { measureVisit, visitRows } from './visit/measure.mjs'
 
 const here = new URL('.', import.meta.url).pathname
 const { values: wish } = parseArgs({
   options: {
     quick: { type: 'boolean', default: false }, // one short round, without the cluster
+    visit: { type: 'boolean', default: false }, // only the whole visit
+    holds: { type: 'boolean', default: false }, // only holds and searches against the baseline
     pages: { type: 'boolean', default: false }, // only the results pages
     realistic: { type: 'boolean', default: false }, // only the realistic benchmark
     cluster: { type: 'boolean', default: false }, // only chepiao on PostgreSQL and what it is compared with: 3 minutes
@@ -33,13 +36,16 @@ const plan = wish.quick
   ? { rounds: 1, seconds: 2, rivalSeconds: 2, inProcess: { commands: 200_000, rounds: 5, days: 5 } }
   : { rounds: 3, seconds: 5, rivalSeconds: 4, inProcess: { commands: 1_000_000, rounds: 20, days: 50 } }
 const realisticPlan = { seconds: wish.quick ? 2 : 3, pageSeconds: wish.quick ? 3 : 8, onlyPages: wish.pages, accounts: 100_000, pairs: 5000, commands: 200_000, holdsPerSecond: 1500 }
+const visitPlan = { seconds: wish.quick ? 5 : 15, visitors: 1000 }
 if (wish.smoke) {
+  Object.assign(visitPlan, { seconds: 3, visitors: 10 })
   Object.assign(realisticPlan, { seconds: 1, pageSeconds: 1, accounts: 2000, pairs: 20, commands: 1000, holdsPerSecond: 100 })
   Object.assign(plan, { rounds: 1, seconds: 0.3, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1, admission: ['--demands', 0.1], tickets: 10 } })
   Object.assign(limits, { connections: 4, warmUpSeconds: 0, rivalDepartures: 50, nationLines: 5 })
 }
 if (wish.rounds) plan.rounds = Number(wish.rounds)
 
+const baselineTurns = wish.smoke ? 1 : 16
 const say = (text) => process.stderr.write(`${text}\n`)
 const busy = loadavg()[0] > 0.7
 if (busy) say(`The machine is busy (load ${loadavg()[0].toFixed(1)}): take the figures with care.`)
@@ -72,6 +78,16 @@ function report(found, table) {
   say(`\n${Math.round((performance.now() - started) / 1000)} s; everything in ${wish.out}`)
   process.exit(0)
 }
+
+if (wish.holds) {
+  if (!rival) throw new Error('--holds needs a baseline')
+  const baseline = await compareWithBaseline(importTimetable('lines', shape), rival, baselineTurns, say)
+  report({ baseline }, baselineRows(baseline))
+}
+
+const hasVisit = !(wish.cluster || wish.pages || wish.realistic)
+const visit = hasVisit ? await measureVisit({ ...visitPlan, rounds: plan.rounds }, rival && join(rival, 'chepiao'), say) : undefined
+if (wish.visit) report({ visit }, visitRows(visit))
 
 const realistic = wish.cluster ? undefined : await measureRealistic({ ...realisticPlan, rounds: plan.rounds }, { national: wish.national, baseline: rival }, say)
 if (realistic && wish.pages) report({ realistic }, pageRows(realistic))
@@ -110,10 +126,11 @@ for (const name of Object.keys(rounds[0])) {
   const of = (field) => median(rounds.map((round) => round[name][field]))
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
-const baseline = rival ? await compareWithBaseline(imported, rival, wish.smoke ? 1 : 16, say) : undefined
-const table = [...realisticRows(realistic), ...rows(seen, baseline), ...(cluster ? clusterRows(cluster) : [])]
+const baseline = rival ? await compareWithBaseline(imported, rival, baselineTurns, say) : undefined
+const table = [...visitRows(visit), ...realisticRows(realistic), ...rows(seen), ...baselineRows(baseline ?? {}), ...(cluster ? clusterRows(cluster) : [])]
 const result = {
   figures: {
+    visits: visit.ours.delivered, visits_of_baseline: visit.baseline && visit.ours.delivered / visit.baseline.delivered,
     ...realisticFigures(realistic),
     snapshot_start_of_replay: seen.replay.snapshot_start_seconds / seen.replay.replay_seconds,
     holds_16: seen.holds_16.perSecond, holds_64: seen.holds_64.perSecond, holds_256: seen.holds_256.perSecond, holds_1024: seen.holds_1024.perSecond,
@@ -128,4 +145,4 @@ const result = {
     journeys_p99_ms: seen.journeys && Math.max(seen.journeys.any_p99_ms, seen.journeys.busy_p99_ms, seen.journeys.cities_p99_ms),
   },
 }
-report({ ...result, realistic, rounds, baseline, alone, nation, searchBytes, cluster }, table)
+report({ ...result, visit, realistic, rounds, baseline, alone, nation, searchBytes, cluster }, table)

@@ -41,7 +41,7 @@ coaches = [${['B', 'Y', ...Array(13).fill('D'), 'Y'].map((t) => `"${t}"`).join('
 
 // `lines` lines with stations of their own; on each `services` trains a day, which call at `stations` stations,
 // between 06:00 and 23:00. A line's ends are line(n, stations).
-export function writeTimetable(folder, { lines, services, stations }) {
+export function writeTimetable(folder, { lines, services, stations, hasGuests = false }) {
   mkdirSync(folder, { recursive: true })
   const put = (name, rows) => writeFileSync(join(folder, name), `${rows.join('\n')}\n`)
   const stationRows = ['code,name,pinyin,initials,city']
@@ -66,6 +66,7 @@ export function writeTimetable(folder, { lines, services, stations }) {
   put('stops.csv', stopRows)
   put('rates.csv', ['kind,class,minor_per_1000_km,minimum', ',second,46000,1000', ',first,74000,1500', ',business,145000,3000'])
   put('passengers.csv', ['type,percent', 'adult,100', 'child,50', 'student,75', 'disabled,50'])
+  if (hasGuests) put('selling.toml', ['guest-checkout = "on"'])
   writeFileSync(join(folder, 'formations.toml'), formations)
 }
 

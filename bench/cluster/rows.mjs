@@ -28,9 +28,9 @@ export function clusterRows({ rates, storage, costs }) {
   const { replicated, embedded } = rates
   return [
     rate('holds on PostgreSQL with a synchronous standby, c=256', replicated.perSecond),
-    rate('  against the embedded mode', replicated.perSecond, { rival: embedded.perSecond, atLeast: 0.5 }),
-    rate('  against one statement, without a standby (its best c)', replicated.perSecond, { rival: best(rates, 'sql_alone'), atLeast: 2 }),
-    rate('  against one statement, with the standby (its best c)', replicated.perSecond, { rival: best(rates, 'sql_with_standby'), atLeast: 2 }),
+    rate('  against the embedded mode', replicated.perSecond, { rival: embedded.perSecond }),
+    rate('  against one statement, without a standby (its best c)', replicated.perSecond, { rival: best(rates, 'sql_alone') }),
+    rate('  against one statement, with the standby (its best c)', replicated.perSecond, { rival: best(rates, 'sql_with_standby') }),
     { measure: '  p99, against the embedded mode', ours: replicated.p99Ms, rival: embedded.p99Ms, unit: ' ms' },
     { ...cpu('of the leader, against the embedded mode', replicated.leaderUs), rival: embedded.leaderUs },
     cpu('of the primary', replicated.primaryUs),

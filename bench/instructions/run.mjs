@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { Client } from '../../test/drill/client.mjs'
+import { DistantMailServer } from '../../test/support/distant-mail-server.mjs'
 import * as ours from '../ours.mjs'
 import { callgrind, countIn, startCounting } from './callgrind.mjs'
 import { fixedRequests, shape } from './requests.mjs'
@@ -13,6 +14,7 @@ const REPEATS = 10
 // The work between a request and its response; none calls another. Waiting and background work depend on the clock.
 const STAGES = [
   'http::session::on_read', 'http::io_thread::run_posted', 'api::worker_pool::work', 'writer::decide', 'pipeline::impl::make_durable',
+  'order_letters::impl::write',
 ].map((name) => `chepiao::${name}`)
 
 const { values: options } = parseArgs({ options: { record: { type: 'boolean' } } })
@@ -33,9 +35,10 @@ async function signUp(data) {
 async function measure() {
   const data = ours.importTimetable('line', shape, program)
   const token = await signUp(data)
-  const server = await ours.serve(data, [...callgrind, program])
+  const mail = Object.assign(await new DistantMailServer().start(), { delay: () => 0 })
+  const server = await ours.serve(data, [...callgrind, program], mail.flags())
   const client = new Client(server.port, 1)
-  const requests = Object.entries(fixedRequests(client, token))
+  const requests = Object.entries(fixedRequests(client, token, mail))
   await startCounting(server.pid)
   const least = {}
   const unseen = new Set(STAGES)

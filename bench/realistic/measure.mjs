@@ -7,7 +7,7 @@ import { folder, run } from '../programs.mjs'
 import { writeTimetable } from '../timetable.mjs'
 import { Contender } from './contender.mjs'
 import { newTravellers, parties, writeDemand } from './demand.mjs'
-import { pageKinds, pagesFile, writePages } from './pages.mjs'
+import { copyPages, pageKinds, pagesFile, writePages } from './pages.mjs'
 import { startProvider } from './provider.mjs'
 
 /**
@@ -61,12 +61,13 @@ function served(report) {
   return { perSecond: operations.reduce((sum, [, each]) => sum + each.succeeded_per_second, 0), p99Ms: report.latency.p99_us / 1000 }
 }
 
-async function pagesOfKind(contender, server, { pageSeconds, holdsPerSecond }, kind) {
+async function pagesOfKind(contender, server, nginx, { pageSeconds, holdsPerSecond }, kind) {
   const times = { seconds: pageSeconds, warmUpSeconds: pageSeconds / 3, lines: 0 }
-  const browsing = (seed) => ({ ...times, scenario: 'page', connections: 16, more: ['--pages', pagesFile(kind), '--seed', seed] })
+  const browsing = (seed, file = pagesFile(kind)) => ({ ...times, scenario: 'page', connections: 16, more: ['--pages', file, '--seed', seed] })
   // A server has been searched before a sale begins.
   await contender.load(server, { ...browsing(1), warmUpSeconds: 0 })
-  const buying = ['--demand', demandFile, '--rate', holdsPerSecond, '--seed', 3 + pageKinds.indexOf(kind), ...parties, ...newTravellers]
+  const orders = ['--demand', demandFile, ...parties, ...newTravellers]
+  const buying = [...orders, '--rate', holdsPerSecond, '--seed', 3 + pageKinds.indexOf(kind)]
   const [browsed, sold] = await Promise.all([
     contender.load(server, browsing(2)),
     contender.load(server, { ...times, scenario: 'purchase-stripe', connections: BUYERS, more: buying }),
@@ -74,7 +75,16 @@ async function pagesOfKind(contender, server, { pageSeconds, holdsPerSecond }, k
   served(browsed)
   served(sold)
   const { page } = browsed.scenarios
+  // Sales at a fixed rate leave a slow machine much less for pages. Sales in proportion give a ratio that repeats.
+  const paired = await contender.load(server, {
+    ...times, scenario: 'page', connections: 64, more: ['--scenario', 'purchase-stripe', '--pages', pagesFile(kind), ...orders, '--seed', 5 + pageKinds.indexOf(kind)],
+  })
+  served(paired)
+  const copied = await contender.load(nginx, { ...browsing(2, await copyPages(kind, server.port)), seconds: pageSeconds / 4, warmUpSeconds: pageSeconds / 16 })
+  served(copied)
   return {
+    [`${kind}_paired_pages_per_second`]: paired.scenarios.page.per_second,
+    [`${kind}_nginx_pages_per_second`]: copied.scenarios.page.per_second,
     [`${kind}_pages_per_second`]: page.per_second,
     [`${kind}_page_p99_ms`]: page.latency.p99_us / 1000,
     [`${kind}_purchases_per_second`]: sold.scenarios['purchase-stripe'].per_second,
@@ -87,7 +97,7 @@ async function pages(contender, plan) {
   const server = await contender.serve('nation', [...provider.settings, '--unpaid-orders-per-account', '100'])
   await contender.warmSessions(server)
   const found = {}
-  for (const kind of pageKinds) Object.assign(found, await pagesOfKind(contender, server, plan, kind))
+  for (const kind of pageKinds) Object.assign(found, await pagesOfKind(contender, server, provider, plan, kind))
   await server.stop()
   await provider.stop()
   return found

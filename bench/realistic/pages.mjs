@@ -1,11 +1,12 @@
 // The requests of the shop's results pages, as files for `chepiao_load --pages`. See bench/README.md.
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, day } from '../../test/drill/client.mjs'
 import { folder } from '../programs.mjs'
 
 // More than a run asks for, or a return would repeat more often than it does in life.
 const PAGES_PER_PAIR = 400
+const PAGES_COPIED = 500
 const KINDS = { direct: { pairs: 500 }, changes: { pairs: 20, changes: 2 } }
 const DATES = Array.from({ length: 15 }, (_, ahead) => day(ahead))
 
@@ -67,4 +68,29 @@ export async function writePages(demandFile, port) {
     const pages = Array.from({ length: PAGES_PER_PAIR * pairs.length }, () => drawPage(busiest, kind.changes).join(' '))
     writeFileSync(pagesFile(name), pages.join('\n'))
   }
+}
+
+/**
+ * Saves a server's compressed responses to some pages of a kind, for nginx.
+ * @param {string} kind
+ * @param {number} port
+ * @returns {Promise<string>} a file of the same pages, with the paths of the copies
+ */
+export async function copyPages(kind, port) {
+  const client = new Client(port)
+  mkdirSync(join(folder, 'files'), { recursive: true })
+  const pages = readFileSync(pagesFile(kind), 'utf8').split('\n', PAGES_COPIED).map((page) => page.split(' '))
+  const copies = new Map()
+  for (const path of new Set(pages.flat())) {
+    // Each from an address of its own, or the rate limit would refuse them.
+    const headers = { 'accept-encoding': 'gzip', 'x-forwarded-for': `198.19.${255 - (copies.size >> 8)}.${copies.size % 256}` }
+    const { status, bytes } = await client.call('GET', path, { headers, isRead: false })
+    if (status !== 200) throw new Error(`${path}: ${status}`)
+    copies.set(path, `/files/${kind}-${copies.size}`)
+    writeFileSync(join(folder, copies.get(path)), bytes, { mode: 0o644 })
+  }
+  client.close()
+  const file = pagesFile(`${kind}-copies`)
+  writeFileSync(file, pages.map((page) => page.map((path) => copies.get(path)).join(' ')).join('\n'))
+  return file
 }

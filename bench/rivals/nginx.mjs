@@ -7,6 +7,7 @@ const config = (home, port, workers) => `daemon off;
 pid ${home}/pid;
 error_log ${home}/error.log;
 worker_processes ${workers};
+worker_rlimit_nofile 16384;
 events { worker_connections 4096; }
 http {
   access_log off;
@@ -22,8 +23,9 @@ http {
   default_type application/json;
   server {
     listen 127.0.0.1:${port} backlog=4096;
-    open_file_cache max=10 inactive=600s;
+    open_file_cache max=10000 inactive=600s;
     location = /same-size { alias ${home}/same-size; }
+    location /files/ { root ${folder}; }
     location /stripe/ { return 200 '{"id":"cs_load","status":"open","url":"https://checkout.example.org/"}'; }
     location / { return 200 '{"text":"${'x'.repeat(289)}"}'; }
   }
@@ -31,7 +33,7 @@ http {
 `
 
 // A body of 300 bytes at /, one of `bytes` from a file at /same-size. One worker, as our server has one I/O thread where
-// there are two cores. Below /stripe, every request gets an open checkout session.
+// there are two cores. Below /stripe, every request gets an open checkout session. /files is that folder of the run.
 export async function startNginx(bytes, workers = 1) {
   const home = join(folder, 'nginx')
   mkdirSync(home, { recursive: true })

@@ -1,41 +1,47 @@
 // A shop with a payment provider and a distant mail server, and the stages of a guest's visit to it.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { until } from '../test/cluster/wait.mjs'
-import { Client, day } from '../test/drill/client.mjs'
-import { mockProviders } from '../test/drill/mock-providers.mjs'
-import { DistantMailServer } from '../test/support/distant-mail-server.mjs'
-import { serve, shape } from './ours.mjs'
-import { folder, run } from './programs.mjs'
-import { line, writeTimetable } from './timetable.mjs'
+import { until } from '../../test/cluster/wait.mjs'
+import { day } from '../../test/drill/client.mjs'
+import { stripeNotice } from '../../test/drill/mock-providers.mjs'
+import { DistantMailServer } from '../../test/support/distant-mail-server.mjs'
+import { importTimetable, serve, shape } from '../ours.mjs'
+import { folder } from '../programs.mjs'
+import { startProvider, webhookSecret } from '../realistic/provider.mjs'
+import { line } from '../timetable.mjs'
+import { Connection } from './connection.mjs'
 
 /** A different name for each visitor, from 3,000 characters. */
 const nameOf = (n) => String.fromCodePoint(...[n % 97, n % 2999, n % 2971].map((offset) => 0x4e00 + offset * 6))
 
 export const stages = {
-  'results page': (shop, { query }) => shop.call('GET', `journeys?${query}`, { isRead: false }),
-  'seat map': (shop, { leg }) => shop.call('GET', `departures/${leg.departure_id}/seats?from=${leg.from}&to=${leg.to}&class=second`, { isRead: false }),
-  async guest(shop, visitor) {
-    visitor.token = (await shop.call('POST', 'guest-sessions', { body: { email: visitor.email } })).token
+  async 'results page'({ query }, shop) {
+    for (const path of [`journeys?${query}`, `lowest-fares?${query}&days=7`, `alerts?${query}`]) await shop.fetch(path)
   },
-  async hold(shop, visitor) {
-    const { n, leg, token } = visitor
+  'seat map': ({ leg }, shop) => shop.fetch(`departures/${leg.departure_id}/seats?from=${leg.from}&to=${leg.to}&class=second`),
+  async guest(visitor, shop) {
+    visitor.headers = { authorization: `Bearer ${(await shop.post('guest-sessions', { email: visitor.email })).token}` }
+  },
+  async hold(visitor, shop) {
+    const { n, leg, headers } = visitor
     const passengers = [{ name: nameOf(n), document_type: 'passport', document_number: `E${10_000_000 + n}`, type: 'adult' }]
-    visitor.order = (await shop.call('POST', 'orders', { token, body: { legs: [leg], passengers } })).order_id
+    const { order_id: id, total } = await shop.post('orders', { legs: [leg], passengers }, headers)
+    Object.assign(visitor, { order: `orders/${id}`, fen: total.amount })
   },
-  async payment(shop, { token, order, email }) {
-    const { payment_id: id } = await shop.call('POST', `orders/${order}/payments`, { token, body: { method: 'stripe' } })
-    shop.provider.payments.get(id).isPaid = true
+  async payment({ headers, order, fen, email }, shop) {
+    const { payment_id: id } = await shop.post(`${order}/payments`, { method: 'stripe' }, headers)
+    const notice = stripeNotice(id, { fen, key: webhookSecret })
     shop.unanswered.set(email, performance.now())
-    await shop.call('POST', 'payment-notices/stripe', { ...shop.provider.stripeNotice(id), isRead: false })
+    await shop.send('POST', 'payment-notices/stripe', notice.headers, notice.body)
   },
-  async barcode(shop, { token, order }) {
-    await shop.call('GET', `orders/${order}`, { token, isRead: false })
-    await shop.call('GET', `orders/${order}/tickets/1/qr.svg`, { token, isRead: false })
+  async 'order and barcode'({ headers, order }, shop) {
+    for (const path of [order, `${order}/tickets/1/aztec.svg`]) await shop.fetch(path, headers)
   },
 }
+
+export const purchase = ['guest', 'hold', 'payment']
 
 export class Shop {
   visitors = 0
@@ -44,13 +50,13 @@ export class Shop {
   /** Milliseconds from each payment to its tickets. */
   waits = []
   #offers = []
+  #idle = []
 
+  /** @param {string} binary */
   static async open(binary) {
-    const [feed, data] = [join(folder, 'visit-feed'), join(folder, `visit-${randomUUID()}`)]
-    writeTimetable(feed, shape)
-    writeFileSync(join(feed, 'selling.toml'), 'guest-checkout = "on"\n')
-    run(binary, ['import', 'native', feed, '--data', data])
-    const shop = Object.assign(new Shop(), { binary, data, provider: await mockProviders(folder), mail: await new DistantMailServer().start() })
+    rmSync(join(folder, 'visit'), { recursive: true, force: true })
+    const data = importTimetable('visit', { ...shape, hasGuests: true }, binary)
+    const shop = Object.assign(new Shop(), { binary, data, provider: await startProvider(), mail: await new DistantMailServer().start() })
     shop.mail.onEmail = (to, message) => {
       if (!shop.unanswered.has(to)) return
       if (message.includes('application/pdf')) shop.waits.push(performance.now() - shop.unanswered.get(to))
@@ -62,25 +68,38 @@ export class Shop {
   }
 
   async start() {
-    this.server = await serve(this.data, this.binary, ['--payments', this.provider.file, ...this.mail.flags()])
-    this.client = new Client(this.server.port)
+    this.server = await serve(this.data, this.binary, [...this.provider.settings, ...this.mail.flags()])
+    this.#idle = []
+  }
+
+  async close() {
+    await this.server.stop('SIGKILL')
+    await this.provider.stop()
   }
 
   async #findOffers() {
     for (let n = 0; n < shape.lines * 10; ++n) {
       const [from, to] = line(n % shape.lines, shape.stations).split(',')
-      const query = new URLSearchParams({ from, to, date: day(2 + Math.floor(n / shape.lines)) })
-      const { journeys } = await this.call('GET', `journeys?${query}`)
+      const query = `from=${from}&to=${to}&date=${day(2 + Math.floor(n / shape.lines))}`
+      const { journeys } = JSON.parse(await this.send('GET', `journeys?${query}`, {}))
       this.#offers.push(...journeys.map(({ legs }) => ({ query, leg: { departure_id: legs[0].departure_id, from, to, class: 'second' } })))
     }
   }
 
-  /** Without `isRead` the response is compressed and not parsed, which spares the cores that the server shares. */
-  async call(method, path, { isRead = true, headers, ...options } = {}) {
-    const key = method === 'POST' ? randomUUID() : undefined
-    const response = await this.client.call(method, `/api/v1/${path}`, { ...options, key, isRead, headers: { ...headers, ...(!isRead && { 'accept-encoding': 'gzip' }) } })
-    assert(response.status < 300, `${method} ${path}: ${response.text}`)
+  /** @returns {Promise<Buffer>} Any refusal ends the run. */
+  async send(method, path, headers, body) {
+    const connection = this.#idle.pop() ?? new Connection(this.server.port)
+    const response = await connection.send(method, `/api/v1/${path}`, headers, body)
+    this.#idle.push(connection)
+    if (response.status >= 300) assert.fail(`${method} ${path}: ${response.body}`)
     return response.body
+  }
+
+  /** The response is compressed, as for a browser, and not read. */
+  fetch = (path, headers) => this.send('GET', path, { 'accept-encoding': 'gzip', ...headers })
+
+  async post(path, body, headers) {
+    return JSON.parse(await this.send('POST', path, { 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...headers }, JSON.stringify(body)))
   }
 
   newVisitor() {
@@ -90,8 +109,8 @@ export class Shop {
 
   async visit(names = Object.keys(stages)) {
     const visitor = this.newVisitor()
-    for (const name of names) await stages[name](this, visitor)
+    for (const name of names) await stages[name](visitor, this)
   }
 
-  untilDelivered = () => until('the tickets', () => this.unanswered.size === 0, { seconds: 300 })
+  untilDelivered = (seconds = 300) => until('the tickets', () => this.unanswered.size === 0, { seconds })
 }

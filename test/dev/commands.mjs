@@ -82,8 +82,9 @@ const commands = {
     assert.match(dev('bench', '--smoke', '--baseline', 'build/dev', '--out', out), /against the baseline/)
     const { figures, table } = JSON.parse(readFileSync(out, 'utf8'))
     for (const [name, value] of Object.entries(figures)) assert.ok(value > 0, name)
-    assert.match(table[0].measure, /^results pages/)
-    assert.equal(table[0].ratio, figures.pages_of_baseline)
+    assert.match(table[0].measure, /^whole visits/)
+    assert.equal(table[0].ratio, figures.visits_of_baseline)
+    assert.match(dev('bench', 'delivery', '--backlog', '20'), /(\d+) of \1 confirmations arrived/)
     assert.match(dev('bench', 'disruption', '--smoke'), /^3 buyers notified in [\d.]+ s/m)
     assert.ok(JSON.parse(dev('bench', 'seats', '--rounds', '1', '--json')).best_fit_of_bound > 0)
   },

@@ -7,6 +7,13 @@ import { join } from 'node:path'
 
 const secret = 'k'.repeat(32)
 
+// Stripe's signed notice that a payment was made.
+export function stripeNotice(id, { fen, currency = 'cny', key = secret }) {
+  const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object: { id: `t_${id}`, amount_received: fen, currency, metadata: { payment: id } } } })
+  const now = Math.floor(Date.now() / 1000)
+  return { body, headers: { 'stripe-signature': `t=${now},v1=${createHmac('sha256', key).update(`${now}.${body}`).digest('hex')}` } }
+}
+
 // `payments` has {fen, back, isPaid} by our payment id. `file` is the server's --payments.
 export async function mockProviders(folder) {
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
@@ -65,15 +72,8 @@ export async function mockProviders(folder) {
       const fields = { app_id: '1', out_trade_no: id, seller_id: '2', total_amount: yuan(fen), trade_no: `t_${id}`, trade_status: 'TRADE_SUCCESS' }
       return send(new URLSearchParams({ ...fields, sign_type: 'RSA2', sign: signed(Object.entries(fields).map((each) => each.join('=')).join('&')) }))
     }
-    const { body, headers } = mock.stripeNotice(id, changes)
+    const { body, headers } = stripeNotice(id, { ...payments.get(id), ...changes })
     return send(body, headers)
-  }
-
-  mock.stripeNotice = (id, changes = {}) => {
-    const { fen, currency = 'cny', key = secret } = { ...payments.get(id), ...changes }
-    const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object: { id: `t_${id}`, amount_received: fen, currency, metadata: { payment: id } } } })
-    const now = Math.floor(Date.now() / 1000)
-    return { body, headers: { 'stripe-signature': `t=${now},v1=${createHmac('sha256', key).update(`${now}.${body}`).digest('hex')}` } }
   }
 
   writeFileSync(join(folder, 'private.pem'), privateKey.export({ type: 'pkcs8', format: 'pem' }))
