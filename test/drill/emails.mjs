@@ -102,6 +102,14 @@ async function cancellations(shop) {
   await takeRefund(shop, notice, 9000)
   for (const each of [notice, await cash.read()]) shop.says('cash is collected', each, shop.pick('ask at our ticket office', '到售票窗口办理'))
 
+  const [mistyped, corrected, [ride]] = [await shop.guest('mistyped'), shop.walkIn('corrected'), await shop.route(11, 'K3')]
+  const { booking } = await mistyped.buy([ride])
+  await shop.announce(ride, 'cancel')
+  await mistyped.read()
+  await shop.must('PUT', `admin/orders/${booking.booking_id}/email`, { email: corrected.address })
+  const { subject } = await corrected.read()
+  shop.check('a corrected address learns of a cancellation', subject.includes(shop.pick('Cancelled', '停运')), subject)
+
   const [first, second, replacement] = await shop.route(6, 'K1', 'K13', 'K3')
   await moved.buy([first, second])
   await shop.announce(first, 'cancel', { move_to: [replacement.departure_id] })

@@ -156,6 +156,23 @@ void delivery_queue::order_topic(std::int64_t topic, bool has_news) {
   }
 }
 
+// They stay listed, but are too old to be sent again.
+void delivery_queue::retire_failed(std::int64_t topic, std::uint64_t before) {
+  if (topic == 0) return;
+  for (auto& each : rows_.of_topic(topic)) {
+    if (each.id > before || each.state != letter_state::failed) continue;
+    each.topic = 0;
+    each.content.clear();
+    rows_.put(each);
+  }
+}
+
+void delivery_queue::drop_topic(std::int64_t topic) {
+  for (auto const& each : rows_.of_topic(topic)) {
+    remove(each);
+  }
+}
+
 void delivery_queue::remove(letter_row const& row) {
   rows_.remove(row.id);
   stats_.waiting -= row.state == letter_state::waiting ? 1U : 0U;
@@ -167,17 +184,21 @@ void delivery_queue::use_new_mail_server() {
 }
 
 result<void> delivery_queue::retry(std::uint64_t id, instant give_up_at_if_failed) {
-  auto row = rows_.find(id);
+  auto const row = rows_.find(id);
   if (!row || row->content.empty()) {
     return refuse(refusal_code::unknown_message);
   }
-  auto const before = std::exchange(row->state, letter_state::waiting);
-  row->next_at = time_.now();
-  if (before == letter_state::failed) {
-    row->attempts = 0;
-    row->give_up_at = give_up_at_if_failed;
+  // The later ones of its topic follow it, or outdated news would have the last word.
+  for (auto& each : row->topic == 0 ? std::vector{*row} : rows_.of_topic(row->topic)) {
+    if (each.id < id) continue;
+    auto const before = std::exchange(each.state, letter_state::waiting);
+    each.next_at = time_.now();
+    if (before == letter_state::failed) {
+      each.attempts = 0;
+      each.give_up_at = give_up_at_if_failed;
+    }
+    put(each, before);
   }
-  put(*row, before);
   order_topic(row->topic, true);
   pace_of(row->lane).end_pause();
   return {};
@@ -231,11 +252,12 @@ void delivery_queue::set_result(letter_row& row, letter_state state, std::string
   row.trace = options_.seal.seal(bytes_of(trace), row.id);
   row.state = state;
   auto const topic = row.topic;
-  if (state == letter_state::sent) row.topic = 0;
   if (state == letter_state::sent || (state == letter_state::failed && row.is_urgent)) {
+    row.topic = 0;
     row.content.clear();
   }
   put(row, letter_state::waiting);
+  if (state == letter_state::sent) retire_failed(topic, row.id);
   order_topic(topic, false);
   stats_.sent += state == letter_state::sent ? 1U : 0U;
   stats_.postponed += state == letter_state::waiting ? 1U : 0U;

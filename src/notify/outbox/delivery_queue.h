@@ -93,6 +93,7 @@ class delivery_queue {
   std::uint64_t add(new_message const&);  // its id
   result<void> retry(std::uint64_t id, instant give_up_at_if_failed);
   result<void> drop(std::uint64_t id);
+  void drop_topic(std::int64_t topic);
   void fail(std::uint64_t id, std::string const& reason);  // without an attempt
   void use_new_mail_server();  // forgets what the old one allowed, and tries all emails again
 
@@ -130,6 +131,7 @@ class delivery_queue {
   void take_receipts();
   void remove(letter_row const&);
   void order_topic(std::int64_t topic, bool has_news);
+  void retire_failed(std::int64_t topic, std::uint64_t before);
   void send(letter_row const&);
   carrier::on_receipt receipt_callback(std::uint64_t id) const;
   void record(response const&);

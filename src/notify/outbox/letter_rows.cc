@@ -38,7 +38,8 @@ ALTER TABLE letters ADD COLUMN topic INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE letters ADD COLUMN news INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE letters ADD COLUMN is_held INTEGER NOT NULL DEFAULT 0;
 DROP INDEX letters_due;
-CREATE INDEX letters_ready ON letters (lane, rank, next_at, id) WHERE state = 0 AND is_held = 0;
+CREATE INDEX letters_ready ON letters (state, lane, rank, next_at, id)
+  WHERE state = 0 AND is_held = 0;
 CREATE INDEX letters_by_time ON letters (state, next_at);
 CREATE INDEX letters_by_topic ON letters (topic) WHERE topic != 0;
 )sql";

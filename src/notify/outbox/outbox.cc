@@ -116,6 +116,7 @@ struct outbox::impl {
   bool commit_requests();
   void publish_figures();
   void add(letter);
+  std::int64_t key_of(std::string const& text, std::string const& address) const;
   std::int64_t take_key(letter&, char const* fact) const;
   void forget(std::string const& address, instant posted_until);
   bool is_to(letter_row const&, std::string const& address) const;
@@ -248,13 +249,16 @@ void outbox::impl::publish_figures() {
              .failed = now.failed};
 }
 
+std::int64_t outbox::impl::key_of(std::string const& text, std::string const& address) const {
+  auto const both = text + ' ' + address;
+  return static_cast<std::int64_t>(
+      first_u64(hmac_sha256(options.topic_key, chepiao::bytes_of(both))) | 1U);
+}
+
 // 0 if the letter lacks the fact.
 std::int64_t outbox::impl::take_key(letter& about, char const* fact) const {
   auto const found = about.facts.extract(fact);
-  if (found.empty()) return 0;
-  auto const text = found.mapped() + ' ' + recipient_of(about).address;
-  return static_cast<std::int64_t>(
-      first_u64(hmac_sha256(options.topic_key, chepiao::bytes_of(text))) | 1U);
+  return found.empty() ? 0 : key_of(found.mapped(), recipient_of(about).address);
 }
 
 void outbox::impl::add(letter about) {
@@ -473,6 +477,16 @@ void outbox::retry(std::uint64_t id, on_written tell) {
 void outbox::drop(std::uint64_t id, on_written tell) {
   impl_->submit(
       {.apply = [&self = *impl_, id] { return self.queue.drop(id); }, .done = std::move(tell)});
+}
+
+void outbox::drop_topics(std::vector<std::string> topics, std::string address, on_written tell) {
+  auto apply = [&self = *impl_, all = std::move(topics), to = std::move(address)] {
+    for (auto const& each : all) {
+      self.queue.drop_topic(self.key_of(each, to));
+    }
+    return result<void>{};
+  };
+  impl_->submit({.apply = std::move(apply), .done = std::move(tell)});
 }
 
 void outbox::forget(std::string address, on_written tell, instant posted_until) {

@@ -97,10 +97,15 @@ class outbox final : public letter_box {
 
   // Those below `before`, newest first. Reads the disk.
   std::vector<sent_letter> list(letter_state, std::uint64_t before, std::size_t limit);
-  // Sends it at once, also one that failed. Refusals: unknown_message, storage_full, stopping.
+  // Sends it at once, also one that failed, unless a later one of its topic was sent. Refusals:
+  // unknown_message, storage_full, stopping.
   void retry(std::uint64_t id, std::move_only_function<void(result<void>)>);
   // Never sends it. Refusals likewise.
   void drop(std::uint64_t id, std::move_only_function<void(result<void>)>);
+  // Never sends what is left of these topics for that address. Refusals: as for forget().
+  void drop_topics(std::vector<std::string> topics,
+                   std::string address,
+                   std::move_only_function<void(result<void>)>);
 
   // Never sends any that is left for this address, "lina@example.org"; what it did send stays
   // listed under the masked one for three days. Refusals: storage_full, stopping, overloaded.

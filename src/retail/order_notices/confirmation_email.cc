@@ -1,6 +1,7 @@
 #include "retail/order_notices/confirmation_email.h"
 
 #include "retail/order_notices/booking_email.h"
+#include "retail/order_notices/message_order.h"
 
 namespace chepiao {
 namespace {
@@ -12,8 +13,10 @@ outbound::letter requested_email(outbound::letter_kind kind,
                                  recipient const& to) {
   auto const news =
       order_news{.kind = kind, .order = booking.orders.front().order, .is_copy = true};
-  return booking_email(update_of(booking, {news}, catalog), catalog.schedule(),
-                       buyer_lookup_in(accounts), to);
+  auto const update = update_of(booking, {news}, catalog);
+  auto email = booking_email(update, catalog.schedule(), buyer_lookup_in(accounts), to);
+  keep_in_order(email, update);
+  return email;
 }
 
 }  // namespace

@@ -129,8 +129,26 @@ headline refund_headline(draft const& d, order_news const& news) {
           d.say("email.news.refunded", {{"reference", d.reference()}})};
 }
 
+// The reader of a copy may have missed the news of these.
+std::vector<leg_facts> cancelled_trains_of_copy(booking_update const& update) {
+  auto out = std::vector<leg_facts>{};
+  if (!update.news.front().is_copy) return out;
+  for (auto const& journey : update.booking.journeys) {
+    for (auto const& leg : journey.legs) {
+      if (leg.state == leg_state::lost || leg.state == leg_state::not_running) {
+        out.push_back(leg.route.current());
+      }
+    }
+  }
+  return out;
+}
+
 headline headline_for(draft const& d, order_news const& news) {
   auto const reference = d.reference();
+  if (!cancelled_trains_of_copy(d.update).empty()) {
+    return {d.say("email.subject.not_running"),
+            d.say("email.news.copy", {{"reference", reference}})};
+  }
   if (auto const& card = d.update.order(news.order).card;
       card && !news.is_fee_return() &&
       (news.kind == letter_kind::order_ticketed || news.is_refund())) {
@@ -319,6 +337,10 @@ void add_news(draft& d) {
               block_style::highlight);
       }
     }
+  }
+  for (auto const& train : cancelled_trains_of_copy(d.update)) {
+    d.add(local_journey(train, d.in) + " · " + d.say("email.itinerary.not_running"),
+          block_style::highlight);
   }
   add_seat_changes(d);
   auto const& order = d.update.order(first.order);

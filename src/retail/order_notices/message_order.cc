@@ -27,8 +27,12 @@ std::optional<std::string_view> reported_state(outbound::letter_kind kind) {
 
 }  // namespace
 
+std::string topic_of_booking(order_id first_order) {
+  return to_text(first_order);
+}
+
 void keep_in_order(outbound::letter& message, booking_update const& update) {
-  message.facts[outbound::kTopicFact] = to_text(update.first_order().order);
+  message.facts[outbound::kTopicFact] = topic_of_booking(update.first_order().order);
   auto states = std::string{};
   for (auto const& each : update.news) {
     auto const state = reported_state(each.kind);

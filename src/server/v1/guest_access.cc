@@ -1,6 +1,7 @@
 #include "server/v1/guest_access.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <set>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "platform/ip/ip_address.h"
 #include "retail/order_notices/confirmation_email.h"
 #include "retail/order_notices/guest_link.h"
+#include "retail/order_notices/message_order.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/common/guest_caller.h"
@@ -151,10 +153,13 @@ result<void> confirm_bookings_again(request_context const& c, guest_grant const&
   auto const orders = TRY(guest_orders(c, grant));
   auto confirmed = std::set<order_id>{};
   for (auto const& order : orders) {
-    if (order.status != order_status::ticketed || !confirmed.insert(order.booking).second) continue;
-    auto email =
-        confirmation_email(c.accounts, c.catalog, c.orders.find_booking(order.order).value(),
-                           {profile->email, profile->speaks});
+    if (!was_ticketed(order) || !confirmed.insert(order.booking).second) continue;
+    auto const booking = c.orders.find_booking(order.order).value();
+    auto const has_tickets =
+        std::ranges::count(booking.orders, order_status::ticketed, &stored_order::status) > 0;
+    // The old address may have got the news of a cancellation.
+    auto const write = has_tickets ? confirmation_email : guest_link_email;
+    auto email = write(c.accounts, c.catalog, booking, {profile->email, profile->speaks});
     TRY(await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); }));
   }
   return {};
@@ -168,8 +173,15 @@ result<void> replace_guest_email(request_context const& c, email_change change) 
       change.bookings.push_back(each.booking);
     }
   }
+  auto const before = c.accounts.accounts().profile_of(change.account);
+  TRY(await_result<void>(
+      [&](auto done) { c.accounts.checkouts().correct_email(change, std::move(done)); }));
+  if (c.mail == nullptr || !before || before->email == change.address) return {};
+  // Only those of these bookings, or a guest could drop anybody's emails by naming their address.
+  auto topics = std::vector<std::string>{};
+  std::ranges::transform(change.bookings, std::back_inserter(topics), topic_of_booking);
   return await_result<void>(
-      [&](auto done) { c.accounts.checkouts().correct_email(change, std::move(done)); });
+      [&](auto done) { c.mail->drop_topics(std::move(topics), before->email, std::move(done)); });
 }
 
 void restrict_guests(endpoint_table& table) {

@@ -124,8 +124,7 @@ result<void> resend_guest_link(request_context const& c, contract::LostGuestLink
   return c.readers.run(urgency::browse, search) ? result<void>{} : refuse(refusal_code::overloaded);
 }
 
-// Whoever got a link by mistake must not be able to take the booking over with it. Emails that wait
-// for the old address stay in the outbox, or a guest could drop anybody's by naming their address.
+// Whoever got a link by mistake must not be able to take the booking over with it.
 result<void> correct_guest_email(request_context const& c, contract::GuestEmail const& body) {
   auto const typed = TRY(personal_text(body.email, "email"));
   auto const email = TRY(normal_email(typed));

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "notify/outbox/outbox.h"
+#include "platform/base/await_result.h"
 #include "test/notify/outbox/letters.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
@@ -110,6 +111,33 @@ TEST_F(messages_of_a_booking, that_are_always_refused_hold_up_neither_others_nor
   post(train_cancelled, "A2");
   EXPECT_EQ(answer(put_off(receipt::obstacle::unclear)), "A1");
   EXPECT_EQ(take_all(), "A2 ");
+}
+
+TEST_F(messages_of_a_booking, that_failed_are_never_sent_again_after_later_news) {
+  auto const retry_first = [&] {
+    return await_result<void>([&](auto done) { box->retry(1, std::move(done)); }).has_value();
+  };
+  auto const bounce = receipt{.is = receipt::outcome::refused, .said = "550"};
+  post(order_ticketed, "A1");
+  post(train_cancelled, "A2");
+  answer(bounce);
+  answer(bounce);
+  EXPECT_TRUE(retry_first());
+  EXPECT_EQ(answer(bounce), "A1");
+  EXPECT_EQ(take_all(), "A2 ");
+  EXPECT_FALSE(retry_first());
+  EXPECT_EQ(box->list(letter_state::failed, 10, 10).size(), 1U);
+}
+
+TEST_F(messages_of_a_booking, are_dropped_without_those_of_other_bookings_or_addresses) {
+  for (auto const* const subject : {"A1", "A2", "B1"}) post(order_ticketed, subject);
+  post(order_ticketed, "A3", "right@example.org");
+  for (auto n = 0; n < 3; ++n) answer(put_off());
+  ASSERT_TRUE(await_result<void>(
+      [&](auto done) { box->drop_topics({"A"}, "ines@example.org", std::move(done)); }));
+  time.advance(15s);
+  box->wake();
+  EXPECT_EQ(take_all(), "B1 A3 ");
 }
 
 TEST_F(messages_of_a_booking, outlast_a_week_in_which_the_mail_server_takes_none) {
