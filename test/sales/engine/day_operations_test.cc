@@ -118,6 +118,13 @@ TEST_F(day_operations, notify_a_delay_again_only_when_it_moves_substantially) {
   EXPECT_TRUE(route(1).fee_free);
 }
 
+TEST_F(day_operations, notify_a_long_delay_sooner_when_it_shrinks_than_when_it_grows) {
+  sell(1, {leg_of(kFeeder.service, 0, 2)});
+  delay(120);
+  EXPECT_TRUE(delay(145).empty());
+  EXPECT_EQ(delay(105).size(), 1U);
+}
+
 TEST_F(day_operations, notify_the_end_of_a_delay_to_those_who_bought_during_it) {
   delay(50);
   sell(1, {leg_of(kFeeder.service, 0, 2)});
@@ -165,6 +172,7 @@ TEST_F(day_operations, notify_a_changed_platform_to_those_who_board_there) {
   ASSERT_EQ(moved.size(), 1U);
   EXPECT_EQ(moved[0].order, (order_id{0, 2}));
   EXPECT_EQ(route(1).status.arrival_platform, "3");
+  EXPECT_EQ(effects_of(set_platform{kFeeder, stop(kFeeder, 1), ""}).size(), 1U);
 }
 
 TEST_F(day_operations, notify_a_skipped_stop_to_its_passengers_alone_until_it_is_served_again) {

@@ -15,7 +15,7 @@
 namespace chepiao {
 namespace {
 
-// A delay is notified again when it has moved by this much, and by a quarter.
+// A delay is notified again when it has moved by this much and, if it grows, by a quarter.
 constexpr auto kRenotifyStep = seconds{15 * 60};
 
 // The live tickets of an order for one train, with the delays that will be in force.
@@ -176,8 +176,8 @@ class status_change {
              (is_notable(before_.delay_at(leg.from)) && now_ < leg.expected_departure());
     }
     // Somebody who is on board cannot miss a train that makes up time.
-    return std::chrono::abs(late - notified) >= std::max(kRenotifyStep, notified / 4) &&
-           (late > notified || now_ < leg.expected_departure());
+    if (late < notified) return notified - late >= kRenotifyStep && now_ < leg.expected_departure();
+    return late - notified >= std::max(kRenotifyStep, notified / 4);
   }
 
   std::optional<order_affected> delay(order_row const& order, booked_leg const& leg) const {
@@ -198,7 +198,7 @@ class status_change {
   std::optional<order_affected> platform_change(booked_leg const& leg) const {
     auto const was = before_.platform_at(leg.from);
     auto const is = next_.platform_at(leg.from);
-    if (was.empty() || is.empty() || was == is || now_ >= leg.expected_departure()) {
+    if (was.empty() || was == is || now_ >= leg.expected_departure()) {
       return std::nullopt;
     }
     return order_affected{.order = {},
