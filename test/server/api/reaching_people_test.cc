@@ -155,6 +155,7 @@ TEST_F(reaching_people, corrects_the_email_of_guests_only) {
   EXPECT_EQ(found("kim@example.org"), at(order, "/order_id"));
   EXPECT_EQ(found("kin@example.org"), "");
   EXPECT_EQ(timeline(order), "held paid email_corrected");
+  accepted(staff_get("orders/" + at(order, "/reference") + "/timeline?scope=booking"));
   EXPECT_EQ(at(get(booking_path(order)), "/guest_email"), "kim@example.org");
   EXPECT_EQ(at(accepted(staff_get(booking_path(order))), "/guest_email"), "absent");
 }

@@ -37,11 +37,11 @@ result<staff_order> others_order_in(request_context const& c) {
 }
 
 result<std::vector<order_view>> orders_in_scope(request_context const& c, std::string_view scope) {
-  auto const id = TRY(order_id_in_path(c));
   if (scope == "booking") {
-    auto booking = TRY(load_booking(c, id, std::nullopt));
+    auto booking = TRY(booking_in_path(c, std::nullopt));
     return std::move(booking.orders);
   }
+  auto const id = TRY(order_id_in_path(c));
   auto const found = TRY(load_staff_order(c, id));
   return std::vector{found.order};
 }

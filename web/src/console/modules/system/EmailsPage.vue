@@ -27,14 +27,12 @@ const list = useList({
     return { ...page, rows: page.letters, next: page.next_cursor }
   },
 })
-const hasActions = computed(() => list.filters.status !== 'sent' && (access.may('retryLetter') || access.may('dropLetter')))
 const columns = computed<Column<Email>[]>(() => [
   { id: 'created', header: t('c.system.emails.created'), text: ({ written_at }) => format.dateTime(written_at), secondary: true },
   { id: 'kind', header: t('c.system.emails.kind') },
   { id: 'to', header: t('c.system.emails.to') },
   { id: 'attempts', header: t('c.system.emails.attempts'), numeric: true, secondary: true },
   { id: 'response', header: t('c.system.emails.response') },
-  ...(hasActions.value ? [{ id: 'actions', header: t('c.ui.actions') }] : []),
 ])
 
 const { run: control, pending, problem } = useAsyncAction(async ({ letter_id }: Email, action: 'retry' | 'drop') => {
@@ -58,12 +56,11 @@ const { run: control, pending, problem } = useAsyncAction(async ({ letter_id }: 
         <p>{{ t(`c.system.emails.kinds.${row.kind}`) }}</p>
         <OrderLink v-if="row.booking_reference" :order="{ order_id: row.booking_reference, reference: row.booking_reference }" />
       </template>
+      <template #to="{ row }"><span class="wrap-anywhere">{{ row.to }}</span></template>
       <template #response="{ row }">
         <p class="font-mono text-sm wrap-anywhere" :class="{ 'text-danger': row.status === 'failed' }">{{ row.said }}</p>
         <p v-if="row.next_attempt_at" class="text-sm text-muted">{{ t('c.system.emails.next', { time: format.dateTime(row.next_attempt_at) }) }}</p>
-      </template>
-      <template #actions="{ row }">
-        <div class="flex gap-2 max-sm:flex-col">
+        <div v-if="row.status !== 'sent'" class="mt-2 flex flex-wrap gap-2">
           <UiButton v-if="row.can_retry && access.may('retryLetter')" :disabled="pending" @click="control(row, 'retry')">{{ t('c.system.emails.retry') }}</UiButton>
           <UiButton v-if="access.may('dropLetter')" variant="quiet" :disabled="pending" @click="control(row, 'drop')">{{ t('c.system.emails.discard') }}</UiButton>
         </div>
