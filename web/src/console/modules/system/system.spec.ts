@@ -48,7 +48,7 @@ describe('jobs', () => {
 
 describe('emails', () => {
   async function shown(page: Partial<Awaited<ReturnType<typeof systemApi.emails>>> = {}, address = '/emails') {
-    await signInWith('listLetters', 'retryLetter', 'dropLetter')
+    await signInWith('listLetters', 'retryLetter', 'dropLetter', 'getAnyBooking')
     const emails = vi.spyOn(systemApi, 'emails').mockResolvedValue({ sending: true, waiting: 3, letters: [sampleLetter(2)], next_cursor: null, ...page })
     return { ...(await mountPage(EmailsPage, address)), emails, query: () => emails.mock.lastCall?.slice(0, 2) }
   }
