@@ -23,11 +23,11 @@ result<instant> guest_grant_expiry(request_context const&, guest_grant const&);
 // The orders that the grant opens, newest first. Blocks.
 result<std::vector<stored_order>> guest_orders(request_context const&, guest_grant const&);
 
-// Queues the valid tickets of those orders for the guest's present address. Blocks.
+// Queues each paid booking for the guest's present address: its tickets, or else its link. Blocks.
 result<void> confirm_bookings_again(request_context const&, guest_grant const&);
 
-// Replaces a guest's address, and tells the old one which bookings that concerns. Blocks. Refusals:
-// as guest_checkouts::correct_email.
+// Replaces a guest's address, tells the old one which bookings that concerns, and drops their
+// unsent emails to it. Blocks. Refusals: as guest_checkouts::correct_email and outbox::drop_topics.
 result<void> replace_guest_email(request_context const&, email_change);
 
 }  // namespace chepiao::api::v1
