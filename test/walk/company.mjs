@@ -1,6 +1,7 @@
 // The coach company of the walk: its timetable, products and terms as data, and the feed that tells the server about them.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { runOf } from './notation.mjs'
 
 export const minute = 60_000
 export const hour = 60 * minute
@@ -21,7 +22,7 @@ export const distance = (from, to) => Math.abs(kilometres[from] - kilometres[to]
 
 const calls = (first, ...stops) => stops.map((station, i) => ({ station, minutes: (first + i) * 60 }))
 /** A main line and a branch from BIR. Every service runs daily. */
-export const services = {
+export const feedServices = {
   11: calls(7, 'ALD', 'BIR', 'CED', 'DAM'),
   13: calls(9, 'ALD', 'BIR', 'CED', 'DAM'),
   15: calls(11, 'ALD', 'BIR', 'CED', 'DAM'),
@@ -32,6 +33,12 @@ export const services = {
   22: calls(13.5, 'ELM', 'BIR'),
   24: calls(17.5, 'ELM', 'BIR'),
 }
+/** It runs only on the days for which the dispatcher has copied another service. */
+export const extraService = { number: '17', copyOf: '13' }
+export const services = { ...feedServices, [extraService.number]: calls(15, 'ALD', 'BIR', 'CED', 'DAM') }
+const lineOf = (service) => (service.startsWith('1') ? 'main' : 'branch')
+/** A second driver has some services, so that it shows if assignments end up on other coaches. */
+export const driversOf = (service) => (['11', '14', '23'].includes(service) ? ['driver', 'relief'] : ['driver'])
 /** Its last seats are kept for the counter. */
 export const counterQuota = { service: '15', percent: 25 }
 
@@ -50,7 +57,8 @@ export const extras = {
   seat: { category: 'seat_choice', amount: 200 },
 }
 export const pass = {
-  code: 'rides', product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'], stations: ['ALD', 'BIR', 'CED'] }, refund: [[0, 0]], change: 0,
+  code: 'rides', refund: [[0, 0]], change: 0,
+  product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'], kinds: ['line:main'], stations: ['ALD', 'BIR', 'CED'] },
 }
 /** The kilometres of a ride that the pass pays for. It ends one stop short of the main line's end. */
 export const passDistance = ({ service, from, to }) => (service.startsWith('1') ? distance(...[from, to].map((stop) => (stop === 'DAM' ? 'CED' : stop))) : 0)
@@ -73,11 +81,29 @@ export const dailyLimits = {
 }
 
 /** What an import can change: the standard fare of a kilometre, and the minutes by which services are retimed. */
-export const firstEdition = { rate: 10, shifts: {} }
+export const firstFeed = { rate: 10, shifts: {} }
+/** The feed with the operator's changes. `rates` are by their first day, and `shifts` by service or by departure. */
+export const firstEdition = { rates: { 0: firstFeed.rate }, shifts: {} }
+export const rateOf = ({ rates }, ride) => Object.entries(rates).findLast(([first]) => first <= ride.day)[1]
+export const shiftOf = ({ shifts }, ride) => shifts[runOf(ride)] ?? shifts[ride.service] ?? 0
+
+/** Other labels for the same timetable: the `keys` of services, and the ids and names of `routes`. Swapped ones were another's before. */
+export const disguises = {
+  keys: {
+    usual: (number) => number,
+    new: (number) => `trip-${number}`,
+    swapped: (number) => Object.keys(feedServices).at(Object.keys(feedServices).indexOf(number) - 1),
+  },
+  routes: {
+    usual: { main: ['main', 'Main Line'], branch: ['branch', 'Branch Line'] },
+    new: { main: ['r1', 'Valley Flyer'], branch: ['r2', 'Elm Shuttle'] },
+    swapped: { main: ['branch', 'Main Express'], branch: ['main', 'Branch Express'] },
+  },
+}
 
 const toml = (value) => Array.isArray(value) ? `[${value.map(toml).join(', ')}]`
   : typeof value === 'object' ? `{ ${Object.entries(value).map(([key, each]) => `${key} = ${toml(each)}`).join(', ')} }` : JSON.stringify(value)
-const clockTime = (minutes) => new Date(minutes * minute).toISOString().slice(11, 16)
+export const clockTime = (minutes) => new Date(minutes * minute).toISOString().slice(11, 16)
 
 function ruleSet([code, { refund, change }], i) {
   return [
@@ -88,21 +114,26 @@ function ruleSet([code, { refund, change }], i) {
   ].join('\n')
 }
 
-export function writeFeed(folder, { rate, shifts }) {
+/** With `split`, each service is two, and the second begins on that day. */
+export function writeFeed(folder, { rate, shifts, keys = 'usual', routes = 'usual', split }) {
+  const periods = split ? [['', `daily ${dateOf(0)}..${dateOf(split - 1)}`], ['-next', `daily ${dateOf(split)}..${dateOf(365)}`]] : [['', 'daily']]
+  const trips = Object.keys(feedServices).flatMap((number) => periods.map(([suffix, days]) => ({ key: disguises.keys[keys](number) + suffix, number, days })))
+  const lines = disguises.routes[routes]
   const products = [
     ...Object.entries(fares).map(([code, { product }]) => ({ code, ...product })),
     ...Object.entries(extras).map(([code, extra]) => ({ code, kind: 'extra', ...extra })),
     { code: pass.code, kind: 'pass', ...pass.product },
     { kind: 'gift_card', ...giftCard },
   ]
-  const stops = Object.entries(services).flatMap(([number, all]) => all.map(({ station, minutes }, i) => {
+  const stops = trips.flatMap(({ key, number }) => services[number].map(({ station, minutes }, i, all) => {
     const time = clockTime(minutes + (shifts[number] ?? 0))
-    return [number, i + 1, station, i > 0 ? time : '', i < all.length - 1 ? time : '', distance(all[0].station, station)].join()
+    return [key, i + 1, station, i > 0 ? time : '', i < all.length - 1 ? time : '', distance(all[0].station, station)].join()
   }))
   const files = {
     'network.toml': ['name = "Walk Coaches"', 'currency = "EUR"', 'zone = "Asia/Shanghai"'],
     'stations.csv': ['code,name', ...stations.map((code) => `${code},Stop ${code}`)],
-    'services.csv': ['key,numbers,kind,formation,days', ...Object.keys(services).map((number) => `${number},${number},bus,van,daily`)],
+    'services.csv': ['key,numbers,kind,formation,days,route_id', ...trips.map(({ key, number, days }) => `${key},${number},bus,van,${days},${lines[lineOf(number)][0]}`)],
+    'routes.csv': ['route_id,long_name,type,agency_name', ...Object.values(lines).map((line) => `${line},3,Walk Coaches`)],
     'stops.csv': ['key,sequence,station,arrive,depart,km', ...stops],
     'rates.csv': ['kind,class,minor_per_1000_km,minimum', `,${seatClass},${rate * 1000},1`],
     'fares.toml': ['rounding_step = 1'],
@@ -130,5 +161,5 @@ export function writeFeed(folder, { rate, shifts }) {
     'rules.toml': Object.entries({ ...fares, [pass.code]: pass }).map(ruleSet),
   }
   mkdirSync(folder, { recursive: true })
-  for (const [name, lines] of Object.entries(files)) writeFileSync(join(folder, name), `${lines.join('\n')}\n`)
+  for (const [name, rows] of Object.entries(files)) writeFileSync(join(folder, name), `${rows.join('\n')}\n`)
 }

@@ -19,7 +19,10 @@ const features = [
   ['guest', ({ isGuest }) => isGuest],
   ['connection', ({ view }) => view.journeys.some(({ legs }) => legs.length > 1)],
 ]
-const recordedOperations = ['refund', 'change', 'seat', 'extras', 'reroute', 'waive', 'adjust', 'returnFee', 'voidSale', 'correctTender', 'reverse', 'delay', 'cancel', 'shorten', 'import', 'restart', 'board']
+const recordedOperations = [
+  'refund', 'change', 'seat', 'extras', 'reroute', 'waive', 'adjust', 'returnFee', 'voidSale', 'correctTender', 'reverse', 'delay', 'cancel', 'shorten',
+  'import', 'editTimes', 'editRate', 'shift', 'addDeparture', 'restart', 'board',
+]
 const names = [...features.map(([name]) => name), ...recordedOperations]
 const pairOf = (a, b) => [a, b].sort().join(' + ')
 const excludeEachOther = (a, b) => ['sold by ', 'code '].some((prefix) => a.startsWith(prefix) && b.startsWith(prefix))

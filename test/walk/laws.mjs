@@ -3,7 +3,7 @@
 // A check runs if the step's event has the field `needs`. With `eachBooking` it runs for every booking that the step has read.
 // It returns what is wrong, or nothing. A breach with an amount `by` can be excused up to a margin: see exemptions.mjs.
 import { channels } from './channels.mjs'
-import { extras, fares, feeFreeDelayMinutes, hour, pass, services } from './company.mjs'
+import { driversOf, extras, fares, feeFreeDelayMinutes, hour, pass, rateOf, services } from './company.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
@@ -64,12 +64,21 @@ const stock = {
   },
 }
 
+const misListed = ({ ride: { from, to, day }, listing }, { tally }) => first(tally.rides(from, to, day), (ride) => {
+  const row = listing.find(({ service }) => service === ride.service)
+  if (!tally.isOnSale(ride)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
+  if (!row) return `${rideText(ride)} is not listed`
+  return below('seats', row.free, tally.certainSeats(ride)) || above('seats', row.free, tally.freeSeats(ride).length)
+    || (row.departs && differs(`time of ${rideText(ride)}`, row.departs, tally.departs(ride)))
+    || (row.free > 0 && differs(`price of ${rideText(ride)}`, row.price, listPrice({ ...ride, type: 'adult', fare: 'standard', rate: rateOf(tally.edition, ride) })))
+})
+
 const oneAnswer = {
   'every channel sells what was asked, at the same price': {
     eachBooking(event, { tally }) {
       if (!isFirstSale(event)) return undefined
-      const { request: { rides, party, promo }, via, rate, tickets, view } = event.booking
-      const wanted = ticketsFor(rides, party, via === 'waitlist' ? { ...tally.edition, rate } : tally.edition)
+      const { request: { rides, party, promo }, via, edition, tickets, view } = event.booking
+      const wanted = ticketsFor(rides, party, via === 'waitlist' ? { ...tally.edition, rates: edition.rates } : tally.edition)
       const [total, price] = [view.orders[0].total.amount, directPrice(wanted, promo)]
       return differs('tickets', tickets.map(describe).sort(), wanted.map(describe).sort())
         || above(`total by ${via}`, total, price) || below(`total by ${via}`, total, price)
@@ -77,14 +86,7 @@ const oneAnswer = {
   },
   'every channel lists the coaches on sale, with their times, seats and prices': {
     needs: 'listing',
-    check: ({ ride: { from, to, day }, listing }, { tally }) => first(tally.rides(from, to, day), (ride) => {
-      const row = listing.find(({ service }) => service === ride.service)
-      if (!tally.isOnSale(ride)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
-      if (!row) return `${rideText(ride)} is not listed`
-      return below('seats', row.free, tally.certainSeats(ride)) || above('seats', row.free, tally.freeSeats(ride).length)
-        || (row.departs && differs('time', row.departs, tally.departs(ride)))
-        || (row.free > 0 && differs('price', row.price, listPrice({ ...ride, type: 'adult', fare: 'standard', rate: tally.edition.rate })))
-    }),
+    check: misListed,
   },
   'a ticket shows the expected time': {
     eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket)), (ticket) =>
@@ -309,6 +311,17 @@ const pastStays = {
 }
 
 const decisionsStay = {
+  "a catalog version has each coach once, with the operator's times, prices and cancellations": {
+    needs: 'timetable',
+    check: ({ timetable }, world) => first(timetable, ({ ride, listing }) => misListed({ ride, listing }, world) || first(listing, ({ service, free }) =>
+      (listing.filter((row) => row.service === service).length > 1 || (free > 0 && !world.tally.exists({ ...ride, service })))
+      && `${rideText({ ...ride, service })} is listed once too often`)),
+  },
+  "the dispatcher's list has each departure once, with its drivers": {
+    needs: 'rosters',
+    check: ({ rosters }) => first(rosters, ({ run, drivers }) => differs(`rows of ${runOf(run)}`, rosters.filter((row) => runOf(row.run) === runOf(run)).length, 1)
+      || differs(`drivers of ${runOf(run)}`, drivers, driversOf(run.service))),
+  },
   'a repeated request changes nothing': {
     needs: 'repeated',
     eachBooking: ({ repeated, booking, before }) => differs('order', ...repeated)

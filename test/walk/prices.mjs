@@ -1,5 +1,5 @@
 // What tickets cost and which fees their terms allow, worked out from the company's data and the manual alone.
-import { discounts, distance, extras, fares, hour, pass, passDistance, promoCodes, services, types } from './company.mjs'
+import { discounts, distance, extras, fares, hour, pass, passDistance, promoCodes, rateOf, services, shiftOf, types } from './company.mjs'
 import { rideText } from './notation.mjs'
 
 export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
@@ -9,9 +9,9 @@ const fareShare = (fare, percent) => Math.floor(fare * percent / 100)
 export const extrasPrice = (codes) => sum(codes, (code) => extras[code].amount)
 export const termsOf = (ticket) => fares[ticket.fare] ?? pass
 
-/** The tickets that a party needs for some rides, at the price list `rate` and the timetable's `shifts`. One that a pass pays in full has no fare. */
-export const ticketsFor = (rides, party, { rate, shifts }) => rides.flatMap((ride) => party.map((person) => ({
-  ...ride, ...person, rate, shift: shifts[ride.service] ?? 0, pass: person.hasPass && passDistance(ride) > 0,
+/** The tickets that a party needs for some rides, at the prices and times of `edition`. One that a pass pays in full has no fare. */
+export const ticketsFor = (rides, party, edition) => rides.flatMap((ride) => party.map((person) => ({
+  ...ride, ...person, rate: rateOf(edition, ride), shift: shiftOf(edition, ride), pass: person.hasPass && passDistance(ride) > 0,
   fare: person.hasPass && passDistance(ride) === distance(ride.from, ride.to) ? undefined : ride.fare ?? 'standard',
   extras: [...person.extras, ...(ride.seats && !person.lap ? ['seat'] : [])],
 })))

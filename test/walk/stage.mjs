@@ -12,7 +12,7 @@ import { compileProtos, GrpcClient } from '../drill/grpc-client.mjs'
 import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
 import { WireClient } from '../drill/wire-client.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
-import { dailyLimits, dateOf, epoch, firstEdition, hour, minute, promoCodes, roles, services, writeFeed } from './company.mjs'
+import { dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
 
@@ -68,15 +68,15 @@ export class Stage {
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
     mkdirSync(this.mailbox.folder)
     this.clock = new Clock(startTime - 5 * minute)
-    await this.import(firstEdition)
+    await this.import(firstFeed)
     await this.#start()
     await this.#createAccounts()
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
-    for (const [service, [first, second]] of Object.entries(services)) {
+    for (const [service, [first, second]] of Object.entries(feedServices)) {
       const { journeys } = await this.call(null, 'GET', `journeys?from=${first.station}&to=${second.station}&date=${dateOf(1)}`)
       const id = journeys.find(({ legs }) => legs[0].service === service).legs[0].departure_id
       this.prefixes[service] = id.split('-')[0]
-      await this.call('boss', 'PUT', `admin/departures/${id}/drivers`, { every_day: ['driver'] })
+      await this.call('boss', 'PUT', `admin/departures/${id}/drivers`, { every_day: driversOf(service) })
     }
     await this.stop('stop')
     cpSync(this.data, `${this.data}-template`, { recursive: true })
@@ -84,7 +84,7 @@ export class Stage {
   }
 
   async #createAccounts() {
-    for (const username of ['boss', office, ...customers, ...roles]) {
+    for (const username of ['boss', 'relief', office, ...customers, ...roles]) {
       await this.call(null, 'POST', 'accounts', { username, password, email: `${username}@example.org` })
     }
     await until('the links that confirm the addresses', () => {
@@ -94,6 +94,7 @@ export class Stage {
     for (const name of customers) await this.call(name, 'POST', 'email-confirmations', { token: /#(\S+)/.exec(this.mailbox.to(name)[0].text)[1] })
     await this.command('staff', 'appoint', 'boss')
     for (const role of roles) await this.call('boss', 'PUT', 'admin/grants', { username: role, role })
+    await this.call('boss', 'PUT', 'admin/grants', { username: 'relief', role: 'driver' })
     for (const [role, limits] of Object.entries(dailyLimits)) await this.call('boss', 'PUT', `admin/role-limits/${role}`, limits)
     for (const name of [office, ...customers]) await this.call('boss', 'PUT', `admin/balances/${name}`, { balance: openingBalance, was: 0 })
     await this.call('boss', 'PUT', 'admin/agency/offices/ALD001', { name: 'Agency', station: 'ALD', buyer: office })
@@ -164,8 +165,8 @@ export class Stage {
       (error, out, err) => (error ? reject(new Error(`chepiao ${words[0]}: ${out}${err}`)) : resolve(out))))
   }
 
-  import(edition) {
-    writeFeed(join(this.folder, 'feed'), edition)
+  import(feed) {
+    writeFeed(join(this.folder, 'feed'), feed)
     return this.command('import', 'native', join(this.folder, 'feed'), '--accept', 'all', '--on-conflict', 'refund')
   }
 
@@ -197,8 +198,8 @@ export class Stage {
   }
 
   /** A call of /api/v1 as `user`. Returns the body, or throws a Refusal. */
-  async call(user, method, path, body, key = method === 'GET' ? undefined : randomUUID()) {
-    const response = await this.http.call(method, `/api/v1/${path}`, { body, key, token: user && await this.token(user) })
+  async call(user, method, path, body, key = method === 'GET' ? undefined : randomUUID(), headers = {}) {
+    const response = await this.http.call(method, `/api/v1/${path}`, { body, key, headers, token: user && await this.token(user) })
     if (response.status < 300) return response.body
     const text = `${method} ${path}: ${response.status} ${response.body?.code} ${response.body?.field ?? ''} ${response.body?.detail}`
     throw response.status < 500 ? new Refusal(response.body?.code, text) : new Error(text)

@@ -1,6 +1,6 @@
 // The walk's own record of how the coaches run and what is taken in them.
 import {
-  connectionMinutes, counterQuota, epoch, day as dayLength, extras, fares, firstEdition, minute, seats, services, stations,
+  connectionMinutes, counterQuota, epoch, day as dayLength, extras, fares, feedServices, firstEdition, firstFeed, minute, seats, services, shiftOf, stations,
 } from './company.mjs'
 import { runOf } from './notation.mjs'
 
@@ -10,6 +10,7 @@ export const overlaps = (a, b) => runOf(a) === runOf(b)
   && stopIndex(a.service, a.from) < stopIndex(a.service, b.to) && stopIndex(a.service, b.from) < stopIndex(a.service, a.to)
 
 export class Tally {
+  feed = firstFeed
   edition = firstEdition
   /** By departure: minutes. */
   delays = new Map()
@@ -27,9 +28,10 @@ export class Tally {
   }
 
   scheduled({ service, day }, station) {
-    return epoch + day * dayLength + (services[service][stopIndex(service, station)].minutes + (this.edition.shifts[service] ?? 0)) * minute
+    return epoch + day * dayLength + (services[service][stopIndex(service, station)].minutes + shiftOf(this.edition, { service, day })) * minute
   }
 
+  exists = (run) => run.service in feedServices || runOf(run) in this.edition.shifts
   delay = (ride) => this.delays.get(runOf(ride)) ?? 0
   departs = (ride) => this.scheduled(ride, ride.from) + this.delay(ride) * minute
   arrives = (ride) => this.scheduled(ride, ride.to) + this.delay(ride) * minute
@@ -47,7 +49,7 @@ export class Tally {
 
   rides(from, to, day) {
     return Object.keys(services).filter((service) => stopIndex(service, from) >= 0 && stopIndex(service, from) < stopIndex(service, to))
-      .map((service) => ({ service, day, from, to }))
+      .map((service) => ({ service, day, from, to })).filter(this.exists)
   }
 
   /** The routes of a day that change coaches at `via`. */

@@ -1,5 +1,5 @@
 // The state of one run: the bookings as their buyers see them, and the money that the walk has handed over.
-import { dateOf, day, epoch, seatClass } from './company.mjs'
+import { dateOf, day, epoch, rateOf, seatClass, shiftOf } from './company.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { isExplained } from './refusals.mjs'
 import { Refusal, until } from './stage.mjs'
@@ -83,6 +83,8 @@ export class World {
   /** By account: what staff have added to its balance. */
   topUps = {}
   watchJobs = new Set()
+  /** By departure: its id, which a catalog version may change. */
+  ids = new Map()
   /** By date: the ledger's figures as they were first shown. */
   closedDays = new Map()
   /** The bookings that were read in this step, each with the `tickets`, `view` and `net` that it had before. */
@@ -90,11 +92,12 @@ export class World {
 
   constructor(stage) {
     this.stage = stage
+    this.prefixes = { ...stage.prefixes }
     this.call = stage.call.bind(stage)
     this.tally = new Tally(() => stage.clock.now())
   }
 
-  departureId = (ride) => `${this.stage.prefixes[ride.service]}-${dateOf(ride.day).replaceAll('-', '')}`
+  departureId = (ride) => this.ids.get(runOf(ride)) ?? `${this.prefixes[ride.service]}-${dateOf(ride.day).replaceAll('-', '')}`
 
   leg = (ride) => ({
     departure_id: this.departureId(ride), from: ride.from, to: ride.to, class: seatClass,
@@ -119,7 +122,7 @@ export class World {
   }
 
   /** It joins `bookings` when it is first read. */
-  newBooking = (fields) => new Booking({ rate: this.tally.edition.rate, ...fields })
+  newBooking = (fields) => new Booking({ edition: this.tally.edition, ...fields })
 
   async read(booking, { isMoved } = {}) {
     if (!this.touched.has(booking)) this.touched.set(booking, { tickets: booking.tickets, view: booking.view, net: booking.view ? booking.net : 0 })
@@ -149,8 +152,8 @@ export class World {
       const isOriginal = (old) => old && isSameRide(isMoved ? { ...old, service: ticket.service, day: ticket.day } : old, ticket)
       const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find(isOriginal)
       const isReissued = known.has(ticket.id) || isMoved || ticket.replaces.length === order.tickets.length
-      ticket.rate = (isReissued ? original?.rate : undefined) ?? (order.waits_for ? booking.rate : this.tally.edition.rate)
-      ticket.shift = known.get(ticket.id)?.shift ?? this.tally.edition.shifts[ticket.service] ?? 0
+      ticket.rate = (isReissued ? original?.rate : undefined) ?? rateOf(order.waits_for ? booking.edition : this.tally.edition, ticket)
+      ticket.shift = known.get(ticket.id)?.shift ?? shiftOf(this.tally.edition, ticket)
       ticket.isOwed = original?.isOwed
       ticket.takesNoRide = original?.takesNoRide
       known.set(ticket.id, ticket)

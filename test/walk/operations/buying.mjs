@@ -23,10 +23,11 @@ function planPurchase(world, random, via, route) {
   }
 }
 
-/** Undefined if the step needs a pass that a shortened script no longer buys. */
+/** Undefined if the step needs a pass that a shortened script no longer buys, or an extra departure that its day does not have. */
 function requestOf(world, step) {
   const party = parseParty(step.party)
   if (party.some((person) => person.hasPass) && !world.passes.has(step.buyer)) return undefined
+  if (!step.rides.map(parseRide).every(world.tally.exists)) return undefined
   const seated = party.filter((person) => !person.lap).length
   const rides = step.rides.map(parseRide).map((ride) => {
     const free = world.tally.freeSeats(ride)
@@ -121,6 +122,7 @@ export const buying = {
     plan: (world, random) => world.watchJobs.size < 3 && planPurchase(world, random, 'watch', [busyRide(world, random) ?? someRide(world, random)]),
     async run(world, step) {
       const request = requestOf(world, step)
+      if (!request) return undefined
       const [ride] = request.rides
       const order = orderBody(world, request)
       const { answer, refusal } = await attempt(world.call(step.buyer, 'POST', 'watch-jobs', {

@@ -1,5 +1,5 @@
 // The random choices that several operations share.
-import { fares, promoCodes, services, stations } from '../company.mjs'
+import { fares, feedServices, promoCodes, services, stations } from '../company.mjs'
 import { rideText } from '../notation.mjs'
 
 /** Few days, so that coaches fill up. */
@@ -12,7 +12,7 @@ export function someRoute(world, random, from = random.pick(stations), to = rand
 }
 
 export function someRide(world, random) {
-  const service = random.pick(Object.keys(services))
+  const service = random.pick(Object.keys(feedServices))
   const first = random.below(services[service].length - 1)
   const last = first + 1 + random.below(services[service].length - 1 - first)
   return { service, day: someDay(world, random), from: services[service][first].station, to: services[service][last].station }

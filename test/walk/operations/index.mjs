@@ -5,6 +5,7 @@
 // laws, or nothing if what the step names does not exist.
 import { afterSale } from './after-sale.mjs'
 import { buying } from './buying.mjs'
+import { catalog } from './catalog.mjs'
 import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
@@ -12,4 +13,4 @@ import { operator } from './operator.mjs'
 import { reading } from './reading.mjs'
 import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...reading, ...recovery }
+export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...recovery }

@@ -1,5 +1,5 @@
-// Operations of the company and of time: disruptions, imports, boarding and restarts.
-import { day, epoch, minute, services } from '../company.mjs'
+// Operations of the company and of time: disruptions, boarding and restarts.
+import { day, epoch, minute } from '../company.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
 import { until } from '../stage.mjs'
 import { isHeld } from '../tally.mjs'
@@ -49,28 +49,6 @@ export const operator = {
     run(world, step) {
       const run = parseRide(step.run)
       return dispatch(world, run, 'shorten', { from: run.from, to: run.to, ...moveTo(world, step) }, (tally) => tally.cuts.set(runOf(run), run))
-    },
-  },
-
-  import: {
-    weight: 0.25,
-    plan: ({ tally: { edition } }, random) => random.pick([
-      { ...edition },
-      { ...edition, rate: random.pick([8, 10, 12]) },
-      { ...edition, rate: random.pick([8, 10, 12]) },
-      { ...edition, shifts: { ...edition.shifts, [random.pick(Object.keys(services))]: random.pick([-15, 0, 15, 45]) } },
-    ]),
-    async run(world, { rate, shifts }) {
-      const { tally } = world
-      const gain = (service) => (tally.edition.shifts[service] ?? 0) - (shifts[service] ?? 0)
-      const retimed = Object.keys(services).filter(gain)
-      // A coach that has set out runs as it was sold, which the tally does not follow.
-      const start = (service) => tally.scheduled({ service, day: tally.today }, services[service][0].station) - Math.max(0, gain(service)) * minute
-      if (retimed.some((service) => start(service) < tally.now())) return undefined
-      await world.stage.import({ rate, shifts })
-      tally.edition = { rate, shifts }
-      await world.readAll(world.open)
-      return { everywhere: true, keepsSales: true, byOperator: retimed.length > 0 }
     },
   },
 

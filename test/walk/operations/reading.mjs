@@ -12,7 +12,7 @@ const fromSearch = ({ journeys = [] }) => journeys.map(({ legs: [leg], classes: 
 }))
 
 /** What each channel lists between two stops on a day: [{service, free, price, departs}]. */
-const listings = {
+export const listings = {
   shop: async (world, { from, to, day }) => fromSearch(await world.call(null, 'GET', `journeys?from=${from}&to=${to}&date=${dateOf(day)}&changes=0`)),
   grpc: async (world, { from, to, day }) => fromSearch(await grpc(world, null, 'Inventory.Availability', { from, to, date: dateOf(day) })),
   host: async (world, ride) => (await hostLines(world, ride)).map(({ train, classes: [offer] }) => ({
