@@ -398,6 +398,10 @@ terms:
   fare-rules: {en: "price adjustments", zh: "调价规则"}
   passenger-types: {en: "passenger types", zh: "乘客类型"}
   products: {en: "products", zh: "产品"}
+  carriers: {en: "carriers", zh: "承运人"}
+  lines: {en: "lines", zh: "线路"}
+  fare-periods: {en: "price changes", zh: "调价安排"}
+  own-changes: {en: "own changes", zh: "自行修改"}
   product-order: {en: "order of products", zh: "产品顺序"}
   order-discounts: {en: "return and group discounts", zh: "往返和团体折扣"}
   recharge: {en: "top-up", zh: "充值"}

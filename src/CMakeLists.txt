@@ -55,7 +55,7 @@ chepiao_library(catalog/fare
   EXTERNAL proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
 chepiao_library(catalog/bundle PUBLIC catalog/fare EXTERNAL tomlplusplus::tomlplusplus)
-chepiao_library(catalog/bundle_import PUBLIC catalog/bundle catalog/import)
+chepiao_library(catalog/bundle_import PUBLIC catalog/bundle catalog/import EXTERNAL Boost::json)
 chepiao_library(catalog/export
   PUBLIC catalog/bundle
   PRIVATE catalog/import catalog/routing

@@ -21,6 +21,29 @@ schemas:
         type: string
         description: English name. Where the timetable has none, one derived from the pinyin, or else `name`.
         examples: [Beijing]
+      address: {type: string, description: "In searches, departures and orders, if it has one."}
+      directions: {type: string, description: How to find it. Likewise.}
+
+  ServiceTitle:
+    type: string
+    description: What to show passengers in place of `service`, where that was made of a feed's trip id. It is the name of the line.
+
+  Line:
+    type: object
+    description: Absent if the service has none.
+    required: [id, name]
+    properties:
+      id: {type: string, description: It stays when the line gets another name or route id.}
+      name: {type: string}
+
+  Carrier:
+    type: object
+    description: The company that runs the service. Absent if the timetable names none.
+    required: [id, name]
+    properties:
+      id: {type: string, description: It stays when the carrier gets another name or agency id.}
+      name: {type: string}
+      url: {type: string}
 
   PlaceMatch:
     type: object
@@ -34,6 +57,8 @@ schemas:
       name: {type: string, examples: [北京南]}
       name_en: {type: string, examples: [Beijing South]}
       kind: {type: string, enum: [station, city]}
+      near: {type: string, description: "Of a station that has a namesake elsewhere: the nearest one with another name."}
+      near_en: {type: string}
 
   DocumentType:
     type: string
@@ -100,6 +125,9 @@ schemas:
       departure_id: {type: string, description: "The departure's present id; of a ticket that is gone, its last."}
       service: {type: string, description: Train number as sold.}
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at:
@@ -213,6 +241,9 @@ schemas:
       departure_id: {type: string}
       service: {type: string}
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at: {type: [string, "null"], format: date-time}
@@ -591,6 +622,9 @@ schemas:
       departure_id: {type: string, description: The departure.}
       service: {type: string, description: Train number as shown.}
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at: {type: string, format: date-time, description: Scheduled departure.}
@@ -605,6 +639,9 @@ schemas:
       departure_id: {type: string, description: The departure's present id.}
       service: {type: string, description: Train number as sold.}
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       departs_at:
@@ -717,7 +754,11 @@ schemas:
         passenger-types,
         products,
         product-order,
-        order-discounts
+        order-discounts,
+        carriers,
+        lines,
+        fare-periods,
+        own-changes
       ]
 
   DraftEntityName:

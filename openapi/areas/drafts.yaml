@@ -113,8 +113,14 @@ operations:
       - name: replace
         in: query
         required: false
-        description: "`all` also replaces the fares, formations, name and days that the feed does not supply."
-        schema: {x-unchecked: [enum], type: string, enum: [all]}
+        description: "`all` also replaces the fares, formations, name and days that the feed does not supply. `edits` only lets the feed
+          replace what was changed or added in earlier drafts."
+        schema: {x-unchecked: [enum], type: string, enum: [all, edits]}
+      - name: agencies
+        in: query
+        required: false
+        description: "The ids or names of the GTFS agencies to import, joined by `|`, or `all`. Default: as in the last import."
+        schema: {type: string, x-max-bytes: 4000}
     body: {required: true, content: {application/zip: {schema: {type: string, contentMediaType: application/zip}}}}
     responses:
       202: {description: "Accepted, and stored durably.", schema: Draft}
@@ -657,6 +663,10 @@ schemas:
       - {$ref: DraftProduct}
       - {$ref: DraftProductOrder}
       - {$ref: DraftOrderDiscounts}
+      - {$ref: DraftCarrier}
+      - {$ref: DraftLine}
+      - {$ref: DraftFarePeriod}
+      - {$ref: DraftOwnChange}
 
   DraftEntity:
     allOf:
@@ -722,6 +732,47 @@ schemas:
       other_names: {type: array, items: {type: string}}
       latitude: {type: [number, "null"]}
       longitude: {type: [number, "null"]}
+      address: {type: [string, "null"]}
+      directions: {type: [string, "null"]}
+
+  DraftCarrier:
+    type: object
+    description: "`carriers/{id}`"
+    required: [name]
+    properties:
+      id: {type: string}
+      name: {type: string}
+      url: {type: [string, "null"]}
+
+  DraftLine:
+    type: object
+    description: "`lines/{id}`"
+    required: [name]
+    properties:
+      id: {type: string}
+      name: {type: string}
+      carrier: {type: [string, "null"]}
+      route: {type: string, readOnly: true, description: The `route` of its services.}
+      kind: {type: [string, "null"], readOnly: true, description: The `kind` of those that a GTFS feed brings.}
+
+  DraftFarePeriod:
+    type: object
+    description: "`fare-periods/{from}`: a day on which other prices begin. If a draft adds one, its edits of prices apply from that day."
+    properties:
+      from: {type: string, format: date}
+      set_by: {type: string, enum: [operator, source], readOnly: true}
+
+  DraftOwnChange:
+    type: object
+    description: "`own-changes/{collection},{entity}`: something that an import leaves as the operator made it. Saving it with `conflict` false
+      keeps the operator's value, and deleting it returns to the source's."
+    properties:
+      collection: {$ref: DraftCollection}
+      entity: {type: string, description: Its key.}
+      source: {type: [object, "null"], readOnly: true, description: Null if the source lacks it.}
+      own: {type: [object, "null"], readOnly: true, description: Null if the operator deleted it.}
+      conflict: {type: boolean, description: The source has changed it since.}
+      conflict_on: {type: [string, "null"], format: date, readOnly: true}
 
   DraftTransferTime:
     type: object

@@ -235,7 +235,9 @@ schemas:
     description: Every list that is not empty must fit.
     required: [kinds, numbers, classes, stations]
     properties:
-      kinds: {type: array, items: {type: string}, description: Patterns of service kinds.}
+      kinds: {type: array, items: {type: string}, description: "Patterns of service kinds, or `line:ID` or `carrier:ID`."}
+      kind_names: {type: array, items: {type: string}, description: "For each of `kinds`, the name of its line or carrier. Absent if they are the same."}
+      other_stops: {type: array, items: {type: string}, description: "Codes of stops that count too, since they are one place with one of `stations`."}
       numbers: {type: array, items: {type: string}, description: "Patterns of service numbers: `*` is any text, `?` a character, `#` a digit."}
       classes: {type: array, items: {type: string}, description: Class codes.}
       stations: {type: array, items: {$ref: StationRef}, description: A ride begins and ends among them.}

@@ -9,7 +9,7 @@ operations:
     route: GET /api/v1/admin/reports/sales
     summary: Report tickets and revenue by day of sale
     description: "`totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded, fees and
-      net_change_tickets. `by=train` takes no channel, method or class. Each request is written to the audit log."
+      net_change_tickets. `by=train`, `line` and `carrier` take no channel, method or class. Each request is written to the audit log."
     permission: {zh: 查看销售报表, en: See the sales report, roles: [finance, auditor]}
     audit: status_only
     queryName: ReportQuery
@@ -21,7 +21,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [period, class, train, channel, method], default: period, x-unchecked: [enum, default], x-empty: absent}
+        schema: {type: string, enum: [period, class, train, line, carrier, channel, method], default: period, x-unchecked: [enum, default], x-empty: absent}
       - ReportCurrency
       - ReportChannel
       - ReportMethod
@@ -619,7 +619,7 @@ schemas:
       from: {type: string, format: date}
       until: {type: string, format: date}
       period: {type: string, enum: [day, week, month]}
-      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure, product, passenger_type, tender, employee]}
+      by: {type: string, enum: [period, channel, method, class, cause, train, pair, departure, product, passenger_type, tender, employee, line, carrier]}
       up_to_date:
         type: boolean
         description: "False while the sums are catching up with the journal: recent sales may be missing."

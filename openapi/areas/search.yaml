@@ -71,8 +71,8 @@ operations:
       - name: changes
         in: query
         required: false
-        description: The maximum number of changes.
-        schema: {type: integer, minimum: 0, maximum: 2, default: 0}
+        description: The maximum number of changes. More than two are used only where fewer lead nowhere.
+        schema: {type: integer, minimum: 0, maximum: 4, default: 0}
         example: 2
       - name: sort
         in: query
@@ -241,8 +241,8 @@ operations:
       - name: changes
         in: query
         required: false
-        description: The maximum number of changes.
-        schema: {type: integer, minimum: 0, maximum: 2, default: 0}
+        description: The maximum number of changes. More than two are used only where fewer lead nowhere.
+        schema: {type: integer, minimum: 0, maximum: 4, default: 0}
         example: 2
       - name: passengers
         in: query
@@ -471,6 +471,9 @@ schemas:
       city: {type: string, description: City; empty when unknown., examples: [北京]}
       city_en: {type: string, description: The city in English; empty when unknown., examples: [Beijing]}
       code_assumed: {type: boolean, description: "The feed named no code: this one was made by the importer."}
+      address: {type: string}
+      near: {type: string, description: "Of a station that has a namesake elsewhere: the nearest one with another name."}
+      near_en: {type: string}
 
   Stations:
     type: object
@@ -594,6 +597,9 @@ schemas:
         description: Train number as shown; the numbers of one run are joined by a slash.
         examples: [G1, D48/D49]
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       numbers: {type: array, items: {type: string}, description: All numbers of the run.}
       kind: {type: string, description: Kind of service., examples: [G]}
       from: {$ref: StationRef}
@@ -743,6 +749,9 @@ schemas:
       date: {type: string, description: Service day., format: date}
       service: {type: string, description: Train number as shown.}
       mode: {$ref: TransportMode}
+      title: {$ref: ServiceTitle}
+      line: {$ref: Line}
+      carrier: {$ref: Carrier}
       numbers: {type: array, items: {type: string}}
       kind: {type: string, description: Kind of service.}
       formation: {type: string, description: Name of the formation., examples: [CR400AF]}

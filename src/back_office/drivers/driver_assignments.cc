@@ -10,7 +10,9 @@
 #include <fmt/format.h>
 
 #include "back_office/records/back_office_db.h"
+#include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "platform/db/values.h"
 
 namespace chepiao {
@@ -20,20 +22,11 @@ constexpr auto kAssignedEveryDay = std::int32_t{0};  // in the column `day`
 constexpr auto kAssignmentKeptDays = 366;
 constexpr auto kCheckInDaysAhead = 2;  // 24 hours, in any time zone
 
+// By this, earlier releases found a service again under another key. Only their rows have one.
 std::string service_timing(service const& run) {
   return fmt::format("{} {} {} {}", std::to_underlying(run.calls.front().at),
                      std::to_underlying(run.calls.back().at), departure_s(run.calls.front()),
                      run.numbers.empty() ? run.key : run.numbers.front());
-}
-
-bool share_a_day(calendar const& a, calendar const& b) {
-  auto const both_run = [&](service_day day) { return a.runs_on(day) && b.runs_on(day); };
-  if ((a.weekdays & b.weekdays) != 0) {
-    for (auto day = std::max(a.from, b.from); day <= std::min(a.until, b.until); day = day + 1) {
-      if (both_run(day)) return true;
-    }
-  }
-  return std::ranges::any_of(a.added, both_run) || std::ranges::any_of(b.added, both_run);
 }
 
 // Services that share their timing and a day, like a bus and its relief, are known only by key.
@@ -42,10 +35,18 @@ std::string distinct_timing(timetable const& schedule, service const& run) {
   auto const has_twin = std::ranges::any_of(schedule.services, [&](service const& other) {
     return !other.calls.empty() &&
            departure_s(other.calls.front()) == departure_s(run.calls.front()) &&
-           base_key(other.key) != base_key(run.key) && service_timing(other) == timing &&
-           share_a_day(schedule.calendars[run.days], schedule.calendars[other.days]);
+           usual_lasting_key(other) != usual_lasting_key(run) && service_timing(other) == timing &&
+           have_common_day(schedule.calendars[run.days], schedule.calendars[other.days]);
   });
-  return has_twin ? fmt::format("{} {}", timing, base_key(run.key)) : timing;
+  return has_twin ? fmt::format("{} {}", timing, usual_lasting_key(run)) : timing;
+}
+
+// Whether the train from which `run` has taken over some days still runs on others.
+bool has_other_days(timetable const& schedule, service const& run, std::string_view key) {
+  return std::ranges::any_of(schedule.services, [&](service const& other) {
+    return other.id != run.id && !other.calls.empty() &&
+           std::ranges::count(lasting_keys_of(other), key) > 0;
+  });
 }
 
 assigned_drivers read_drivers(sql::connection& db,
@@ -73,14 +74,14 @@ assigned_drivers drivers_of(back_office_db& records,
                             timetable const& schedule,
                             service const& run,
                             service_day day) {
-  auto const key = std::string{base_key(run.key)};
+  auto const key = std::string{lasting_key_of(run, day)};
   auto const timing = distinct_timing(schedule, run);
   return records.read([&](sql::connection& db) { return read_drivers(db, key, timing, day); });
 }
 
 bool was_assigned_at(
     back_office_db& records, service const& run, service_day day, account_id driver, instant at) {
-  auto const key = std::string{base_key(run.key)};
+  auto const key = std::string{lasting_key_of(run, day)};
   return records.read([&](sql::connection& db) {
     auto row = db.prepare(
         "SELECT 1 FROM former_drivers WHERE day = ? AND service = ? AND driver = ? AND until >= ?");
@@ -95,15 +96,15 @@ void assign_drivers(back_office_db& records,
                     driver_change const& change,
                     instant now) {
   auto const today = schedule.today(now);
-  auto const key = std::string{base_key(run.key)};
   auto const timing = distinct_timing(schedule, run);
   records.write([&](sql::connection& db) {
-    auto const replace = [&](std::int32_t when, std::vector<account_id> const& drivers) {
+    auto const replace = [&](std::string const& of, std::int32_t when,
+                             std::vector<account_id> const& drivers) {
       run_once(db, "DELETE FROM driver_assignments WHERE (service = ? OR timing = ?) AND day = ?",
-               key, timing, when);
+               of, timing, when);
       for (auto const driver : drivers) {
-        run_once(db, "INSERT OR IGNORE INTO driver_assignments VALUES (?, ?, ?, ?)", key, when,
-                 driver, timing);
+        run_once(db, "INSERT OR IGNORE INTO driver_assignments VALUES (?, ?, ?, '')", of, when,
+                 driver);
       }
     };
     run_once(db, "DELETE FROM driver_assignments WHERE day > ? AND day < ?", kAssignedEveryDay,
@@ -111,6 +112,7 @@ void assign_drivers(back_office_db& records,
     auto const first = today + -kDriverDaysBack;
     run_once(db, "DELETE FROM former_drivers WHERE day < ?", first.days);
     for (auto each = first; each <= today + kCheckInDaysAhead; each = each + 1) {
+      auto const key = std::string{lasting_key_of(run, each)};
       auto const before = read_drivers(db, key, timing, each);
       for (auto const driver : before.in_force()) {
         run_once(db,
@@ -119,8 +121,22 @@ void assign_drivers(back_office_db& records,
                  each.days, key, driver, now);
       }
     }
-    if (change.every_day) replace(kAssignedEveryDay, *change.every_day);
-    if (change.this_day) replace(day.days, *change.this_day);
+    if (change.every_day) {
+      auto const usual = std::string{usual_lasting_key(run)};
+      auto const before = read_drivers(db, usual, timing, today).every_day;
+      replace(usual, kAssignedEveryDay, *change.every_day);
+      for (auto const& [key, days] : run.borrowed) {
+        if (!has_other_days(schedule, run, key)) {
+          replace(key, kAssignedEveryDay, *change.every_day);
+          continue;
+        }
+        days.each([&, &of = key](service_day each) {
+          auto const dated = read_drivers(db, of, timing, each).this_day;
+          if (dated.empty() || dated == before) replace(of, each.days, *change.every_day);
+        });
+      }
+    }
+    if (change.this_day) replace(std::string{lasting_key_of(run, day)}, day.days, *change.this_day);
   });
 }
 
@@ -143,7 +159,10 @@ std::vector<departure_id> departures_of_driver(back_office_db& records,
   auto out = std::vector<departure_id>{};
   for (auto const& run : schedule.services) {
     if (run.calls.empty()) continue;  // withdrawn
-    if (!keys.contains(base_key(run.key)) && !timings.contains(service_timing(run))) continue;
+    auto const is_assigned = [&keys](std::string_view key) { return keys.contains(key); };
+    if (std::ranges::none_of(lasting_keys_of(run), is_assigned) &&
+        !timings.contains(service_timing(run)))
+      continue;
     for (auto day = first; day <= last; day = day + 1) {
       if (schedule.runs({run.id, day}) &&
           drivers_of(records, schedule, run, day).includes(driver)) {

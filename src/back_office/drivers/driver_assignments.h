@@ -7,8 +7,7 @@
 #include "platform/base/ids.h"
 
 // The assignments of drivers to departures, in back_office.db. A departure's id may change with the
-// timetable, so an assignment holds for a service with the same base key, or with the same number,
-// ends and time of departure if no other has those on the same day. Any thread; all functions block
+// timetable, so an assignment is stored under its lasting key. Any thread; all functions block
 // and throw sql::error.
 
 namespace chepiao {

@@ -117,6 +117,8 @@ group_column group_column_of(grouping by) {
     // The rest have tables of their own.
     case grouping::period:
     case grouping::train:
+    case grouping::line:
+    case grouping::carrier:
     case grouping::pair:
     case grouping::departure:
     case grouping::product:

@@ -13,7 +13,7 @@ std::span<report_definition const> report_definitions() {
   // clang-format off
   static auto const definitions = std::to_array<report_definition>({
       {report_kind::sales, "sales", "getSalesReport", "销售报表", "Sales",
-       {period, place_class, train, channel, method}},
+       {period, place_class, train, line, carrier, channel, method}},
       {report_kind::revenue, "revenue", "getRevenueReport", "收入报表", "Revenue",
        {period, place_class, channel, method}},
       {report_kind::refunds, "refunds", "getRefundsReport", "退改报表", "Refunds",

@@ -49,6 +49,8 @@ enum class grouping : std::uint8_t {
   passenger_type,
   tender,
   employee,
+  line,
+  carrier,
 };
 
 struct report_definition {

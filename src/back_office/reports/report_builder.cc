@@ -37,6 +37,7 @@ build_function builder_of(report_request const& request) {
     case report_kind::channels:
       break;
   }
+  if (request.by == grouping::line || request.by == grouping::carrier) return build_line_sales;
   return request.by == grouping::train || request.by == grouping::pair ? build_sales_ranking
                                                                        : build_amounts;
 }

@@ -22,6 +22,8 @@ inline constexpr report_field
     kProductKind{"kind", label, "类别", "Kind"},
     kPassengerType{"passenger_type", label, "票种", "Passenger type"},
     kTrain{"train", text, "班次", "Service"},
+    kLine{"line", label, "线路", "Line"},
+    kCarrier{"carrier", label, "承运人", "Carrier"},
     kDate{"date", text, "开行日期", "Date"},
     kDeparture{"departure_id", text, "班次编号", "Departure ID"},
 

@@ -33,6 +33,7 @@ struct report_sources {
 result<void> build_amounts(report_sources const&, report_request const&, report& out);
 // Origin and destination, and sales by train.
 result<void> build_sales_ranking(report_sources const&, report_request const&, report& out);
+result<void> build_line_sales(report_sources const&, report_request const&, report&);
 result<void> build_unmet_demand(report_sources const&, report_request const&, report& out);
 result<void> build_load(report_sources const&, report_request const&, report& out);
 result<void> build_tax(report_sources const&, report_request const&, report& out);

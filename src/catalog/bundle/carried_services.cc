@@ -8,8 +8,11 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/service_days.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/departure_map.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
@@ -29,22 +32,8 @@ std::uint32_t find_or_append(std::vector<Item>& items, Item item, Fits fits) {
 
 std::uint32_t index_of_days(timetable& schedule, calendar const& days) {
   return find_or_append(schedule.calendars, days, [&](calendar const& each) {
-    return each.name.empty() && same_days(each, days);
+    return each.name == days.name && same_days(each, days);
   });
-}
-
-// The first day that any of its calendars speaks about.
-service_day first_day_of(timetable const& schedule) {
-  auto first = service_day{std::numeric_limits<std::int32_t>::max()};
-  for (auto const& run : schedule.services) {
-    if (run.calls.empty()) {
-      continue;
-    }
-    auto const& days = schedule.calendars[run.days];
-    first = days.weekdays != 0 ? std::min(first, days.from) : first;
-    first = !days.added.empty() ? std::min(first, days.added.front()) : first;
-  }
-  return first;
 }
 
 // Today, or the earliest day whose departure would still be under way.
@@ -75,8 +64,8 @@ std::int32_t days_later_in(timetable const& imported,
   if (imported.find(old.id) != nullptr) {
     return 0;
   }
-  if (auto const heir = heirs.find(old.id); heir != heirs.end()) {
-    return heir->second.days_later;
+  for (auto [heir, end] = heirs.equal_range(old.id); heir != end; ++heir) {
+    if (heir->second.days_later != 0) return heir->second.days_later;
   }
   // An earlier import has found its heir, and kept it for its last days.
   if (old.key.ends_with(predecessor_key("", old.id))) {
@@ -139,25 +128,67 @@ void add_former_stop_ids(timetable& imported, timetable const& previous) {
   }
 }
 
+// The map of departures covers about a year. After that, the heir takes the weekdays that it has.
+calendar days_left_by(service_heir const& heir, timetable const& imported, calendar const& days) {
+  auto out = without_days(days, *heir.days);
+  auto const* const run = imported.find(heir.id);
+  auto const taken =
+      run != nullptr ? shifted(imported.calendars[run->days], -heir.days_later) : calendar{};
+  auto const end = heir.days->first + static_cast<std::int32_t>(day_set::kDays);
+  if (taken.until >= end && out.until >= end) {
+    days_around(out, heir.days->first + day_set::kDaysBack).each([&](service_day day) {
+      out.added.push_back(day);
+    });
+    out.weekdays &= static_cast<std::uint8_t>(~taken.weekdays);
+  }
+  return normalized(std::move(out));
+}
+
 }  // namespace
+
+service_day first_day_of(timetable const& schedule) {
+  auto first = service_day{std::numeric_limits<std::int32_t>::max()};
+  for (auto const& run : schedule.services) {
+    if (run.calls.empty()) {
+      continue;
+    }
+    auto const& days = schedule.calendars[run.days];
+    first = days.weekdays != 0 ? std::min(first, days.from) : first;
+    first = !days.added.empty() ? std::min(first, days.added.front()) : first;
+  }
+  return first;
+}
+
+std::uint32_t carry_formation(timetable& imported, formation const& old) {
+  auto const known = imported.formation_called(old.name);
+  auto coaches = known ? imported.formations[*known] : old;
+  coaches.assumed = old.assumed;
+  return find_or_append(imported.formations, coaches, [&](formation const& each) {
+    return each.name == coaches.name && each.assumed == coaches.assumed;
+  });
+}
+
+std::uint32_t carry_zone(timetable& imported, std::string const& zone) {
+  return find_or_append(imported.zones, zone, [&](auto const& each) { return each == zone; });
+}
+
+std::string route_of_line(timetable const& schedule, std::string_view line) {
+  auto const found = std::ranges::find_if(
+      schedule.routes, [line](auto const& each) { return each.second.line == line; });
+  return found == schedule.routes.end() ? std::string{} : found->first;
+}
 
 service_id carry_service(timetable& imported,
                          timetable const& previous,
                          service run,
                          calendar days) {
-  auto const& old_coaches = previous.formation_of(run);
-  auto const known = imported.formation_called(old_coaches.name);
-  auto coaches = known ? imported.formations[*known] : old_coaches;
-  coaches.assumed = old_coaches.assumed;
-  run.formation = find_or_append(imported.formations, coaches, [&](formation const& each) {
-    return each.name == coaches.name && each.assumed == coaches.assumed;
-  });
-  auto const& zone = previous.zones[run.zone];
-  run.zone = find_or_append(imported.zones, zone, [&](auto const& each) { return each == zone; });
+  run.formation = carry_formation(imported, previous.formation_of(run));
+  run.zone = carry_zone(imported, previous.zones[run.zone]);
   run.days = index_of_days(imported, normalized(std::move(days)));
-  if (auto const* const route = previous.route_of(run)) {
-    imported.routes.emplace(route->id, *route);
+  if (!run.line.empty()) {
+    run.route = route_of_line(imported, run.line);
   }
+  run.lasting_key = std::string{usual_lasting_key(run)};
   auto key = imported.services[position(run.id)].key;
   if (imported.find(run.id) != nullptr) {
     run.id = service_id{static_cast<std::uint32_t>(imported.services.size())};
@@ -184,7 +215,7 @@ void keep_days_before_start(timetable& imported,
   auto kept = std::size_t{0};
   auto keys = std::set<std::string>{};
   for (auto const& old : previous.services) {
-    if (old.calls.empty() || old.is_extra ||
+    if (old.calls.empty() || old.is_extra || old.is_own ||
         start - today < -arrival_s(old.calls.back()) / kDayLengthS - 2) {
       continue;
     }
@@ -218,14 +249,21 @@ void keep_days_before_start(timetable& imported,
   }
 }
 
-void keep_extra_departures(timetable& imported, timetable const& previous, instant now) {
+void keep_own_services(timetable& imported,
+                       timetable const& previous,
+                       service_heirs const& heirs,
+                       instant now) {
   for (auto const& old : previous.services) {
-    if (old.calls.empty() || !old.is_extra) {
+    if (old.calls.empty() || (!old.is_extra && !old.is_own) || imported.find(old.id) != nullptr) {
       continue;
     }
-    auto const& days = previous.calendars[old.days];
-    auto const day = next_running_day(days, first_open_day(previous, old, now));
-    if (day && !imported.runs({old.id, *day})) {
+    auto days = shared_or_same(imported, previous.calendars[old.days]);
+    auto const [first, end] = heirs.equal_range(old.id);
+    for (auto heir = first; heir != end; ++heir) {
+      days = heir->second.days ? days_left_by(heir->second, imported, days) : calendar{};
+    }
+    if (next_running_day(days, first_open_day(previous, old, now)) ||
+        (old.is_own && first == end)) {
       carry_service(imported, previous, old, days);
     }
   }

@@ -29,6 +29,10 @@ struct catalog_bundle {
   std::string settings{};        // selling.toml: the selling flags of `chepiao serve`, by name
   std::string products{};        // products.toml
   std::string preset{};          // preset.toml
+
+  // What the next import needs to know. Neither affects a sale.
+  std::string source{};         // the format, mappings and options of the last import
+  std::string source_values{};  // what that source has where the operator has changed it
 };
 
 }  // namespace chepiao

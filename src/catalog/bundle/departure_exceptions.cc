@@ -13,6 +13,7 @@
 #include "catalog/bundle/carried_services.h"
 #include "catalog/bundle/service_days.h"
 #include "catalog/timetable/builder.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 
@@ -74,6 +75,7 @@ void restore_changed_day(timetable& next,
   if (!known) {
     next.formations.push_back(coaches);
   }
+  changed.lasting_key = std::string{usual_lasting_key(changed)};
   changed.key = day_service_key(parent.key, day);
   copy_train_identity(parent, changed);
   // The parent may have taken the key of another service, with withdrawn days of its own.
@@ -117,7 +119,8 @@ void keep_exceptions(timetable& imported,
   auto const keep = [&](service const& old, std::set<service_day> const& days, service_heir heir) {
     auto kept = std::vector<service_day>{};
     for (auto const day : days) {
-      if (day - today < -kDaysUnderWay || !imported.runs({heir.id, day + heir.days_later})) {
+      if (day - today < -kDaysUnderWay || !heir.takes(day) ||
+          !imported.runs({heir.id, day + heir.days_later})) {
         continue;
       }
       auto const* const changed = running.find(day_service_key(old.key, day));
@@ -145,7 +148,6 @@ void keep_exceptions(timetable& imported,
       keep(old, days, heir->second);
     }
   }
-  imported.build_index();
 }
 
 }  // namespace chepiao

@@ -15,7 +15,7 @@ namespace chepiao {
 std::optional<timetable> without_exceptions(timetable const&);
 
 // Gives an imported timetable the exceptions of `previous`, for services that kept their id or have
-// an heir and run on that day, and notes each in the report. Builds its index.
+// an heir and run on that day, and notes each in the report. Does not build its index.
 void keep_exceptions(timetable& imported,
                      timetable const& previous,
                      service_heirs const&,

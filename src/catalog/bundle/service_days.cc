@@ -20,6 +20,11 @@ bool is_shared(calendar const& days) {
   return !days.name.empty() && days.name.front() != kExceptionMark;
 }
 
+calendar const& shared_or_same(timetable const& schedule, calendar const& days) {
+  auto const index = is_shared(days) ? calendar_named(schedule, days.name) : std::nullopt;
+  return index ? schedule.calendars[*index] : days;
+}
+
 calendar const& defined_days(timetable const& schedule, service const& run) {
   auto const& own = schedule.calendars[run.days];
   return own.name.empty() ? own : schedule.calendars[calendar_named(schedule, own.name).value()];
@@ -76,6 +81,8 @@ void copy_train_identity(service const& from, service& to) {
   to.kind = from.kind;
   to.mode = from.mode;
   to.route = from.route;
+  to.line = from.line;
+  to.carrier = from.carrier;
   to.zone = from.zone;
   to.direction = from.direction;
   to.headsign = from.headsign;

@@ -9,6 +9,7 @@
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 
@@ -29,6 +30,12 @@ service& service_entry(timetable& schedule, std::string const& key) {
   made.id = service_id{static_cast<std::uint32_t>(schedule.services.size() - 1)};
   made.key = key;
   return made;
+}
+
+// When it would leave without `keeps_clock_time`, which a single departure does not need.
+instant usual_departure(timetable const& schedule, service run, service_day day) {
+  run.keeps_clock_time = false;
+  return schedule.departs_at(run, day, {});
 }
 
 service_id next_service_id(timetable const& schedule) {
@@ -67,7 +74,7 @@ extra_departure copy_of_departure(timetable const& schedule, departure_id id, se
   auto const dwell = seconds{departure_s(run.calls.front()) - arrival_s(run.calls.front())};
   // Counted in instants, because the clocks may change between the two days.
   auto const shift_on = [&](service_day day) {
-    return std::chrono::floor<seconds>(leaves - schedule.departs_at(run, day, {}));
+    return std::chrono::floor<seconds>(leaves - usual_departure(schedule, run, day));
   };
   auto day = schedule.today(leaves) + 1;
   while (seconds{departure_s(run.calls.front())} + shift_on(day) < dwell) {
@@ -88,7 +95,9 @@ departure_id shift_departure(timetable& schedule,
                              seconds later,
                              service_day today) {
   auto const old = *schedule.find(id.service);
-  auto const by_s = static_cast<std::int32_t>(later.count());
+  auto const leaves = schedule.departs_at(old, id.day, {}) + later;
+  auto const by_s = static_cast<std::int32_t>(
+      std::chrono::floor<seconds>(leaves - usual_departure(schedule, old, id.day)).count());
   auto const named = parse_day_service_key(old.key);
   auto const is_single = old.is_extra || (named && named->second == id.day);
   auto const stays_in_day = arrival_s(old.calls.front()) + by_s >= 0;
@@ -96,6 +105,7 @@ departure_id shift_departure(timetable& schedule,
   auto& own = schedule.services[position(id.service)];
   if (is_single && stays_in_day) {
     shift_times(own.calls, by_s);
+    own.keeps_clock_time = false;
     return id;
   }
   if (!is_single) {
@@ -106,6 +116,7 @@ departure_id shift_departure(timetable& schedule,
   if (stays_in_day) {
     auto& changed = service_entry(schedule, day_service_key(old.key, id.day));
     copy_train_identity(old, changed);
+    changed.lasting_key = lasting_key_of(old, id.day);
     changed.formation = old.formation;
     changed.distance_usable = old.distance_usable;
     changed.calls = old.calls;
@@ -113,10 +124,12 @@ departure_id shift_departure(timetable& schedule,
     run_only_on(schedule, changed, id.day);
     return {changed.id, id.day};
   }
-  // No time lies before its service day. The key lets its tickets find it on the day before.
+  // No time lies before its service day. The lasting key lets its tickets find it on the day
+  // before.
   auto const moved = add_extra_departure(schedule, std::move(copy), today);
   auto& made = schedule.services[position(moved.service)];
   made.key = predecessor_key(old.key, made.id);
+  made.lasting_key = lasting_key_of(old, id.day);
   made.numbers = old.numbers;
   if (is_single) {
     schedule.services[position(id.service)] = withdrawn_service(schedule, old);

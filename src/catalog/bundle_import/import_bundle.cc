@@ -9,17 +9,19 @@
 #include <fmt/format.h>
 
 #include "catalog/bundle/carried_services.h"
-#include "catalog/bundle/departure_exceptions.h"
 #include "catalog/bundle/presets.h"
 #include "catalog/bundle/side_files.h"
 #include "catalog/bundle_import/kept_fares.h"
+#include "catalog/bundle_import/merged_timetable.h"
 #include "catalog/bundle_import/product_references.h"
 #include "catalog/bundle_import/side_text.h"
+#include "catalog/bundle_import/source_record.h"
 #include "catalog/bundle_import/station_map_file.h"
+#include "catalog/bundle_import/supplied_fares.h"
 #include "catalog/bundle_import/unpacked_archive.h"
 #include "catalog/fare/builtin_rules.toml.h"
-#include "catalog/fare/gtfs_fares.h"
 #include "catalog/fare/native_tariff.h"
+#include "catalog/fare/passenger_types.h"
 #include "catalog/fare/rulebook_reader.h"
 #include "catalog/feed/feed_source.h"
 #include "catalog/feed/table_files.h"
@@ -37,6 +39,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr auto kBaseRulesMax = std::size_t{100};
+constexpr auto kPassengerTable = std::string_view{"passengers.csv"};
 
 bool is_toml_name(std::string_view name) {
   return lower_case(name).contains(".toml");
@@ -45,6 +48,7 @@ bool is_toml_name(std::string_view name) {
 bool is_side_file_name(std::string_view name) {
   auto const file = std::string{name};
   return is_toml_name(name) || find_table(std::span{&file, 1}, kStationMapFile) ||
+         find_table(std::span{&file, 1}, kPassengerTable) ||
          std::ranges::any_of(kSideFiles, [&](side_file const& side) {
            return !is_toml_name(side.name) && find_table(std::span{&file, 1}, side.name);
          });
@@ -142,10 +146,16 @@ class bundle_importer {
         is_first_{base == nullptr || is_new_installation(*base)},
         keeps_setup_{has_setup(base) && !request.replaces_all},
         today_{today_for(base, request.now)},
+        source_{base != nullptr && !request.replaces_all ? source_record::parse(base->source)
+                                                         : source_record{}},
         folder_{std::move(folder)},
         feed_{request.format == feed_format::gtfs || folder_.empty() ? request.source : folder_} {
     if (!folder_.empty()) {
       names_ = file_names_in(folder_);
+    }
+    // Only a fetched feed is known to come from the same hands as the last one.
+    if (!request.keeps_terms || source_.format != request.format) {
+      source_.encoding = request.encoding;
     }
   }
 
@@ -157,19 +167,13 @@ class bundle_importer {
     auto const mapping = request_.mapping                         ? request_.mapping
                          : request_.format == feed_format::native ? find_loosely("formations.toml")
                                                                   : find("formations.toml");
-    auto const plain = base_ != nullptr ? without_exceptions(*base_->schedule) : std::nullopt;
-    auto const* const previous = plain              ? &*plain
-                                 : base_ != nullptr ? base_->schedule.get()
-                                                    : nullptr;
+    auto const merge = timetable_merge{base_ != nullptr ? base_->schedule.get() : nullptr, request_,
+                                       source_.format.has_value()};
     auto const options = options_with(mapping, stated);
-    auto feed = read_feed(options, previous, progress);
-    if (keeps_setup_) {
-      keep_days_before_start(feed.schedule, *previous, feed.heirs, request_.now, feed.report);
-      keep_extra_departures(feed.schedule, *previous, request_.now);
-    }
-    if (base_ != nullptr) {
-      keep_exceptions(feed.schedule, *base_->schedule, feed.heirs, today_, feed.report);
-    }
+    auto feed = read_feed(options, merge.previous(), progress);
+    auto const first_day = first_day_of(feed.schedule);
+    auto const is_same_source = source_.format.value_or(request_.format) == request_.format;
+    merge.finish(feed, keeps_setup_, is_same_source, today_);
     auto const& preset = stated != nullptr ? *stated : suitable_preset(feed.schedule, own_rules);
     auto prices = read_tariff(feed, preset);
     if (prices.categories.empty()) {
@@ -203,15 +207,30 @@ class bundle_importer {
       bundle.*side.text = read_side_file(side, feed.report);
     }
     bundle.preset = preset_text(preset);
+    bundle.source = record_of(feed).text();
     if (base_ != nullptr) {
       check_station_codes(*base_, bundle);
     }
     check_product_references(bundle, base_, feed.defined_classes, today_, feed.report);
     drop_notes_about_used_files(feed.report);
-    return {std::move(bundle), std::move(feed.report)};
+    if (mapping) supplied_.emplace("formations.toml");
+    if (rules_file) supplied_.emplace("rules.toml");
+    return {std::move(bundle), std::move(feed.report), first_day, std::move(supplied_),
+            is_same_source};
   }
 
  private:
+  // The mappings of a GTFS feed outlast an import in another format, such as that of an export.
+  source_record record_of(imported const& feed) const {
+    auto out = source_;
+    out.format = request_.format;
+    if (request_.format == feed_format::gtfs) {
+      out.station_map = feed.decisions;
+      out.agencies = feed.agencies;
+    }
+    return out;
+  }
+
   // As table_folder finds files, which takes rules.txt for rules.toml.
   std::optional<fs::path> find_loosely(std::string_view name) {
     auto unused = import_report{};
@@ -294,8 +313,14 @@ class bundle_importer {
     auto out = import_options{.mapping = mapping,
                               .stations = request_.stations,
                               .today = today_,
-                              .encoding = request_.encoding,
-                              .sold = request_.sold};
+                              .encoding = source_.encoding,
+                              .sold = request_.sold,
+                              .stored_decisions = source_.station_map,
+                              .agencies = source_.agencies};
+    if (request_.agencies) {
+      out.agencies.clear();
+      for (auto const& typed : *request_.agencies) out.agencies.push_back({typed, typed});
+    }
     if (auto const file = request_.station_map ? request_.station_map : find(kStationMapFile)) {
       out.station_decisions = read_station_map(*file, request_.encoding);
     }
@@ -326,26 +351,46 @@ class bundle_importer {
     std::unreachable();
   }
 
+  supplied_fares read_fares(imported& feed, catalog_preset const& preset, bool keeps_fares) {
+    auto const own_types =
+        keeps_setup_ ? own_type_codes(*base_->prices) : std::vector<std::string>{};
+    if (request_.format == feed_format::native) {
+      return {.tables =
+                  native_tariff(feed_, feed.schedule, feed.report, source_.encoding,
+                                feed.defined_classes, keeps_fares, preset.rounding_step, own_types),
+              .has_rules = find_loosely("fares.toml").has_value()};
+    }
+    if (request_.format != feed_format::gtfs) {
+      return {};
+    }
+    auto const file = request_.fare_map ? request_.fare_map : find("fare_map.toml");
+    if (file) {
+      source_.fare_map = toml_side_text(*file, "bad_fare_map");
+    }
+    return read_gtfs_source_fares(
+        {.feed = feed_,
+         .passengers = request_.keeps_terms ? std::nullopt : find(kPassengerTable),
+         .encoding = source_.encoding,
+         .fare_map = source_.fare_map,
+         .fare_map_name = file ? file->filename().string() : "the stored fare map",
+         .own_types = own_types},
+        feed, preset.rounding_step);
+  }
+
   tariff read_tariff(imported& feed, catalog_preset const& preset) {
     auto const keeps_fares = keeps_setup_ && can_keep_fares(*base_, feed.schedule);
-    auto own = supplied_fares{};
-    if (request_.format == feed_format::native) {
-      own.tables = native_tariff(feed_, feed.schedule, feed.report, request_.encoding,
-                                 feed.defined_classes, keeps_fares, preset.rounding_step);
-      own.has_rules = find_loosely("fares.toml").has_value();
-    } else if (request_.format == feed_format::gtfs) {
-      auto const file = request_.fare_map ? request_.fare_map : find("fare_map.toml");
-      auto const map = file ? gtfs_fare_map::load(*file) : gtfs_fare_map::built_in();
-      own.tables = gtfs_fares(feed_, feed.schedule, map, feed.report, request_.encoding);
-      own.has_all_prices = true;
-      if (own.tables) {
-        own.tables->rounding_step = preset.rounding_step;
-      }
+    auto own = read_fares(feed, preset, keeps_fares);
+    if (keeps_fares && are_worse_than(own, *base_->prices)) {
+      own = {};
     }
+    supplied_.merge(own.table_names());
     if (keeps_fares) {
       return with_kept_fares(std::move(own), *base_, feed);
     }
-    auto next = own.tables ? *std::move(own.tables) : assumed_tariff(feed.schedule, preset);
+    auto next = own.tables ? *std::move(own.tables) : tariff{};
+    if (request_.format == feed_format::native ? !own.tables : !has_prices(next)) {
+      next = with_passenger_types_of(assumed_tariff(feed.schedule, preset), next);
+    }
     return keeps_setup_ ? with_kept_passenger_types(std::move(next), *base_->prices) : next;
   }
 
@@ -354,6 +399,7 @@ class bundle_importer {
     if (!file) {
       return base_ != nullptr ? base_->*side.text : std::string{};
     }
+    supplied_.emplace(side.name);
     auto const code = std::string{side.error_code};
     return is_toml_name(side.name) ? toml_side_text(*file, code)
                                    : table_side_text(*file, code, request_.encoding, report);
@@ -368,10 +414,13 @@ class bundle_importer {
       }
     }
     std::erase_if(report.notes, [this](import_report::finding const& note) {
-      return note.reason == "unknown_file" && std::ranges::any_of(used_, [&](fs::path const& file) {
-               auto failure = std::error_code{};
-               return fs::equivalent(file, folder_ / note.file, failure);
-             });
+      auto const is_it = [&](fs::path const& file) {
+        auto failure = std::error_code{};
+        return fs::equivalent(file, folder_ / note.file, failure);
+      };
+      return note.reason == "unknown_file" &&
+             (std::ranges::any_of(used_, is_it) ||
+              (request_.format == feed_format::native && period_end_in(note.file)));
     });
   }
 
@@ -380,10 +429,12 @@ class bundle_importer {
   bool is_first_;  // the installation has no preset yet
   bool keeps_setup_;
   service_day today_;
+  source_record source_;  // as it will be stored
   fs::path folder_;
   fs::path feed_;                   // what the importers read
   std::vector<std::string> names_;  // of the files in `folder_`
   std::vector<fs::path> used_;
+  std::set<std::string, std::less<>> supplied_;
 };
 
 }  // namespace

@@ -11,6 +11,8 @@
 #include "catalog/bundle/presets.h"
 #include "catalog/fare/assumed_tariff.h"
 #include "catalog/fare/native_tariff.h"
+#include "catalog/timetable/lasting_keys.h"
+#include "catalog/timetable/lines.h"
 
 namespace chepiao {
 namespace {
@@ -20,17 +22,30 @@ std::string const& network_member(service const& run) {
   return run.route.empty() ? run.kind : run.route;
 }
 
-// Route ids may change with each edition, so a route belongs where most of its trains did.
-void follow_routes(area_tables& areas, timetable const& previous, imported const& feed) {
-  auto votes = std::map<std::string, std::map<std::string, int>>{};
+using route_votes = std::map<std::string, std::map<std::string, int>>;
+
+// For each route, the previous ones that its services had. A line has the last word.
+route_votes votes_between(timetable const& previous, timetable const& next) {
+  auto out = route_votes{};
+  auto heirs = std::map<std::string_view, service const*>{};
+  for (auto const& run : next.services) {
+    if (!run.calls.empty()) heirs.emplace(usual_lasting_key(run), &run);
+  }
   for (auto const& old : previous.services) {
-    auto const heir = feed.heirs.find(old.id);
-    auto const is_renumbered = heir != feed.heirs.end() && heir->second.days_later != 0;
-    auto const* const next = feed.schedule.find(is_renumbered ? heir->second.id : old.id);
-    if (!old.calls.empty() && next != nullptr) {
-      ++votes[network_member(*next)][network_member(old)];
+    if (auto const heir = heirs.find(usual_lasting_key(old));
+        !old.calls.empty() && heir != heirs.end()) {
+      ++out[network_member(*heir->second)][network_member(old)];
     }
   }
+  for (auto const& [id, route] : next.routes) {
+    if (auto const* const old = find_line(previous, route.line)) {
+      out[id] = {{old->id, 1}};
+    }
+  }
+  return out;
+}
+
+void follow_votes(area_tables& areas, route_votes const& votes) {
   for (auto& members : areas.networks) {
     auto const before = std::set<std::string>{members.begin(), members.end()};
     std::erase_if(members, [&](std::string const& id) { return votes.contains(id); });
@@ -49,12 +64,12 @@ bool lacks_conditions(area_tables const& areas) {
   auto const has_conditions = [](area_fare const& f) {
     return f.from >= 0 || f.to >= 0 || f.departs || f.arrives || !f.through.empty();
   };
-  auto amounts = std::map<
-      std::tuple<std::int32_t, std::optional<place_class_id>, std::optional<passenger_type>>,
-      minor_units>{};
+  auto amounts = std::map<std::tuple<std::int32_t, std::optional<place_class_id>,
+                                     std::optional<passenger_type>, std::string>,
+                          minor_units>{};
   auto const contradicts = [&](area_fare const& f) {
-    return amounts.try_emplace({f.network, f.place_class, f.passenger}, f.amount).first->second !=
-           f.amount;
+    return amounts.try_emplace({f.network, f.place_class, f.passenger, f.category}, f.amount)
+               .first->second != f.amount;
   };
   return std::ranges::none_of(areas.fares, has_conditions) &&
          std::ranges::any_of(areas.fares, contradicts);
@@ -70,8 +85,40 @@ void add_rates_of_new_classes(tariff& estimated, timetable const& previous, time
 
 }  // namespace
 
+void follow_routes(tariff& prices, timetable const& previous, timetable const& next) {
+  if (!prices.areas.networks.empty()) {
+    follow_votes(prices.areas, votes_between(previous, next));
+    prices.build_index();
+  }
+}
+
 bool can_keep_fares(catalog_bundle const& in_force, timetable const& next) {
   return has_prices(*in_force.prices) && next.money == in_force.schedule->money;
+}
+
+std::set<std::string, std::less<>> supplied_fares::table_names() const {
+  auto out = std::set<std::string, std::less<>>{};
+  auto const add = [&](char const* name, bool has_it) {
+    if (has_it) out.emplace(name);
+  };
+  if (tables && !tables->assumed) {
+    auto const has_all = has_all_prices && has_prices(*tables);
+    add("fares.csv", has_all || !tables->pairs.empty());
+    add("rates.csv", has_all || !tables->rates.empty());
+    add("bands.csv", has_all || !tables->bands.empty());
+    add("area_fares.csv", has_all || !tables->areas.fares.empty());
+    add("passengers.csv", !tables->passengers.empty() || !tables->categories.empty());
+    add("fares.toml", has_rules);
+  }
+  return out;
+}
+
+tariff with_passenger_types_of(tariff prices, tariff const& other) {
+  if (!other.passengers.empty() || !other.categories.empty()) {
+    prices.passengers = other.passengers;
+    prices.categories = other.categories;
+  }
+  return prices;
 }
 
 tariff with_kept_passenger_types(tariff next, tariff const& in_force) {
@@ -83,18 +130,20 @@ tariff with_kept_passenger_types(tariff next, tariff const& in_force) {
   return next;
 }
 
+bool are_worse_than(supplied_fares const& supplied, tariff const& old) {
+  auto const& own = supplied.tables;
+  return own && !old.assumed &&
+         (own->assumed || (lacks_conditions(own->areas) && !lacks_conditions(old.areas)));
+}
+
 tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, imported& feed) {
   auto const& old = *in_force.prices;
   auto own = std::move(supplied.tables).value_or(tariff{});
   if (old.assumed && has_prices(own)) {
     return with_kept_passenger_types(std::move(own), old);
   }
-  if (!old.assumed &&
-      (own.assumed || (lacks_conditions(own.areas) && !lacks_conditions(old.areas)))) {
-    own = {};
-    supplied.has_rules = false;
-  }
   auto out = old;
+  out.earlier = std::move(own.earlier);
   auto kept = std::vector<std::string_view>{};
   auto const replaces_prices = supplied.has_all_prices && has_prices(own);
   auto const take = [&](auto table, std::string_view name, bool is_replaced) {
@@ -120,7 +169,7 @@ tariff with_kept_fares(supplied_fares supplied, catalog_bundle const& in_force, 
     out.version = own.version;
   } else if (!old.areas.fares.empty()) {
     kept.emplace_back("fares between areas");
-    follow_routes(out.areas, *in_force.schedule, feed);
+    follow_routes(out, *in_force.schedule, feed.schedule);
   } else if (!own.areas.areas.empty()) {
     out.areas.areas = std::move(own.areas.areas);  // products use them too
   }

@@ -9,7 +9,9 @@
 #include "catalog/export/csv_table.h"
 #include "catalog/export/gtfs_export_parts.h"
 #include "catalog/export/gtfs_export_trips.h"
+#include "catalog/fare/fare_periods.h"
 #include "catalog/feed/cell_text.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 #include "platform/text/ascii.h"
@@ -46,7 +48,7 @@ void export_publisher(timetable const& schedule,
                       gtfs_export_options const& options,
                       export_files& files) {
   auto const url_or = [](std::string const& url, std::string const& otherwise) {
-    return url.starts_with("https://") || url.starts_with("http://") ? gtfs_name(url) : otherwise;
+    return is_web_address(url) ? gtfs_name(url) : otherwise;
   };
   // GTFS requires an address, also from a server that has been given none.
   auto const agency_url = url_or(schedule.operator_url,
@@ -56,12 +58,12 @@ void export_publisher(timetable const& schedule,
                 {"agency_id", "agency_name", "agency_url", "agency_timezone", "agency_fare_url"}};
   auto written = std::set<std::string_view>{};
   for (auto const& trip : exported.trips) {
-    auto const* const route = schedule.route_of(*trip.run);
-    auto const is_named = route != nullptr && !route->agency_name.empty();
+    auto const* const carrier = carrier_of(schedule, trip.run->id);
+    auto const is_named = carrier != nullptr;
     if (auto const id = gtfs_agency_id(schedule, *trip.run); written.insert(id).second) {
-      agency.add({id, gtfs_name(is_named ? route->agency_name : schedule.name),
-                  is_named ? url_or(route->agency_url, agency_url) : agency_url,
-                  schedule.operator_zone, options.site_url});
+      agency.add({id, gtfs_name(is_named ? carrier->name : schedule.name),
+                  is_named ? url_or(carrier->url, agency_url) : agency_url, schedule.operator_zone,
+                  options.site_url});
     }
   }
   if (written.empty()) {
@@ -86,15 +88,16 @@ void export_gtfs_stops(timetable const& schedule,
       served.insert(c.at);
     }
   }
-  auto stops = csv_table{
-      "stops.txt", {"stop_id", "stop_name", "stop_lat", "stop_lon"}, {"stop_timezone", "zone_id"}};
+  auto stops = csv_table{"stops.txt",
+                         {"stop_id", "stop_name", "stop_lat", "stop_lon"},
+                         {"stop_timezone", "zone_id", "stop_desc"}};
   auto names = csv_table{"translations.txt",
                          {"table_name", "field_name", "language", "translation", "record_id"}};
   for (auto const id : served) {
     auto const& s = schedule.stations[position(id)];
     stops.add({s.code, gtfs_name(s.name), s.location ? degrees_cell(s.location->latitude) : "",
                s.location ? degrees_cell(s.location->longitude) : "", s.zone,
-               has_fares ? s.code : ""});
+               has_fares ? s.code : "", s.directions == s.name ? "" : gtfs_name(s.directions)});
     if (!s.name_en.empty() && s.name_en != s.name) {
       names.add({"stops", "stop_name", "en", gtfs_name(s.name_en), s.code});
     }
@@ -195,7 +198,9 @@ export_files export_gtfs(catalog_bundle const& bundle, gtfs_export_options const
   auto const exported = gtfs_trips_of(schedule, options.today);
   auto files = export_files{};
   export_publisher(schedule, exported, options, files);
-  auto const has_fares = export_gtfs_fares(bundle, exported, files);
+  // Fares v1 have no dates.
+  auto const has_fares = !latest_prices_from(*bundle.prices, options.today) &&
+                         export_gtfs_fares(bundle, exported, files);
   export_gtfs_stops(schedule, exported, has_fares, files);
   export_gtfs_routes(schedule, exported, files);
   export_gtfs_trips(schedule, exported, files);

@@ -48,7 +48,7 @@ class gtfs_trip_maker {
       if (s.calls.empty()) {
         continue;
       }
-      if (schedule_.zones[s.zone] == schedule_.operator_zone) {
+      if (schedule_.zones[s.zone] == schedule_.operator_zone && !s.keeps_clock_time) {
         add_unshifted(s);
       } else {
         add_shifted(s);
@@ -97,7 +97,7 @@ class gtfs_trip_maker {
   shifted_day in_operator_zone(service const& s, service_day day) {
     auto const shift_on = [&](service_day published) {
       auto const shift =
-          day_start(schedule_.zones[s.zone], day) - day_start(schedule_.operator_zone, published);
+          schedule_.service_start(s, day) - day_start(schedule_.operator_zone, published);
       return static_cast<std::int32_t>(std::chrono::duration_cast<seconds>(shift).count());
     };
     // GTFS has no time before the start of a service day.

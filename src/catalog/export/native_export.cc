@@ -21,6 +21,7 @@
 #include "catalog/import/native_feed_details.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/formations_text.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/position.h"
 #include "platform/text/amount_text.h"
 #include "platform/text/encoding.h"
@@ -43,10 +44,11 @@ std::string_view flag_cell(bool is_set) {
 }
 
 void export_stations(timetable const& schedule, export_files& files) {
-  auto table = csv_table{"stations.csv",
-                         {"code", "name"},
-                         {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon",
-                          "other_names", "stop_ids", "code_assumed", "platform_codes"}};
+  auto table =
+      csv_table{"stations.csv",
+                {"code", "name"},
+                {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon", "other_names",
+                 "stop_ids", "code_assumed", "platform_codes", "address", "directions"}};
   for (auto const& s : schedule.stations) {
     if (s.is_deleted) {
       continue;
@@ -57,7 +59,8 @@ void export_stations(timetable const& schedule, export_files& files) {
                guarded_cell(s.city), s.zone, s.location ? degrees_cell(s.location->latitude) : "",
                s.location ? degrees_cell(s.location->longitude) : "",
                guarded_cell(list_cell(s.other_names)), guarded_cell(list_cell(s.stop_ids)),
-               flag_cell(s.code_assumed), guarded_cell(named_items_cell(s.platform_codes))});
+               flag_cell(s.code_assumed), guarded_cell(named_items_cell(s.platform_codes)),
+               guarded_cell(s.address), guarded_cell(s.directions)});
   }
   table.write_to(files);
 }
@@ -119,11 +122,16 @@ void export_services(catalog_bundle const& bundle, export_files& files) {
 void export_routes(timetable const& schedule, export_files& files) {
   auto table = csv_table{"routes.csv",
                          {"route_id", "type"},
-                         {"short_name", "long_name", "agency_id", "agency_name", "agency_url"}};
+                         {"short_name", "long_name", "agency_id", "agency_name", "agency_url",
+                          "line_id", "carrier_id"}};
   for (auto const& [id, r] : schedule.routes) {
+    auto const* const known = find_carrier(schedule, r.carrier);
+    auto const carrier = known != nullptr ? *known : carrier_info{};
     table.add({guarded_cell(id), std::to_string(r.type), guarded_cell(r.short_name),
-               guarded_cell(r.long_name), guarded_cell(r.agency_id), guarded_cell(r.agency_name),
-               guarded_cell(r.agency_url)});
+               guarded_cell(r.long_name), guarded_cell(r.agency_id), guarded_cell(carrier.name),
+               guarded_cell(known != nullptr ? carrier.url : r.agency_url),
+               r.line == id ? "" : guarded_cell(r.line),
+               r.carrier == r.agency_id ? "" : guarded_cell(r.carrier)});
   }
   table.write_if_filled(files);
 }

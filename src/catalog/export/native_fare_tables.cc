@@ -9,6 +9,7 @@
 #include "catalog/export/csv_table.h"
 #include "catalog/export/native_fares_export.h"
 #include "catalog/fare/fare_names.h"
+#include "catalog/fare/native_tariff.h"
 #include "catalog/fare/passenger_types.h"
 #include "catalog/feed/cell_text.h"
 #include "catalog/import/native_days.h"
@@ -51,7 +52,7 @@ class fare_table_writer {
     area_names_ = distinct_names(std::move(area_names_));
   }
 
-  void write() {
+  void write_prices() {
     write_pairs();
     write_bands();
     write_rates();
@@ -62,10 +63,8 @@ class fare_table_writer {
       write_transfer_fares();
       write_joins();
     }
-    write_passengers();
   }
 
- private:
   void write_passengers() {
     if (prices_.categories.empty()) {
       auto rates = csv_table{"passengers.csv", {"type", "percent"}};
@@ -93,6 +92,7 @@ class fare_table_writer {
     types.write_if_filled(files_);
   }
 
+ private:
   station const& station_at(station_id id) const { return schedule_.stations[position(id)]; }
   std::string class_cell(place_class_id id) const {
     return guarded_cell(schedule_.place_classes[position(id)].code);
@@ -216,10 +216,11 @@ class fare_table_writer {
       }
       table.add({name_cell(area_names_, fare.from), name_cell(area_names_, fare.to),
                  fare.place_class ? class_cell(*fare.place_class) : "",
-                 fare.passenger ? passenger_name(*fare.passenger) : "", price_cell(fare.amount),
-                 network_cell(fare.network), guarded_cell(list_cell(through)),
-                 timeframe_cell(fare.departs), timeframe_cell(fare.arrives),
-                 cell_unless(fare.priority, 0), name_cell(group_names_, fare.leg_group)});
+                 fare.passenger ? passenger_name(*fare.passenger) : std::string_view{fare.category},
+                 price_cell(fare.amount), network_cell(fare.network),
+                 guarded_cell(list_cell(through)), timeframe_cell(fare.departs),
+                 timeframe_cell(fare.arrives), cell_unless(fare.priority, 0),
+                 name_cell(group_names_, fare.leg_group)});
     }
     table.write_to(files_);
   }
@@ -263,7 +264,16 @@ class fare_table_writer {
 }  // namespace
 
 void export_fare_tables(tariff const& prices, timetable const& schedule, export_files& files) {
-  fare_table_writer{prices, schedule, files}.write();
+  auto latest = fare_table_writer{prices, schedule, files};
+  latest.write_prices();
+  latest.write_passengers();
+  for (auto const& period : prices.earlier) {
+    auto tables = export_files{};
+    fare_table_writer{*period.tables, schedule, tables}.write_prices();
+    for (auto& [name, text] : tables) {
+      files.push_back({period_file_prefix(period.last_day) + name, std::move(text)});
+    }
+  }
 }
 
 }  // namespace chepiao

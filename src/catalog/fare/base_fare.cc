@@ -5,6 +5,7 @@
 #include <chrono>
 
 #include "catalog/fare/rounding.h"
+#include "catalog/timetable/lines.h"
 
 namespace chepiao {
 namespace {
@@ -15,42 +16,38 @@ fare_parts whole(minor_units amount) {
   return parts;
 }
 
-// A price for this kind of service goes before one for any kind.
+// How closely an entry's kind fits a service; 0: not at all.
+int kind_rank(std::string const& kind, service const& run) {
+  if (kind == run.kind) return 3;
+  if (kind.empty()) return 1;
+  if (kind.starts_with(kLinePrefix)) return fits_kind(kind, run) ? 4 : 0;
+  return kind.starts_with(kCarrierPrefix) && fits_kind(kind, run) ? 2 : 0;
+}
+
+// The first entry for the service's line, else for its kind, its carrier, or any.
+template <typename Entries, typename Fits>
+auto const* for_kind(Entries const& entries, service const& run, Fits fits) {
+  auto const* best = static_cast<std::ranges::range_value_t<Entries> const*>(nullptr);
+  auto best_rank = 0;
+  for (auto const& entry : entries) {
+    if (auto const rank = fits(entry) ? kind_rank(entry.kind, run) : 0; rank > best_rank) {
+      best = &entry;
+      best_rank = rank;
+    }
+  }
+  return best;
+}
+
 std::optional<minor_units> pair_price(tariff const& prices, fare_journey const& j) {
   if (prices.pairs.empty()) {
     return std::nullopt;
   }
-  for (auto const& wanted_kind : {j.run.kind, std::string{}}) {
-    auto const wanted = pair_fare{.kind = wanted_kind,
-                                  .from = j.origin(),
-                                  .to = j.destination(),
-                                  .place_class = j.place_class,
-                                  .amount = {}};
-    auto const found = std::ranges::lower_bound(prices.pairs, pair_key(wanted), {}, pair_key);
-    if (found != prices.pairs.end() && pair_key(*found) == pair_key(wanted)) {
-      j.record(&fare_trace::pair, &*found);
-      return found->amount;
-    }
-  }
-  return std::nullopt;
-}
-
-// The first entry for the kind, else the first for any.
-template <typename Entry, typename Fits>
-Entry const* for_kind(std::vector<Entry> const& entries, std::string const& kind, Fits fits) {
-  auto const* any_kind = static_cast<Entry const*>(nullptr);
-  for (auto const& entry : entries) {
-    if (!fits(entry)) {
-      continue;
-    }
-    if (entry.kind == kind) {
-      return &entry;
-    }
-    if (entry.kind.empty() && any_kind == nullptr) {
-      any_kind = &entry;
-    }
-  }
-  return any_kind;
+  auto const ride = [](pair_fare const& p) { return std::tuple{p.from, p.to, p.place_class}; };
+  auto const rows = std::ranges::equal_range(
+      prices.pairs, std::tuple{j.origin(), j.destination(), j.place_class}, {}, ride);
+  auto const* const found = for_kind(rows, j.run, [](pair_fare const&) { return true; });
+  j.record(&fare_trace::pair, found);
+  return found != nullptr ? std::optional{found->amount} : std::nullopt;
 }
 
 // The table for the berth, else that for any place, else that of the dearest berth.
@@ -60,7 +57,7 @@ band_table const* table_for(tariff const& prices, fare_journey const& j) {
   for (auto const berth :
        {std::optional{level}, std::optional<seat_position>{}, std::optional{lower_berth},
         std::optional{middle_berth}, std::optional{upper_berth}}) {
-    auto const* const table = for_kind(prices.bands, j.run.kind, [&](band_table const& t) {
+    auto const* const table = for_kind(prices.bands, j.run, [&](band_table const& t) {
       return t.place_class == j.place_class && t.berth == berth;
     });
     if (table != nullptr) {
@@ -87,7 +84,7 @@ std::optional<fare_parts> band_price(tariff const& prices, fare_journey const& j
 }
 
 std::optional<minor_units> rate_price(tariff const& prices, fare_journey const& j) {
-  auto const* const rate = for_kind(prices.rates, j.run.kind, [&](distance_rate const& r) {
+  auto const* const rate = for_kind(prices.on(j.day).rates, j.run, [&](distance_rate const& r) {
     return r.place_class == j.place_class;
   });
   auto const metres = j.metres();
@@ -215,16 +212,18 @@ std::optional<std::int64_t> fare_journey::metres() const {
   return std::int64_t{end} - begin;
 }
 
-area_fare const* area_fare_for(tariff const& prices,
+area_fare const* area_fare_for(tariff const& all,
                                fare_journey const& j,
-                               passenger_type passenger) {
+                               passenger_type passenger,
+                               std::string_view category) {
+  auto const& prices = all.on(j.day);
   if (prices.areas.fares.empty()) {
     return nullptr;
   }
   auto const* best = static_cast<area_fare const*>(nullptr);
   visit_area_fares(prices, j, [&](area_fare const& f) {
     if (f.place_class.value_or(j.place_class) != j.place_class ||
-        f.passenger.value_or(passenger) != passenger) {
+        f.passenger.value_or(passenger) != passenger || f.category != category) {
       return;
     }
     // A fare made for this kind of passenger goes before one for anybody.
@@ -240,7 +239,7 @@ area_fare const* area_fare_for(tariff const& prices,
 
 std::vector<std::int32_t> leg_groups_for(tariff const& prices, fare_journey const& j) {
   auto out = std::vector<std::int32_t>{};
-  visit_area_fares(prices, j, [&](area_fare const& f) {
+  visit_area_fares(prices.on(j.day), j, [&](area_fare const& f) {
     if (f.leg_group >= 0) {
       out.push_back(f.leg_group);
     }
@@ -249,7 +248,8 @@ std::vector<std::int32_t> leg_groups_for(tariff const& prices, fare_journey cons
   return out;
 }
 
-std::optional<fare_parts> base_fare(tariff const& prices, fare_journey const& j) {
+std::optional<fare_parts> base_fare(tariff const& all, fare_journey const& j) {
+  auto const& prices = all.on(j.day);
   if (auto const pair = pair_price(prices, j)) {
     return whole(*pair);
   }
@@ -260,7 +260,7 @@ std::optional<fare_parts> base_fare(tariff const& prices, fare_journey const& j)
   if (auto const band = band_price(prices, j)) {
     return band;
   }
-  if (auto const rate = rate_price(prices, j)) {
+  if (auto const rate = rate_price(all, j)) {
     return whole(*rate);
   }
   return std::nullopt;

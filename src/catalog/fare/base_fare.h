@@ -53,8 +53,11 @@ result<fare_answer> fare_asked(tariff const&, fare_journey const&, fare_question
 std::optional<fare_parts> base_fare(tariff const&, fare_journey const&);
 
 // The fare of the areas for this kind of passenger; null: none. Fares for other kinds are left
-// out.
-area_fare const* area_fare_for(tariff const&, fare_journey const&, passenger_type);
+// out. With a category, only the fares for that own type count.
+area_fare const* area_fare_for(tariff const&,
+                               fare_journey const&,
+                               passenger_type,
+                               std::string_view category = {});
 
 // The leg groups that have a fare for the journey, in any class and for any passenger. Sorted.
 std::vector<std::int32_t> leg_groups_for(tariff const&, fare_journey const&);

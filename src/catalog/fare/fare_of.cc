@@ -1,5 +1,7 @@
 #include "catalog/fare/fare_of.h"
 
+#include <algorithm>
+
 #include "catalog/fare/base_fare.h"
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_fare.h"
@@ -54,7 +56,10 @@ result<fare_answer> fare_asked(tariff const& prices,
   auto made = TRY(
       fare_by(prices, j, priced_type(q), {.sold_at = q.sold_at, .load_permille = q.load_permille}));
   if (q.category != nullptr && !passenger_by_name(q.category->name.code)) {
-    made.to_pay = share_of_fare(prices, made.to_pay, q.category->percent);
+    auto const* const own = area_fare_for(prices, j, passenger_type::adult, q.category->name.code);
+    j.record(&fare_trace::passenger_area, own);
+    made.to_pay = own != nullptr ? std::min(own->amount, made.to_pay)
+                                 : share_of_fare(prices, made.to_pay, q.category->percent);
   }
   return made;
 }
@@ -81,6 +86,7 @@ result<fare_trace> trace_fare(tariff const& prices,
   auto trace = fare_trace{};
   auto journey = journey_of(schedule, q);
   journey.trace = &trace;
+  trace.tables = &prices.on(q.day);
   trace.metres = journey.metres();
   trace.prices = TRY(fare_asked(prices, journey, q));
   return trace;

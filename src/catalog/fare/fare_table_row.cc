@@ -184,9 +184,10 @@ std::int32_t fare_table_row::signed_number(std::string_view column, std::int32_t
   return otherwise;
 }
 
-void fare_table_folder::read(std::string_view name,
+void fare_table_folder::read(std::string_view table_name,
                              table_columns const& columns,
                              std::function<void(fare_table_row&)> const& take) {
+  auto const name = prefix + std::string{table_name};
   auto table = std::unique_ptr<table_file>{};
   try {
     table = folder.open_optional(name, columns);

@@ -68,6 +68,8 @@ struct fare_table_folder {
   std::span<std::string const> defined_classes;  // a row for one that no service has is ignored
   // Why the first file that only resembles a table by its name, such as rates.txt, was not read.
   std::optional<unusable_feed> unread{};
+  std::vector<std::string> own_types{};  // the codes of the operator's passenger types
+  std::string prefix{};                  // of the names of the tables of a period
 
   // Calls `take` for each row; does nothing when the table is absent. Prices would fall back to
   // another table unnoticed, so this throws unusable_feed "bad_fares" when rows of prices are

@@ -78,6 +78,7 @@ struct area_fare {
   std::int32_t leg_group = -1;                // index into leg_groups; -1: none
   minor_units amount{};
   std::vector<std::int32_t> through{};  // exactly the areas that the journey visits; empty: any
+  std::string category{};  // an own passenger type, which alone pays this; then no `passenger`
 };
 
 // What a second leg costs after a first one.

@@ -10,6 +10,7 @@ namespace chepiao {
 
 // A fare with the rows of the tariff that produced it. The pointers refer to that tariff.
 struct fare_trace {
+  tariff const* tables = nullptr;  // those of the day, which have the rows below
   std::optional<std::int64_t> metres{};
 
   // The source of `base`: one of the pair, the area fare, the band with its table, and the rate.

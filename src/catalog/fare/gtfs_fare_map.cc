@@ -37,7 +37,7 @@ id = "*disab*"
 type = "disabled"
 )toml";
 
-gtfs_fare_map::entry read_entry(toml_reader const& e) {
+gtfs_fare_map::entry read_entry(toml_reader const& e, std::span<std::string const> own_types) {
   e.allow_keys({"id", "use", "class", "type"});
   using use = gtfs_fare_map::entry::use;
   auto made = gtfs_fare_map::entry{
@@ -47,14 +47,17 @@ gtfs_fare_map::entry read_entry(toml_reader const& e) {
       .passenger = {}};
   if (e.has("type")) {
     made.passenger = passenger_by_name(e.text("type"));
-    if (!made.passenger) {
-      e.fail("type is adult, child, student or disabled");
+    made.category = made.passenger ? "" : e.text("type");
+    if (!made.passenger && std::ranges::count(own_types, made.category) == 0) {
+      e.fail("type is adult, child, student or disabled, or one that passengers.csv defines");
     }
   }
   return made;
 }
 
-gtfs_fare_map read(std::string_view text, std::string name) {
+gtfs_fare_map read(std::string_view text,
+                   std::string name,
+                   std::span<std::string const> own_types) {
   auto const file = catalog_toml(std::move(name), "bad_fare_map");
   auto const table = file.parse(text);
   auto const whole = toml_reader{file, table, "file"};
@@ -64,10 +67,10 @@ gtfs_fare_map read(std::string_view text, std::string name) {
   made.mirror = whole.one_of<direction>(
       "mirror", {{"missing", direction::both_ways}, {"no", direction::as_written}});
   for (auto const& e : whole.subtables("fare")) {
-    made.fares.push_back(read_entry(e));
+    made.fares.push_back(read_entry(e, own_types));
   }
   for (auto const& e : whole.subtables("rider")) {
-    made.riders.push_back(read_entry(e));
+    made.riders.push_back(read_entry(e, own_types));
   }
   return made;
 }
@@ -76,7 +79,11 @@ gtfs_fare_map::entry const* first_that_fits(std::vector<gtfs_fare_map::entry> co
                                             std::string_view id) {
   auto const found = std::ranges::find_if(
       entries, [&](gtfs_fare_map::entry const& e) { return fits_pattern(e.id, id); });
-  return found == entries.end() ? nullptr : &*found;
+  if (found == entries.end()) {
+    return nullptr;
+  }
+  found->is_used = true;
+  return &*found;
 }
 
 }  // namespace
@@ -89,12 +96,23 @@ gtfs_fare_map::entry const* gtfs_fare_map::rider(std::string_view id) const {
   return first_that_fits(riders, id);
 }
 
-gtfs_fare_map gtfs_fare_map::built_in() {
-  return read(kBuiltin, "the built-in fare map");
+gtfs_fare_map gtfs_fare_map::built_in(std::span<std::string const> own_types) {
+  auto made = read(kBuiltin, "the built-in fare map", {});
+  for (auto const& code : own_types) {
+    made.riders.insert(made.riders.begin(),
+                       {.id = code, .place_class = {}, .passenger = {}, .category = code});
+  }
+  return made;
+}
+
+gtfs_fare_map gtfs_fare_map::parse(std::string_view text,
+                                   std::string name,
+                                   std::span<std::string const> own_types) {
+  return read(text, std::move(name), own_types);
 }
 
 gtfs_fare_map gtfs_fare_map::load(std::filesystem::path const& file) {
-  return read(whole_text(file, "bad_fare_map"), file.filename().string());
+  return read(whole_text(file, "bad_fare_map"), file.filename().string(), {});
 }
 
 }  // namespace chepiao

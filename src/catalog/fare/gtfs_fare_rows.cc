@@ -75,10 +75,12 @@ std::optional<gtfs_price> read_gtfs_price(gtfs_table& table,
     return std::nullopt;
   }
   auto price = gtfs_price{.passenger = {}, .place_class = {}, .amount = *amount};
+  price.id = table[at.id];
   if (use == nullptr) {
     return price;
   }
   price.passenger = use->passenger;
+  price.category = use->category;
   if (use->place_class.empty()) {
     return price;
   }

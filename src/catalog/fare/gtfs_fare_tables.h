@@ -44,6 +44,7 @@ struct gtfs_fare_job {
   gtfs_fare_map const& map;
   gtfs_fare_references const& known;
   area_tables& made;
+  std::vector<std::string>& fare_ids;  // of each of `made.fares`, for messages
 };
 
 // Both throw unusable_feed "unreadable_fares".
@@ -55,6 +56,8 @@ struct gtfs_price {
   std::optional<passenger_type> passenger;
   std::optional<place_class_id> place_class;
   minor_units amount{};  // negative: a discount on a transfer
+  std::string category{};
+  std::string id{};
 };
 
 struct gtfs_price_columns {

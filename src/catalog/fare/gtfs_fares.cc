@@ -1,8 +1,11 @@
 #include "catalog/fare/gtfs_fares.h"
 
+#include <algorithm>
+#include <numeric>
 #include <set>
 #include <span>
 #include <string_view>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -96,6 +99,33 @@ void note_routes_without_fare(area_tables const& made, gtfs_fare_job const& job)
   }
 }
 
+// Such fares are mostly for different passengers or classes, which only their ids tell.
+void note_competing_fares(gtfs_fare_job const& job, std::string_view table) {
+  auto const& fares = job.made.fares;
+  auto const ride = [&](std::size_t i) {
+    auto const& f = fares[i];
+    return std::tie(f.from, f.to, f.network, f.departs, f.arrives, f.place_class, f.passenger,
+                    f.category, f.priority, f.through);
+  };
+  auto order = std::vector<std::size_t>(job.fare_ids.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {},
+                    [&](std::size_t i) { return std::tuple{ride(i), fares[i].amount, i}; });
+  auto named = std::set<std::pair<std::string_view, std::string_view>>{};
+  for (auto cheapest = order.begin(), each = cheapest; each != order.end(); ++each) {
+    cheapest = ride(*each) == ride(*cheapest) ? cheapest : each;
+    auto const& wins = job.fare_ids[*cheapest];
+    auto const& loses = job.fare_ids[*each];
+    if (fares[*each].amount != fares[*cheapest].amount && named.emplace(wins, loses).second) {
+      job.input.report().note(
+          {job.input.file_of(table), 0, "competing_fares",
+           fmt::format(
+               "fares {} and {} are for the same ride and passengers; the lower, {}, is charged",
+               loses, wins, wins)});
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<tariff> gtfs_fares(std::filesystem::path const& zip_or_folder,
@@ -114,13 +144,16 @@ std::optional<tariff> gtfs_fares(std::filesystem::path const& zip_or_folder,
     auto silent = import_report{};
     auto timetable_files = gtfs_input{open_feed(zip_or_folder), silent, {}, encoding};
     auto const known = read_fare_references(timetable_files, schedule);
-    auto const job = gtfs_fare_job{input, schedule, map, known, made.areas};
+    auto fare_ids = std::vector<std::string>{};
+    auto const job = gtfs_fare_job{input, schedule, map, known, made.areas, fare_ids};
     if (has_v2) {
       read_fares_v2(job);
+      note_competing_fares(job, "fare_leg_rules.txt");
     }
     if (made.areas.fares.empty() && has_v1) {
       made.areas = {};
       read_fares_v1(job);
+      note_competing_fares(job, "fare_rules.txt");
       if (map.mirror == gtfs_fare_map::direction::both_ways) {
         mirror_gtfs_fares(made, input);
       }

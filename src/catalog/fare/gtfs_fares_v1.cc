@@ -37,7 +37,7 @@ class v1_reader {
     }
     for (auto const& each : fares_.all()) {
       if (!each.ruled && fares_of_agency[each.agency] > 1 && !each.price.place_class &&
-          !each.price.passenger) {
+          !each.price.passenger && each.price.category.empty()) {
         job_.input.report().note(
             {job_.input.file_of("fare_attributes.txt"), each.line, "fare_without_rule",
              fmt::format("fare {} has no rule, so it is charged wherever it is the lowest",
@@ -227,6 +227,8 @@ class v1_reader {
       made.network = network_of(rule.route, each.agency);
       made.place_class = each.price.place_class;
       made.passenger = each.price.passenger;
+      made.category = each.price.category;
+      job_.fare_ids.push_back(each.id);
       made.leg_group = leg_group;
       made.amount = each.price.amount;
       made.through.assign(zones.begin(), zones.end());

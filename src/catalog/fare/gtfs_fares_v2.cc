@@ -149,12 +149,12 @@ class v2_reader {
         t.reject("bad_default_rider", t.problem(usual, "is not 0 or 1"));
         riders_left_out_.insert(id_in(t, id));
       } else if (*is_default) {
-        riders_.emplace(id_in(t, id), std::nullopt);
-      } else if (use == nullptr || !use->passenger) {
+        riders_.emplace(id_in(t, id), nullptr);
+      } else if (use == nullptr || (!use->passenger && use->category.empty())) {
         t.ignore("unknown_rider", t.problem(id, "is not a passenger type that is sold"));
         riders_left_out_.insert(id_in(t, id));
       } else {
-        riders_.emplace(id_in(t, id), use->passenger);
+        riders_.emplace(id_in(t, id), use);
       }
     }
   }
@@ -172,8 +172,9 @@ class v2_reader {
       } else if (!t[rider].empty() && who == riders_.end()) {
         t.reject("unknown_rider", t.problem(rider, "is not in rider_categories.txt"));
       } else if (auto price = read_gtfs_price(t, at, job_)) {
-        if (who != riders_.end() && who->second) {
-          price->passenger = who->second;
+        if (who != riders_.end() && who->second != nullptr) {
+          price->passenger = who->second->passenger;
+          price->category = who->second->category;
         }
         add(prices, *price);
       }
@@ -182,7 +183,8 @@ class v2_reader {
 
   static void add(std::vector<gtfs_price>& prices, gtfs_price const& made) {
     auto const same = std::ranges::find_if(prices, [&](gtfs_price const& p) {
-      return p.passenger == made.passenger && p.place_class == made.place_class;
+      return p.passenger == made.passenger && p.category == made.category &&
+             p.place_class == made.place_class;
     });
     if (same == prices.end()) {
       prices.push_back(made);
@@ -286,6 +288,8 @@ class v2_reader {
       made->leg_group = t[group].empty() ? -1 : leg_group(id_in(t, group));
       for (auto const& p : *prices) {
         made->passenger = p.passenger;
+        made->category = p.category;
+        job_.fare_ids.push_back(p.id);
         made->place_class = p.place_class;
         made->amount = p.amount;
         job_.made.fares.push_back(*made);
@@ -358,7 +362,8 @@ class v2_reader {
           continue;
         }
         auto const for_adults = std::ranges::find_if(*prices, [](gtfs_price const& p) {
-          return p.passenger.value_or(passenger_type::adult) == passenger_type::adult;
+          return p.passenger.value_or(passenger_type::adult) == passenger_type::adult &&
+                 p.category.empty();
         });
         if (for_adults == prices->end()) {
           t.ignore("fare_left_out", t.problem(id, "has no price for adults"));
@@ -382,7 +387,7 @@ class v2_reader {
   by_fare_id<std::vector<std::string>> networks_;  // their route ids
   by_fare_id<std::uint32_t> timeframes_;
   by_fare_id<std::int32_t> leg_groups_;
-  by_fare_id<std::optional<passenger_type>> riders_;
+  by_fare_id<gtfs_fare_map::entry const*> riders_;  // null: the default one
   std::set<std::string, std::less<>> riders_left_out_;
   by_fare_id<std::vector<gtfs_price>> products_;  // empty: all its rows are left out
 };

@@ -13,6 +13,7 @@
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/known_names.h"
+#include "platform/text/ascii.h"
 #include "platform/text/nearest_name.h"
 
 namespace chepiao {
@@ -158,7 +159,12 @@ class native_area_reader {
       fare.place_class = row.place_class();
     }
     if (!row["type"].empty()) {
-      fare.passenger = row.passenger();
+      auto type = lower_case(plain_code(row["type"]));
+      if (std::ranges::count(tables_.own_types, type) > 0) {
+        fare.category = std::move(type);
+      } else {
+        fare.passenger = row.passenger();
+      }
     }
     fare.network = row["network"] == kUnlistedName
                        ? kUnlistedArea

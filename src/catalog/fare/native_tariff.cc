@@ -10,11 +10,14 @@
 #include <fmt/format.h>
 
 #include "catalog/fare/fare_names.h"
+#include "catalog/fare/fare_periods.h"
 #include "catalog/fare/fare_rules_reader.h"
 #include "catalog/fare/fare_table_row.h"
 #include "catalog/fare/gtfs_fare_upgrade.h"
 #include "catalog/fare/native_area_fares.h"
 #include "catalog/fare/native_passengers.h"
+#include "catalog/fare/passenger_types.h"
+#include "catalog/feed/table_files.h"
 #include "catalog/timetable/known_names.h"
 #include "platform/text/ascii.h"
 
@@ -189,6 +192,24 @@ class native_fare_reader {
   std::set<std::string> kinds_;
 };
 
+constexpr auto kPeriodPrefix = std::string_view{"until_"};
+
+void read_price_tables(fare_table_folder& tables, tariff& out) {
+  auto reader = native_fare_reader{tables, out};
+  reader.read_rates();
+  reader.read_pairs();
+  reader.read_bands();
+  out.areas = read_native_area_fares(tables);
+}
+
+std::set<service_day> period_ends_among(std::vector<std::string> const& file_names) {
+  auto out = std::set<service_day>{};
+  for (auto const& name : file_names) {
+    if (auto const day = period_end_in(name)) out.insert(*day);
+  }
+  return out;
+}
+
 }  // namespace
 
 bool has_prices(tariff const& t) {
@@ -201,20 +222,19 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     std::string const& encoding,
                                     std::span<std::string const> defined_classes,
                                     bool has_other_prices,
-                                    std::int32_t rounding_step) {
+                                    std::int32_t rounding_step,
+                                    std::span<std::string const> types_in_force) {
   auto const folder = table_folder{path, report, encoding};
   auto t = tariff{};
   t.rounding_step = rounding_step;
   auto tables = fare_table_folder{folder, schedule, report, defined_classes};
-  auto reader = native_fare_reader{tables, t};
-  reader.read_rates();
-  reader.read_pairs();
-  reader.read_bands();
-  t.areas = read_native_area_fares(tables);
+  read_native_passengers(tables, t);
+  tables.own_types = own_type_codes(t);
+  tables.own_types.insert(tables.own_types.end(), types_in_force.begin(), types_in_force.end());
+  read_price_tables(tables, t);
   if (!t.areas.fares.empty()) {
     t.version = kGtfsTariffVersion;  // so that the fares of an exported feed are not converted
   }
-  read_native_passengers(tables, t);
   auto const rules = folder.find("fares.toml");
   auto const is_stated = rules && read_fare_rules(*rules, schedule, report, t);
   if (!is_stated && !has_prices(t)) {
@@ -231,8 +251,36 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
     }
     return std::nullopt;
   }
+  for (auto const last_day : period_ends_among(file_names_in(path))) {
+    auto period = tariff{};
+    period.rounding_step = t.rounding_step;
+    tables.prefix = period_file_prefix(last_day);
+    read_price_tables(tables, period);
+    t.earlier.push_back({last_day, price_tables_of(period), true});
+  }
   t.build_index();
   return t;
+}
+
+std::string period_file_prefix(service_day last_day) {
+  return fmt::format("{}{}_", kPeriodPrefix, to_text(last_day));
+}
+
+std::optional<service_day> period_end_in(std::string_view file_name) {
+  constexpr auto kDateSize = std::string_view{"2027-03-01"}.size();
+  return file_name.starts_with(kPeriodPrefix)
+             ? parse_service_day(file_name.substr(kPeriodPrefix.size(), kDateSize))
+             : std::nullopt;
+}
+
+void read_passenger_table(std::filesystem::path const& path,
+                          timetable const& schedule,
+                          import_report& report,
+                          std::string const& encoding,
+                          tariff& out) {
+  auto const folder = table_folder{path, report, encoding};
+  auto tables = fare_table_folder{folder, schedule, report, {}};
+  read_native_passengers(tables, out);
 }
 
 }  // namespace chepiao

@@ -26,6 +26,18 @@ std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     std::string const& encoding = {},
                                     std::span<std::string const> defined_classes = {},
                                     bool has_other_prices = false,
-                                    std::int32_t rounding_step = tariff{}.rounding_step);
+                                    std::int32_t rounding_step = tariff{}.rounding_step,
+                                    std::span<std::string const> types_in_force = {});
+
+// The tables of prices that end on a day have this before their names: "until_2027-02-28_".
+std::string period_file_prefix(service_day last_day);
+std::optional<service_day> period_end_in(std::string_view file_name);
+
+// passengers.csv alone, for a source in another format.
+void read_passenger_table(std::filesystem::path const& folder,
+                          timetable const&,
+                          import_report&,
+                          std::string const& encoding,
+                          tariff&);
 
 }  // namespace chepiao

@@ -3,16 +3,13 @@
 #include <algorithm>
 
 #include "catalog/fare/rounding.h"
-#include "catalog/timetable/name_pattern.h"
+#include "catalog/timetable/lines.h"
 
 namespace chepiao {
 namespace {
 
 bool fits(passenger_rule const& r, fare_journey const& j, passenger_type type) {
-  auto const kind = r.kinds.empty() || std::ranges::any_of(r.kinds, [&](std::string const& p) {
-                      return fits_pattern(p, j.run.kind);
-                    });
-  return r.type == type && kind &&
+  return r.type == type && fits_kinds(r.kinds, j.run) &&
          (r.classes.empty() || std::ranges::find(r.classes, j.place_class) != r.classes.end());
 }
 
@@ -59,7 +56,7 @@ minor_units price_for(tariff const& prices,
                       passenger_type type,
                       std::optional<service_day> sold_on,
                       adult_fare const& adult) {
-  if (!prices.areas.fares.empty() && type != passenger_type::adult) {
+  if (type != passenger_type::adult) {
     auto const* const own = area_fare_for(prices, j, type);
     if (own != nullptr && own->passenger == type) {
       j.record(&fare_trace::passenger_area, own);

@@ -104,6 +104,14 @@ passenger_category const* find_category(tariff const& prices, std::string_view c
   return found == prices.categories.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> own_type_codes(tariff const& prices) {
+  auto out = std::vector<std::string>{};
+  for (auto const& each : prices.categories) {
+    if (!passenger_by_name(each.name.code)) out.push_back(each.name.code);
+  }
+  return out;
+}
+
 bool is_type_offered(tariff const& prices, std::string_view code) {
   auto const built_in = passenger_by_name(code);
   return find_category(prices, code) != nullptr ||

@@ -31,6 +31,9 @@ inline constexpr auto kPassengerCategoriesMax = std::size_t{32};
 // Null for a code that is unknown, and for a built-in type that the operator has not described.
 passenger_category const* find_category(tariff const&, std::string_view code);
 
+// Of the types that are not built in.
+std::vector<std::string> own_type_codes(tariff const&);
+
 // A tariff without categories offers all four built-in types. Otherwise it offers adults, and the
 // types that have a description or a price.
 bool is_type_offered(tariff const&, std::string_view code);

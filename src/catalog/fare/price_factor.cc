@@ -4,6 +4,7 @@
 #include <array>
 
 #include "catalog/fare/rounding.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/name_pattern.h"
 
 namespace chepiao {
@@ -43,7 +44,7 @@ bool fits_sale(fare_multiplier const& m, fare_journey const& j, factor_moment co
 bool fits(fare_multiplier const& m, fare_journey const& j, factor_moment const& moment) {
   auto const& call = j.run.calls[std::to_underlying(j.from)];
   auto const leaves = call.departs_s != kNoTime ? call.departs_s : call.arrives_s;
-  return fits_text(m.kinds, j.run.kind) && fits_numbers(m, j.run) &&
+  return fits_kinds(m.kinds, j.run) && fits_numbers(m, j.run) &&
          (m.classes.empty() || std::ranges::count(m.classes, j.place_class) > 0) &&
          m.departs_s.has(leaves % 86'400) && fits_sale(m, j, moment);
 }

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "catalog/fare/passenger_fare.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/name_pattern.h"
+#include "catalog/timetable/station_places.h"
 #include "platform/base/enum_table.h"
 
 namespace chepiao {
@@ -18,6 +20,16 @@ bool is_listed(std::vector<std::string> const& list, std::string_view value) {
 bool fits_any_pattern(std::vector<std::string> const& patterns, std::string const& text) {
   return patterns.empty() || std::ranges::any_of(patterns, [&](std::string const& pattern) {
            return fits_pattern(pattern, text);
+         });
+}
+
+// A pass keeps the codes that it was sold with, which count unless another station has taken them.
+bool names_station(ride_scope const& scope, timetable const& schedule, station_id id) {
+  auto const& place = *schedule.find(id);
+  return std::ranges::binary_search(scope.stations, place.code) ||
+         std::ranges::any_of(place.former_codes, [&](std::string const& code) {
+           return std::ranges::binary_search(scope.stations, code) &&
+                  !schedule.station_by_code(code);
          });
 }
 
@@ -64,13 +76,14 @@ void product_book::bind(timetable const& schedule, tariff const& prices) {
 
 bool is_in_scope(ride_scope const& scope, product_ride const& ride) {
   auto const has_stop = [&](stop_index stop) {
-    auto const& code = ride.schedule.find(ride.run.calls[std::to_underlying(stop)].at)->code;
-    return std::ranges::binary_search(scope.stations, code);
+    auto const at = ride.run.calls[std::to_underlying(stop)].at;
+    auto const is_named = [&](station_id id) { return names_station(scope, ride.schedule, id); };
+    return is_named(at) || std::ranges::any_of(places_of(ride.schedule).members_of(at), is_named);
   };
   auto const fits_number = [&](std::string const& number) {
     return fits_any_pattern(scope.numbers, number);
   };
-  return fits_any_pattern(scope.kinds, ride.run.kind) &&
+  return fits_kinds(scope.kinds, ride.run) &&
          (scope.numbers.empty() || std::ranges::any_of(ride.run.numbers, fits_number)) &&
          is_listed(scope.classes,
                    ride.schedule.place_classes[std::to_underlying(ride.place_class)].code) &&

@@ -8,6 +8,7 @@
 #include "catalog/fare/builtin_rules.toml.h"
 #include "catalog/fare/rulebook_reader.h"
 #include "catalog/fare/whole_text.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/name_pattern.h"
 #include "platform/base/check.h"
 
@@ -70,7 +71,7 @@ after_sale_rules const& rulebook::choose(service const& s,
   auto const fits = [&](after_sale_rules const& set) {
     auto const& wanted = set.selector;
     return covers(set.sold, sale_day) && (wanted.channel.empty() || wanted.channel == channel) &&
-           fits_one(wanted.kinds, {&s.kind, 1}) && fits_one(wanted.numbers, s.numbers) &&
+           fits_kinds(wanted.kinds, s) && fits_one(wanted.numbers, s.numbers) &&
            fits_stations(wanted, from, to);
   };
   for (auto const& set : sets) {

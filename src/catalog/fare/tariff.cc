@@ -11,7 +11,7 @@ namespace {
 // All that says which journeys a fare is for.
 auto area_key(area_fare const& f) {
   return std::tie(f.from, f.to, f.network, f.departs, f.arrives, f.place_class, f.passenger,
-                  f.through);
+                  f.category, f.through);
 }
 
 template <typename Fare, typename Key>
@@ -31,6 +31,12 @@ void mirror(std::vector<Fare>& fares, Key key) {
 }
 
 }  // namespace
+
+bool tariff::has_transfer_fares() const {
+  return areas.has_transfer_fares() || std::ranges::any_of(earlier, [](fare_period const& each) {
+           return each.tables->areas.has_transfer_fares();
+         });
+}
 
 void tariff::build_index() {
   rounding_step = std::max(rounding_step, 1);

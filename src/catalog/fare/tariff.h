@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -14,9 +15,9 @@
 #include "platform/base/ids.h"
 #include "platform/base/io.h"
 #include "platform/base/money.h"
+#include "platform/base/passenger_type.h"
 #include "platform/base/product_terms.h"
 #include "platform/base/result.h"
-#include "platform/base/passenger_type.h"
 
 namespace chepiao {
 
@@ -63,6 +64,15 @@ inline auto pair_key(pair_fare const& p) {
   return std::tie(p.from, p.to, p.place_class, p.kind);
 }
 
+struct tariff;
+
+// Prices that end on a day.
+struct fare_period {
+  service_day last_day;                  // a service day
+  std::shared_ptr<tariff const> tables;  // only its price tables count
+  bool is_own = false;  // the operator scheduled its end; otherwise a source's next season did
+};
+
 // The price from one station to another is that of the pair, else of the areas, else of the band
 // table, else of the rate: the first that there is.
 struct tariff {
@@ -78,6 +88,18 @@ struct tariff {
   std::vector<passenger_rule> rules;
   executed_rules executed;
   std::vector<passenger_category> categories;  // in the order in which they are shown
+
+  // The price tables above apply after these, which are in order of their days.
+  std::vector<fare_period> earlier{};
+
+  // What has the price tables of a service day; without one, the latest.
+  tariff const& on(std::optional<service_day> day) const {
+    for (auto const& period : earlier) {
+      if (day && *day <= period.last_day) return *period.tables;
+    }
+    return *this;
+  }
+  bool has_transfer_fares() const;  // on any day
 
   void build_index();
 

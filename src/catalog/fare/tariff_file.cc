@@ -73,6 +73,12 @@ fare::v1::Tariff to_message(tariff const& t) {
   }
   put_tables(t, message);
   put_rules(t, message);
+  for (auto const& period : t.earlier) {
+    auto& out = *message.add_earlier();
+    out.set_last_day(period.last_day.days);
+    *out.mutable_tables() = to_message(*period.tables);
+    out.set_is_own(period.is_own);
+  }
   return message;
 }
 
@@ -103,14 +109,23 @@ tariff from_message(fare::v1::Tariff const& message) {
   }
   get_tables(message, t);
   get_rules(message, t);
+  for (auto const& period : message.earlier()) {
+    t.earlier.push_back({.last_day = {period.last_day()},
+                         .tables = std::make_shared<tariff const>(from_message(period.tables())),
+                         .is_own = period.is_own()});
+  }
   t.build_index();
   return t;
 }
 
 }  // namespace
 
+std::string tariff_bytes(tariff const& t) {
+  return to_message(t).SerializeAsString();
+}
+
 void save_tariff(io& files, std::filesystem::path const& folder, tariff const& t) {
-  auto const text = to_message(t).SerializeAsString();
+  auto const text = tariff_bytes(t);
   auto const body = std::as_bytes(std::span{text.data(), text.size()});
   auto out = byte_writer{};
   out.put_bytes(std::as_bytes(std::span{kMagic.data(), kMagic.size()}));

@@ -101,6 +101,7 @@ void put_area_fares(tariff const& t, fare::v1::Tariff& message) {
     if (f.arrives) out.set_arrives(*f.arrives);
     if (f.place_class) out.set_place_class(std::to_underlying(*f.place_class));
     if (f.passenger) out.set_passenger(std::to_underlying(*f.passenger));
+    out.set_category(f.category);
     out.set_priority(f.priority);
     out.set_leg_group(f.leg_group);
     out.set_amount(count(f.amount));
@@ -143,6 +144,7 @@ void get_area_fares(fare::v1::Tariff const& message, tariff& t) {
       f.place_class = place_class_id{static_cast<std::uint8_t>(in.place_class())};
     }
     if (in.has_passenger()) f.passenger = checked(in.passenger(), passenger_type::disabled);
+    f.category = in.category();
     f.priority = in.priority();
     f.leg_group = in.leg_group();
     f.amount = minor_units{in.amount()};

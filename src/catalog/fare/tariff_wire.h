@@ -24,4 +24,7 @@ Enum checked(std::uint32_t value, Enum last) {
   return static_cast<Enum>(value);
 }
 
+// The message of tariff.bin.
+std::string tariff_bytes(tariff const&);
+
 }  // namespace chepiao

@@ -115,7 +115,7 @@ class journey_pricer {
   std::vector<std::int32_t> through_groups(std::size_t begin, std::size_t end) const {
     auto groups = leg_groups_for(prices_, whole_way(begin, begin, end, {}));
     std::erase_if(groups, [&](std::int32_t group) {
-      return std::ranges::none_of(prices_.areas.transfers, [&](transfer_fare const& rule) {
+      return std::ranges::none_of(tables().areas.transfers, [&](transfer_fare const& rule) {
         return rule.costs == transfer_fare::sum::through && rule.from_group == group &&
                allows(rule, std::span{singles_}.subspan(begin, end - begin));
       });
@@ -149,10 +149,10 @@ class journey_pricer {
   bool is_joined_to_previous(std::size_t leg) const {
     auto const at = std::pair{legs_[leg - 1].destination(), legs_[leg].origin()};
     return is_transfer_to(leg) &&
-           std::ranges::any_of(prices_.areas.joins, [&](leg_join const& join) {
+           std::ranges::any_of(tables().areas.joins, [&](leg_join const& join) {
              return (join.stations ? *join.stations == at : at.first == at.second) &&
-                    fits_network(prices_, join.network, legs_[leg - 1].run) &&
-                    fits_network(prices_, join.network, legs_[leg].run);
+                    fits_network(tables(), join.network, legs_[leg - 1].run) &&
+                    fits_network(tables(), join.network, legs_[leg].run);
            });
   }
 
@@ -172,7 +172,7 @@ class journey_pricer {
 
   // An empty group in a rule stands for those that no rule names in that column.
   std::int32_t as_in_rules(std::int32_t group, std::int32_t transfer_fare::* column) const {
-    return std::ranges::count(prices_.areas.transfers, group, column) > 0 ? group : kAnyArea;
+    return std::ranges::count(tables().areas.transfers, group, column) > 0 ? group : kAnyArea;
   }
 
   // The rule for the last transfer between these legs; of several, that for the fewest transfers.
@@ -191,7 +191,7 @@ class journey_pricer {
       return std::tuple{rule.count_max < 0, rule.count_max, rule.amount};
     };
     auto const* best = static_cast<transfer_fare const*>(nullptr);
-    for (auto const& rule : prices_.areas.transfers) {
+    for (auto const& rule : tables().areas.transfers) {
       if (rule.costs != transfer_fare::sum::through && rule.from_group == from &&
           rule.to_group == to && allows(rule, legs) &&
           (best == nullptr || rank(rule) < rank(*best))) {
@@ -200,6 +200,8 @@ class journey_pricer {
     }
     return best;
   }
+
+  tariff const& tables() const { return prices_.on(legs_.front().day); }
 
   tariff const& prices_;
   timetable const& schedule_;
@@ -224,6 +226,17 @@ result<minor_units> fare_of_journey(tariff const& prices,
                        .price = fare.to_pay,
                        .group = row != nullptr ? row->leg_group : -1});
   }
+  auto const& first_tables =
+      prices.on(legs.empty() ? std::nullopt : std::optional{legs.front().day});
+  // Legs on either side of a change of prices share no fare.
+  if (std::ranges::any_of(legs,
+                          [&](auto const& leg) { return &prices.on(leg.day) != &first_tables; })) {
+    auto sum = minor_units{};
+    for (auto const& each : singles) {
+      sum += each.price;
+    }
+    return sum;
+  }
   auto const pricer = journey_pricer{prices, schedule, legs, std::move(singles)};
   return std::min(pricer.by_through_fares(), pricer.by_transfer_rules());
 }
@@ -232,7 +245,7 @@ minor_units transfer_discount(tariff const& prices,
                               timetable const& schedule,
                               std::span<fare_question const> legs,
                               minor_units total) {
-  if (legs.size() < 2 || !prices.areas.has_transfer_fares()) {
+  if (legs.size() < 2 || !prices.has_transfer_fares()) {
     return {};
   }
   auto const together = fare_of_journey(prices, schedule, legs);

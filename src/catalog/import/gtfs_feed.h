@@ -81,6 +81,8 @@ struct gtfs_stop {
   std::vector<std::string> other_names;
   std::uint32_t line = 0;
   std::string platform_code;
+  std::string address{};
+  std::string directions{};
 };
 
 struct gtfs_trip {
@@ -94,6 +96,7 @@ struct gtfs_trip {
   std::string lost_row;  // "file:line" of the first rejected row that the trip cannot do without
   std::string headsign{};
   std::optional<bool> direction{};
+  bool is_left_out = false;  // its agency was not chosen
 };
 
 struct gtfs_call {

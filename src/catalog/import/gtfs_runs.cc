@@ -73,7 +73,7 @@ void gtfs_runs::add_trips() {
   std::ranges::sort(order, {}, [&](auto t) { return std::string_view{feed_.trips[t].id}; });
   auto drafts = std::vector<gtfs_draft>{};
   for (auto const trip : order) {
-    draft_trip(trip, drafts);
+    if (!feed_.trips[trip].is_left_out) draft_trip(trip, drafts);
   }
   if (previous_ != nullptr) {
     restore_garbled_keys(drafts, *previous_);

@@ -92,6 +92,8 @@ class gtfs_station_reader {
     made.other_names = stop.other_names;
     made.zone = stop.zone == feed_.agencies[0].zone ? std::string{} : stop.zone;
     made.location = stop.where;
+    made.address = stop.address;
+    made.directions = stop.directions;
     for (auto const i : stops) {
       auto const& each = feed_.stops[i];
       if (i != head) {

@@ -26,7 +26,9 @@ struct stop_columns {
         zone{table.optional("stop_timezone")},
         parent{table.optional("parent_station")},
         fare_zone{table.optional("zone_id")},
-        platform{table.optional("platform_code")} {}
+        platform{table.optional("platform_code")},
+        address{table.optional("stop_address")},
+        description{table.optional("stop_desc")} {}
 
   std::size_t id;
   std::optional<std::size_t> name;
@@ -36,6 +38,8 @@ struct stop_columns {
   std::optional<std::size_t> parent;
   std::optional<std::size_t> fare_zone;
   std::optional<std::size_t> platform;
+  std::optional<std::size_t> address;
+  std::optional<std::size_t> description;
 };
 
 std::optional<geo_point> point_of(gtfs_table& table, stop_columns const& at) {
@@ -75,6 +79,10 @@ std::vector<std::string> read_stop_rows(gtfs_table& table, gtfs_feed& feed) {
     row.where = point_of(table, at);
     row.fare_zone = table[at.fare_zone];
     row.platform_code = utf8_prefix(table[at.platform], kNameBytesMax);
+    row.address = utf8_prefix(table[at.address], kStationTextBytesMax);
+    if (table[at.description] != table[at.name]) {
+      row.directions = utf8_prefix(table[at.description], kStationTextBytesMax);
+    }
     row.line = table.line();
     if (table.add_row(feed.stops, at.id, std::move(row), "duplicate_stop")) {
       parents.emplace_back(table[at.parent]);

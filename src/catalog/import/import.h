@@ -13,6 +13,18 @@
 
 namespace chepiao {
 
+// A row of a station map. It holds for later editions while the id has this name.
+struct stored_decision {
+  std::string name;
+  std::string station;
+};
+
+// A GTFS agency to import. The next edition may change either of these.
+struct chosen_agency {
+  std::string id;
+  std::string name;
+};
+
 struct import_options {
   std::optional<std::filesystem::path>
       mapping;  // formations (and names) by kind; none: the built-in one
@@ -22,6 +34,9 @@ struct import_options {
   std::string encoding{};  // of all tables, a result of encoding_named; empty: detect it
   sold_departures sold{};  // for `gtfs`
   station_map station_decisions{};
+  // For `gtfs`, like the next: the decisions of earlier imports, by the source's id.
+  std::map<std::string, stored_decision, std::less<>> stored_decisions{};
+  std::vector<chosen_agency> agencies{};  // empty: all
   // The formations in force. If they are given, the import keeps the operator's set-up wherever the
   // source is silent; otherwise the source replaces everything.
   std::optional<formation_catalog> formations_in_force{};
@@ -42,6 +57,8 @@ struct imported {
   import_report report;
   std::vector<std::string> defined_classes{};  // native: also those that no service has
   service_heirs heirs{};
+  std::map<std::string, stored_decision, std::less<>> decisions{};  // gtfs: those that applied
+  std::vector<chosen_agency> agencies{};                            // gtfs
 };
 imported import_gtfs(std::filesystem::path const& zip_or_folder,
                      timetable const* previous,

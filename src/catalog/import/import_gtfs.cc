@@ -6,6 +6,7 @@
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_runs.h"
+#include "catalog/import/gtfs_selection.h"
 #include "catalog/import/gtfs_stations.h"
 #include "catalog/import/gtfs_transfers.h"
 #include "catalog/import/import.h"
@@ -14,11 +15,6 @@
 
 namespace chepiao {
 namespace {
-
-// One operator goes by its name, many go by whoever put them together.
-bool goes_by_agency(gtfs_feed const& feed) {
-  return feed.agencies.size() == 1 || feed.publisher.empty();
-}
 
 void add_gtfs_routes(gtfs_feed const& feed, timetable_builder& builder) {
   for (auto const& route : feed.routes.all()) {
@@ -48,17 +44,23 @@ void note_expiry(gtfs_feed const& feed, gtfs_input const& input, service_day tod
 
 imported import_gtfs(std::filesystem::path const& zip_or_folder,
                      timetable const* previous,
-                     import_options const& options,
+                     import_options const& given,
                      import_progress const& progress) {
   auto report = import_report{};
-  auto input = gtfs_input{open_feed(zip_or_folder), report, progress, options.encoding};
+  auto input = gtfs_input{open_feed(zip_or_folder), report, progress, given.encoding};
   auto feed = read_gtfs(input);
+  auto options = given;
+  auto const chosen = choose_agencies(feed, options.agencies, input);
+  auto decisions = settle_station_map(feed, previous, options, report);
+  auto const& agency = feed.agencies[chosen.front()];
+  // One operator goes by its name, many go by whoever put them together.
+  auto const goes_by_agency = chosen.size() == 1 || feed.publisher.empty();
 
   auto builder =
       timetable_builder{previous, options.formations(options.mapping), merge_rule::days_of_one_run};
   auto const& zone = feed.agencies[0].zone;
-  builder.set_name(goes_by_agency(feed) ? feed.agencies[0].name : feed.publisher);
-  builder.set_url(goes_by_agency(feed) ? feed.agencies[0].url : feed.publisher_url);
+  builder.set_name(goes_by_agency ? agency.name : feed.publisher);
+  builder.set_url(goes_by_agency ? agency.url : feed.publisher_url);
   if (options.keeps_setup()) {
     builder.keep_setup();
     builder.set_name(previous->name);
@@ -78,10 +80,18 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
   note_expiry(feed, input, options.today);
   report.stops = report.rows_read[input.file_of("stops.txt")];
   report.fares_assumed = true;
+  auto agencies = std::vector<chosen_agency>{};
+  for (auto const index : given.agencies.empty() ? std::span<std::uint32_t const>{} : chosen) {
+    agencies.push_back({feed.agencies[index].id, feed.agencies[index].name});
+  }
   if (progress) {
     progress(100, "done");
   }
-  return {.schedule = std::move(schedule), .report = std::move(report), .heirs = builder.heirs()};
+  return {.schedule = std::move(schedule),
+          .report = std::move(report),
+          .heirs = builder.heirs(),
+          .decisions = std::move(decisions),
+          .agencies = std::move(agencies)};
 }
 
 }  // namespace chepiao

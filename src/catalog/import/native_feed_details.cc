@@ -11,9 +11,9 @@ namespace chepiao {
 
 void read_native_routes(table_folder const& folder, timetable_builder& builder) {
   auto const table = folder.open_optional(
-      "routes.csv",
-      {.required = {"route_id", "type"},
-       .optional = {"short_name", "long_name", "agency_id", "agency_name", "agency_url"}});
+      "routes.csv", {.required = {"route_id", "type"},
+                     .optional = {"short_name", "long_name", "agency_id", "agency_name",
+                                  "agency_url", "line_id", "carrier_id"}});
   if (!table) {
     return;
   }
@@ -29,7 +29,7 @@ void read_native_routes(table_folder const& folder, timetable_builder& builder) 
     } else {
       builder.add_route({text("route_id"), text("short_name"), text("long_name"),
                          static_cast<std::int32_t>(type), text("agency_id"), text("agency_name"),
-                         text("agency_url")});
+                         text("agency_url"), text("line_id"), text("carrier_id")});
     }
   }
 }

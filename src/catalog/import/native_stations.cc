@@ -9,13 +9,14 @@
 #include "catalog/import/native_feed_details.h"
 #include "catalog/import/native_values.h"
 #include "catalog/timetable/known_names.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
 
 auto station_cells(station const& s) {
   return std::tie(s.name, s.name_en, s.pinyin, s.initials, s.city, s.zone, s.location,
-                  s.other_names, s.stop_ids, s.code_assumed);
+                  s.other_names, s.stop_ids, s.code_assumed, s.address, s.directions);
 }
 
 }  // namespace
@@ -26,9 +27,10 @@ native_stations::native_stations(table_folder const& folder,
                                  timetable_builder& builder,
                                  import_report& report) {
   auto const table = folder.open(
-      "stations.csv", {.required = {"code", "name"},
-                       .optional = {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon",
-                                    "other_names", "stop_ids", "code_assumed", "platform_codes"}});
+      "stations.csv",
+      {.required = {"code", "name"},
+       .optional = {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon", "other_names",
+                    "stop_ids", "code_assumed", "platform_codes", "address", "directions"}});
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {
       table->reject("malformed_row", table->rows().problem());
@@ -54,6 +56,8 @@ void native_stations::add(table_file const& row, timetable const* previous) {
   made.pinyin = plain_code(row["pinyin"]);
   made.initials = plain_code(row["initials"]);
   made.city = row["city"];
+  made.address = utf8_prefix(row["address"], kStationTextBytesMax);
+  made.directions = utf8_prefix(row["directions"], kStationTextBytesMax);
   made.zone = plain_code(row["zone"]);
   made.other_names = list_items(row["other_names"]);
   made.stop_ids = list_items(row["stop_ids"]);

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/station_places.h"
 #include "catalog/timetable/transfer_table.h"
 
 namespace chepiao {
@@ -23,7 +24,7 @@ std::optional<seconds> change_rules::least(timetable const& t,
   if (auto const* const own = row_for(from, to)) {
     return own->least;
   }
-  auto const usual = default_for(from, to);
+  auto const usual = default_for(t, from, to);
   if (t.transfers) {
     if (auto const time_s = t.transfers->minimum_s({.station = from}, {.station = to},
                                                    static_cast<std::int32_t>(usual.count()))) {
@@ -31,10 +32,17 @@ std::optional<seconds> change_rules::least(timetable const& t,
     }
   }
   auto const& city = t.stations[position(from)].city;
-  if (from != to && (city.empty() || city != t.stations[position(to)].city)) {
-    return std::nullopt;
+  auto const is_linked = from == to || (!city.empty() && city == t.stations[position(to)].city) ||
+                         places_of(t).walk_between(from, to);
+  return is_linked ? std::optional{usual} : std::nullopt;
+}
+
+seconds change_rules::default_for(timetable const& t, station_id from, station_id to) const {
+  if (from == to) {
+    return at_station;
   }
-  return usual;
+  auto const walk = places_of(t).walk_between(from, to);
+  return walk ? at_station + *walk : between_stations;
 }
 
 }  // namespace chepiao

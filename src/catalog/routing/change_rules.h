@@ -30,9 +30,8 @@ struct change_rules {
   std::optional<seconds> least(timetable const&, station_id from, station_id to) const;
 
   row const* row_for(station_id from, station_id to) const;  // null when there is none
-  seconds default_for(station_id from, station_id to) const {
-    return from == to ? at_station : between_stations;
-  }
+  // Between stations within walking distance, the time at one station plus the walk.
+  seconds default_for(timetable const&, station_id from, station_id to) const;
 };
 
 }  // namespace chepiao

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <span>
 #include <vector>
 
 #include "catalog/routing/change_rules.h"
@@ -29,6 +31,7 @@ struct journey_question {
 
 struct planned_journey {
   std::vector<direct_journey> legs;  // in order of travel; never empty
+  bool is_cheaper = false;           // others are faster, and it is listed for its price
 
   instant departs() const { return legs.front().departs; }
   instant arrives() const { return legs.back().arrives; }
@@ -38,6 +41,10 @@ struct planned_journey {
 // May this stretch of that departure be a leg? Asked for legs that would better the answer, so not
 // for all. Within one question the same stretch must get the same answer.
 using leg_filter = std::function<bool(departure_id, stop_index from, stop_index to)>;
+
+// The lowest fare of a stretch; nothing if it has none.
+using leg_price =
+    std::function<std::optional<minor_units>(departure_id, stop_index from, stop_index to)>;
 
 // Finds journeys with changes. Immutable once made and without a clock: any thread.
 class planner {
@@ -61,6 +68,14 @@ class planner {
   // scheduled, since a train may make up time. A first train that is overdue at `not_before` counts
   // on that day. Legs keep their scheduled times.
   std::vector<planned_journey> operator()(journey_question const&, leg_filter const&) const;
+
+  // Up to five journeys with at most one change that `fastest`, the answer to the same question,
+  // lacks, and that cost at most four fifths of every journey that beats them. One with a change
+  // takes at most an hour more than twice the shortest.
+  std::vector<planned_journey> cheaper(journey_question const&,
+                                       std::span<planned_journey const> fastest,
+                                       leg_filter const&,
+                                       leg_price const&) const;
 
   change_rules const& rules() const { return rules_; }
   std::size_t bytes() const;  // what it keeps in memory

@@ -34,6 +34,11 @@ planner_days::planner_days(timetable const& schedule,
   running_.resize(schedule.calendars.size() * static_cast<std::size_t>(count_));
 }
 
+std::int32_t planner_days::own_start_of(planner_network::run const& r, std::int32_t day) const {
+  auto const start = schedule_.service_start(*schedule_.find(r.service), date_ + day);
+  return static_cast<std::int32_t>(std::chrono::ceil<seconds>(start - begin_).count());
+}
+
 bool planner_days::runs_on(std::uint32_t calendar, std::int32_t day) {
   auto& known = running_[calendar * static_cast<std::size_t>(count_) +
                          static_cast<std::size_t>(day - first_)];

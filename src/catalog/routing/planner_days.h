@@ -43,6 +43,9 @@ class planner_days {
 
   // When a run's service day begins.
   std::int32_t start_of(planner_network::run const& r, std::int32_t day) const {
+    if (r.keeps_clock_time) [[unlikely]] {
+      return own_start_of(r, day);
+    }
     return starts_[r.zone * static_cast<std::size_t>(count_) +
                    static_cast<std::size_t>(day - first_)];
   }
@@ -73,6 +76,7 @@ class planner_days {
   // Zones lie up to 26 h apart, clock changes add one.
   static constexpr std::int32_t kSlackDays = 2;
 
+  std::int32_t own_start_of(planner_network::run const&, std::int32_t day) const;
   bool runs_on(std::uint32_t calendar, std::int32_t day);
 
   timetable const& schedule_;

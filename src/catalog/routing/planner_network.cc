@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/station_places.h"
 
 namespace chepiao {
 namespace {
@@ -42,7 +43,8 @@ void add_stops(planner_network& out,
                       .zone = s.zone,
                       .days = s.days,
                       .first = first,
-                      .end = static_cast<std::uint32_t>(out.stops.size())});
+                      .end = static_cast<std::uint32_t>(out.stops.size()),
+                      .keeps_clock_time = s.keeps_clock_time});
 }
 
 void sort_unique(station_pairs& list) {
@@ -78,6 +80,9 @@ station_pairs pairs_of(timetable const& t, change_rules const& rules, station_pa
   auto cities = std::map<std::string_view, std::vector<std::uint32_t>>{};
   for (auto i = std::uint32_t{0}; i < t.stations.size(); ++i) {
     out.emplace_back(i, i);
+    for (auto const& walk : places_of(t).walks_from(station_id{i})) {
+      out.emplace_back(i, position(walk.to));
+    }
     if (!t.stations[i].city.empty()) {
       cities[t.stations[i].city].push_back(i);
     }
@@ -114,7 +119,7 @@ planner_network::way way_between(
   }
   for (auto const& rule : t.transfers->rules_between(from, to)) {
     out.has_train_rules = out.has_train_rules || !rule.is_general();
-    out.least_s = std::min(out.least_s, rule.time_s(whole_seconds(rules.default_for(from, to))));
+    out.least_s = std::min(out.least_s, rule.time_s(whole_seconds(rules.default_for(t, from, to))));
   }
   return out;
 }
@@ -166,7 +171,8 @@ std::int32_t planner_network::least_s(way const& along,
   auto const& table = *schedule.transfers;
   auto const from = table.end_at(schedule, arrival);
   auto const to = table.end_at(schedule, departure);
-  return table.minimum_s(from, to, whole_seconds(rules.default_for(from.station, to.station)))
+  return table
+      .minimum_s(from, to, whole_seconds(rules.default_for(schedule, from.station, to.station)))
       .value_or(along.general_s);
 }
 

@@ -32,6 +32,7 @@ struct planner_network {
     std::uint32_t days = 0;   // the calendar
     std::uint32_t first = 0;  // its stops in `stops`
     std::uint32_t end = 0;
+    bool keeps_clock_time = false;
   };
   // A change between a station and another one, or the same.
   struct way {

@@ -72,7 +72,6 @@ timetable_builder::timetable_builder(timetable const* previous,
 void timetable_builder::keep_setup() {
   CHECK(previous_ != nullptr);
   keeps_setup_ = true;
-  made_.routes = previous_->routes;
 }
 
 void timetable_builder::add_route(route_info route) {
@@ -117,7 +116,7 @@ bool timetable_builder::zone_known(std::string const& name) {
 }
 
 station_id timetable_builder::add_station(station s) {
-  for (auto* const name : {&s.name, &s.name_en, &s.city}) {
+  for (auto* const name : {&s.name, &s.name_en, &s.city, &s.address, &s.directions}) {
     *name = display_name(*name);
   }
   if (s.pinyin.empty()) {

@@ -115,7 +115,7 @@ class timetable_builder {
   // The service that the draft with this key became part of; nothing when no such draft was taken.
   // Requires that finish() was called.
   std::optional<service_id> service_of(std::string_view draft_key) const;
-  // The services that got a new id because their days are counted anew. Likewise.
+  // The departures that another service runs now. Likewise.
   service_heirs const& heirs() const { return heirs_; }
 
  private:
@@ -140,6 +140,8 @@ class timetable_builder {
                   std::span<unmatched_service>,
                   import_report&,
                   service_day today);
+  void hand_over_days(std::span<merged_run>, std::span<unmatched_service>, service_day today);
+  void assign_lines(std::span<merged_run const>, std::span<unmatched_service>);
   void choose_formations(std::span<merged_run>) const;
   void add_classes_of(std::span<std::string const> formations);
   void add_formations(std::span<merged_run const>, std::span<unmatched_service>);
@@ -154,6 +156,7 @@ class timetable_builder {
   merge_rule rule_;
   bool keeps_setup_ = false;
   service_heirs heirs_;
+  std::set<service_id> confirmed_numbers_;  // previous services whose number the source still has
   timetable made_;
   std::vector<run_draft> drafts_;
   std::map<std::string, station_id, std::less<>>

@@ -12,6 +12,9 @@
 
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/departure_map.h"
+#include "catalog/timetable/lasting_keys.h"
+#include "catalog/timetable/night_services.h"
 #include "catalog/timetable/nothing_usable.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/zone_time.h"
@@ -67,32 +70,34 @@ void prefer_key(service& run, std::string const& key) {
 }
 
 // A feed that is published every night moves its first and last day along.
-bool have_same_coming_days(calendar const& a, calendar const& b, service_day today) {
+// A calendar that is split into periods keeps only some of its days.
+bool has_no_new_days(calendar const& a, calendar const& b, service_day today) {
   constexpr auto kDays = 60;
   auto const days = std::views::iota(0, kDays);
   return same_days(a, b) ||
          (days_running(a, today, kDays) > 0 && std::ranges::all_of(days, [&](int i) {
-            return a.runs_on(today + i) == b.runs_on(today + i);
+            return !a.runs_on(today + i) || b.runs_on(today + i);
           }));
 }
 
 // Whether the numbers that passengers have seen stay. A number that was made of an id gives way to
-// them. An id that looks like a train number is believed, unless nothing else has changed.
+// them. An id that looks like a train number is believed, unless nothing else has changed and
+// the feed no longer has the old number.
 bool keeps_number(unmatched_service const& next,
                   service const& old,
                   calendar const& old_days,
+                  bool is_number_in_use,
                   service_day today) {
   if (old.numbers.size() > 1 && next.run.numbers.size() == 1 &&
       next.run.numbers.front() == fmt::format("{}", fmt::join(old.numbers, "/"))) {
     return true;  // GTFS has one field for all of them
   }
-  // An assumed number begins with the route's name.
-  if (!next.number_from_id || (old.number_assumed && next.run.kind != old.kind)) {
+  if (!next.number_from_id) {
     return false;
   }
   if (!next.run.number_assumed) {
-    return have_same_times(next.run.calls, old.calls) &&
-           have_same_coming_days(next.days, old_days, today);
+    return !is_number_in_use && have_same_times(next.run.calls, old.calls) &&
+           has_no_new_days(next.days, old_days, today);
   }
   // The number of a frequency-based trip ends in its departure time.
   auto const departs_s = old.calls.front().departs_s;
@@ -222,6 +227,12 @@ void timetable_builder::assign_ids(std::span<merged_run> runs,
   };
   auto const matches = previous_ != nullptr ? match_services(services, *previous_, today)
                                             : std::vector<service_match>(services.size());
+  for (auto i = std::size_t{0}; i < services.size(); ++i) {
+    if (auto const same = matches[i].same;
+        same && services[i].run.numbers == previous_->services[position(*same)].numbers) {
+      confirmed_numbers_.insert(*same);
+    }
+  }
   auto renamed = std::size_t{0};
   for (auto i = std::size_t{0}; i < services.size(); ++i) {
     auto& run = services[i].run;
@@ -244,13 +255,11 @@ void timetable_builder::assign_ids(std::span<merged_run> runs,
     }
     auto const aligned = aligned_with(services[i], old, *previous_, today);
     if (keeps_number(aligned ? aligned->next : services[i], old, previous_->calendars[old.days],
-                     today)) {
+                     confirmed_numbers_.contains(old.id), today)) {
       run.numbers = old.numbers;
       run.number_assumed = old.number_assumed;
     }
-    if (!same) {
-      heirs_.emplace(old.id, service_heir{run.id, aligned ? aligned->days_later : 0});
-    } else if (aligned && aligned->days_later != 0) {
+    if (same && aligned && aligned->days_later != 0) {
       run.id = new_id();
       made_.services[position(old.id)].key = predecessor_key(run.key, old.id);
       heirs_.emplace(old.id, service_heir{run.id, aligned->days_later});
@@ -259,6 +268,39 @@ void timetable_builder::assign_ids(std::span<merged_run> runs,
   if (renamed > 0) {
     report.note({"", 0, "trains_recognised",
                  fmt::format("{} services have a new key and keep their sold seats", renamed)});
+  }
+}
+
+// A service that takes over departures is otherwise treated like the one that had them.
+void timetable_builder::hand_over_days(std::span<merged_run> runs,
+                                       std::span<unmatched_service> services,
+                                       service_day today) {
+  if (previous_ == nullptr) {
+    return;
+  }
+  map_departures(services, *previous_, today, heirs_);
+  auto predecessors = std::map<service_id, service const*>{};
+  for (auto const& [old, heir] : heirs_) {
+    predecessors.emplace(heir.id, previous_->find(old));
+  }
+  for (auto i = std::size_t{0}; i < runs.size(); ++i) {
+    auto& run = services[i].run;
+    auto const found = predecessors.find(run.id);
+    if (runs[i].old != nullptr || found == predecessors.end()) {
+      continue;
+    }
+    auto const& old = *found->second;
+    runs[i].old = &old;
+    if (keeps_setup_ && !run.mode) {
+      run.mode = old.mode;
+    }
+    auto const aligned = aligned_with(services[i], old, *previous_, today);
+    if (!old.is_extra && !old.is_own &&
+        keeps_number(aligned ? aligned->next : services[i], old, previous_->calendars[old.days],
+                     confirmed_numbers_.contains(old.id), today)) {
+      run.numbers = old.numbers;
+      run.number_assumed = old.number_assumed;
+    }
   }
 }
 
@@ -290,14 +332,15 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
     services.push_back(service_from(run, today));
   }
   assign_ids(runs, services, report, today);
+  hand_over_days(runs, services, today);
+  assign_lines(runs, services);
   choose_formations(runs);
   add_formations(runs, services);
   keep_kinds(runs, services);
   keep_distances(runs, services);
-  auto routes = std::exchange(made_.routes, {});
   for (auto i = std::size_t{0}; i < runs.size(); ++i) {
     auto& made = services[i].run;
-    made_.routes.insert(routes.extract(made.route));
+    made.keeps_clock_time = !made.is_extra && needs_clock_time(made, made_.zones[made.zone]);
     for (auto const draft : runs[i].drafts) {
       draft_services_[draft] = made.id;
     }
@@ -314,6 +357,8 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   report.runs = runs.size();
   report.stops = static_cast<std::uint64_t>(std::ranges::count(station_added_, true));
   made_.build_index();
+  auto const none = timetable{};
+  assign_lasting_keys(made_, previous_ != nullptr ? *previous_ : none, heirs_, today);
   return std::move(made_);
 }
 

@@ -6,20 +6,21 @@
 #include <utility>
 
 #include "catalog/timetable/builder.h"
+#include "catalog/timetable/line_matching.h"
+#include "catalog/timetable/night_services.h"
 
 namespace chepiao {
 namespace {
 
 // What the services of one line have in common.
-std::string const& line_of(run_draft const& draft) {
+std::string const& line_name_of(run_draft const& draft) {
   return draft.route.empty() ? draft.kind : draft.route;
 }
 
-// Otherwise it is the name of its route in a feed, and follows that.
+// Otherwise it is that of its line.
 bool has_own_kind(timetable const& schedule, service const& run) {
   auto const* const route = schedule.route_of(run);
-  return !run.kind.empty() &&
-         (route != nullptr ? route->name() != run.kind : !run.key.starts_with("gtfs:"));
+  return !run.kind.empty() && (route != nullptr ? route->kind != run.kind : !is_from_gtfs(run));
 }
 
 using segment_lengths = std::map<std::pair<station_id, station_id>, std::int32_t>;
@@ -56,6 +57,32 @@ void measure_by(segment_lengths const& known, service& run) {
 
 }  // namespace
 
+void timetable_builder::assign_lines(std::span<merged_run const> runs,
+                                     std::span<unmatched_service> services) {
+  auto described = std::exchange(made_.routes, {});
+  auto recognised = std::vector<recognised_service>{};
+  for (auto i = std::size_t{0}; i < runs.size(); ++i) {
+    auto const& run = services[i].run;
+    made_.routes.insert(described.extract(run.route));
+    if (keeps_setup_ && previous_->routes.contains(run.route)) {
+      auto route = previous_->routes.at(run.route);
+      route.carrier.clear();  // as if the source had described it
+      made_.routes.try_emplace(run.route, std::move(route));
+    }
+    recognised.push_back({&run, runs[i].old});
+  }
+  if (previous_ == nullptr) {
+    return;
+  }
+  match_lines(made_, recognised, *previous_);
+  for (auto i = std::size_t{0}; i < runs.size(); ++i) {
+    if (auto& run = services[i].run; drafts_[runs[i].drafts.front()].kind_assumed) {
+      auto const* const route = made_.route_of(run);
+      run.kind = route != nullptr ? route->kind : run.kind;
+    }
+  }
+}
+
 void timetable_builder::choose_formations(std::span<merged_run> runs) const {
   auto const rules_decide = catalog_.has_own_rules();
   auto const kept_formation = [&](merged_run const& run) {
@@ -68,7 +95,8 @@ void timetable_builder::choose_formations(std::span<merged_run> runs) const {
   auto smallest = std::map<std::string_view, formation const*>{};
   for (auto const& run : runs) {
     if (auto const* const old = kept_formation(run); old != nullptr && !old->assumed) {
-      auto& known = smallest.try_emplace(line_of(drafts_[run.drafts.front()]), old).first->second;
+      auto& known =
+          smallest.try_emplace(line_name_of(drafts_[run.drafts.front()]), old).first->second;
       known = old->seat_count() < known->seat_count() ? old : known;
     }
   }
@@ -82,7 +110,7 @@ void timetable_builder::choose_formations(std::span<merged_run> runs) const {
     run.formation_assumed = !is_named || draft.formation_assumed;
     auto const is_open = !is_named && !rules_decide;
     auto const* old = kept_formation(run);
-    if (auto const sibling = smallest.find(line_of(draft));
+    if (auto const sibling = smallest.find(line_name_of(draft));
         old == nullptr && is_open && sibling != smallest.end()) {
       old = sibling->second;
     }

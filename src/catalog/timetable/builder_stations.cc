@@ -8,6 +8,7 @@
 
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/display_name.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
@@ -26,6 +27,8 @@ class station_completer {
       has_.other_names |= !s.other_names.empty();
       has_.location |= s.location.has_value();
       has_.stop_ids |= !s.stop_ids.empty();
+      has_.address |= !s.address.empty();
+      has_.directions |= !s.directions.empty();
     }
     has_.stop_ids |= codes == station_codes::of_catalog;
   }
@@ -37,6 +40,8 @@ class station_completer {
       }
     };
     keep(has_.city, &station::city);
+    keep(has_.address, &station::address);
+    keep(has_.directions, &station::directions);
     keep(has_.location, &station::location);
     keep(has_.stop_ids, &station::stop_ids);
     keep(has_.stop_ids, &station::platform_codes);
@@ -56,6 +61,8 @@ class station_completer {
     bool other_names = false;
     bool location = false;
     bool stop_ids = false;
+    bool address = false;
+    bool directions = false;
   } has_;
 };
 
@@ -64,6 +71,14 @@ void add_stop_id(station& s, std::string const& id) {
   if (id != s.code && (at == s.stop_ids.end() || *at != id)) {
     s.stop_ids.insert(at, id);
   }
+}
+
+void keep_former_codes(station& s, station const& old) {
+  constexpr auto kFormerCodesMax = std::size_t{8};
+  s.former_codes = old.former_codes;
+  s.former_codes.insert(s.former_codes.begin(), old.code);
+  std::erase(s.former_codes, s.code);
+  s.former_codes.resize(std::min(s.former_codes.size(), kFormerCodesMax));
 }
 
 void note_matches(std::span<unmatched_station const> stations,
@@ -91,11 +106,7 @@ void note_matches(std::span<unmatched_station const> stations,
 }  // namespace
 
 std::string timetable_builder::unused_code(std::string const& wanted) const {
-  auto code = wanted;
-  for (auto n = 2; station_ids_.contains(code); ++n) {
-    code = fmt::format("{}~{}", wanted, n);
-  }
-  return code;
+  return unused_id(wanted, [this](std::string const& code) { return station_ids_.contains(code); });
 }
 
 void timetable_builder::set_code(station_id id, std::string code) {
@@ -129,6 +140,13 @@ std::vector<station_id> timetable_builder::add_stations(std::vector<unmatched_st
                                                         station_codes codes,
                                                         station_map const& decisions,
                                                         import_report& report) {
+  for (auto const& [id, code] : decisions) {
+    auto const has_id = [&wanted = id](auto const& each) { return each.place.code == wanted; };
+    // A GTFS feed has the ids of platforms too, and is checked by its importer.
+    if (codes == station_codes::of_source && std::ranges::none_of(stations, has_id)) {
+      note_unused_station_row(id, report);
+    }
+  }
   auto matches = std::vector<station_match>(stations.size());
   if (previous_ != nullptr) {
     matches = match_stations(stations, *previous_, decisions);
@@ -169,6 +187,7 @@ std::vector<station_id> timetable_builder::add_stations(std::vector<unmatched_st
         s.code = made_.stations[position(*same)].code;
         s.code_assumed = made_.stations[position(*same)].code_assumed;
       }
+      keep_former_codes(s, *previous_->find(*same));
     } else {
       s.code = unused_code(s.code);
     }

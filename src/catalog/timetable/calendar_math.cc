@@ -135,6 +135,19 @@ calendar shifted(calendar c, std::int32_t days) {
   return normalized(std::move(c));
 }
 
+calendar without_days(calendar c, day_set const& days) {
+  c.name.clear();
+  std::erase_if(c.added, [&](service_day day) { return days.has(day); });
+  days.each([&](service_day day) { c.removed.push_back(day); });
+  return normalized(std::move(c));
+}
+
+calendar calendar_of(day_set const& days) {
+  auto out = calendar{};
+  days.each([&](service_day day) { out.added.push_back(day); });
+  return out;
+}
+
 calendar restricted(calendar c, service_day from, service_day until) {
   c.name.clear();
   c.from = std::max(c.from, from);

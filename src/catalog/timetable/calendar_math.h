@@ -25,6 +25,11 @@ calendar shifted(calendar, std::int32_t days);
 // Without a name, and without the days outside of the range.
 calendar restricted(calendar, service_day from, service_day until);
 
+// Without a name, and without these days.
+calendar without_days(calendar, day_set const&);
+// Runs on exactly these days.
+calendar calendar_of(day_set const&);
+
 // The first day on or after `from` on which it runs.
 std::optional<service_day> next_running_day(calendar const&, service_day from);
 

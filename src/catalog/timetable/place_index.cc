@@ -33,7 +33,9 @@ bool has_station_word(std::string_view name) {
 
 }  // namespace
 
-place_index::place_index(std::span<station const> all, std::span<std::uint32_t const> calls) {
+place_index::place_index(std::span<station const> all,
+                         std::span<std::uint32_t const> calls,
+                         station_places const& places) {
   CHECK(calls.empty() || calls.size() == all.size());
   auto city_by_name = std::unordered_map<std::string_view, std::uint32_t>{};
   for (auto i = std::uint32_t{0}; i < all.size(); ++i) {
@@ -42,7 +44,11 @@ place_index::place_index(std::span<station const> all, std::span<std::uint32_t c
                          .name = s.name,
                          .name_en = english_name(s),
                          .city = {},
-                         .calls = calls.empty() ? 1 : calls[i]});
+                         .calls = calls.empty() ? 1 : calls[i],
+                         .landmark = places.landmark_of(station_id{i})});
+    if (s.location && !calls.empty() && calls[i] > 0) {
+      stations_.back().head = places.head_of(station_id{i});
+    }
     if (!s.city.empty()) {
       auto const [at, is_new] =
           city_by_name.try_emplace(s.city, static_cast<std::uint32_t>(cities_.size()));
@@ -205,7 +211,27 @@ std::string const& place_index::name_of(key const& k) const {
 
 place_match place_index::station_place(station_id id) const {
   auto const& s = stations_[position(id)];
-  return {.code = s.code, .name = s.name, .name_en = s.name_en, .is_city = false, .stations = {id}};
+  auto const* const landmark = s.landmark ? &stations_[position(*s.landmark)] : nullptr;
+  return {.code = s.code,
+          .name = s.name,
+          .name_en = s.name_en,
+          .is_city = false,
+          .stations = {id},
+          .near = landmark != nullptr ? landmark->name : "",
+          .near_en = landmark != nullptr ? landmark->name_en : ""};
+}
+
+// Without a position, a station is taken to be where its namesakes are.
+bool place_index::is_part_of(entry const& s, place_match const& place) const {
+  auto const is_at = [&](station_id id) {
+    return s.head && stations_[position(id)].head == s.head;
+  };
+  auto const has_position = [this](station_id id) {
+    return stations_[position(id)].head.has_value();
+  };
+  return (!place.is_city && std::ranges::any_of(place.stations, is_at)) ||
+         (s.name == place.name &&
+          (place.is_city || !s.head || std::ranges::none_of(place.stations, has_position)));
 }
 
 std::uint64_t place_index::calls_at(place_match const& place) const {
@@ -216,7 +242,7 @@ std::uint64_t place_index::calls_at(place_match const& place) const {
   return sum;
 }
 
-// A city stands for its stations, and stations of one name are one place.
+// A city stands for its stations.
 std::vector<place_match> place_index::places_for(matches const& found) const {
   auto matched_cities = std::set<std::uint32_t>{};
   auto matched_stations = std::set<std::uint32_t>{};
@@ -224,10 +250,8 @@ std::vector<place_match> place_index::places_for(matches const& found) const {
     (each->is_city ? matched_cities : matched_stations).insert(each->target);
   }
   auto out = std::vector<place_match>{};
-  auto by_name = std::unordered_map<std::string_view, std::size_t>{};
   for (auto const index : matched_cities) {
     auto const& c = cities_[index];
-    by_name.emplace(c.name, out.size());
     out.push_back({.code = c.name,
                    .name = c.name,
                    .name_en = c.name_en,
@@ -239,12 +263,21 @@ std::vector<place_match> place_index::places_for(matches const& found) const {
     if (s.city && matched_cities.contains(*s.city)) {
       continue;
     }
-    auto const [at, is_new] = by_name.try_emplace(s.name, out.size());
-    if (is_new) {
+    auto const place =
+        std::ranges::find_if(out, [&](place_match const& each) { return is_part_of(s, each); });
+    if (place == out.end()) {
       out.push_back(station_place(station_id{index}));
-    } else if (auto& namesake = out[at->second]; !namesake.is_city) {
-      namesake.code = namesake.name;
-      namesake.stations.push_back(station_id{index});
+    } else if (!place->is_city) {
+      // A station's code stands for its whole place, but not for namesakes without a position.
+      auto const is_located = s.head && stations_[position(place->stations.front())].head;
+      auto stations = std::move(place->stations);
+      if (is_located || s.landmark) {
+        *place = station_place(*s.head);
+      } else if (place->near.empty()) {
+        place->code = place->name;
+      }
+      stations.push_back(station_id{index});
+      place->stations = std::move(stations);
     }
   }
   std::ranges::stable_sort(out, std::greater{},

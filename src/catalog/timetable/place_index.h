@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/timetable/station_places.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -20,6 +21,9 @@ struct place_match {
   std::string name_en;  // never empty
   bool is_city = false;
   std::vector<station_id> stations;  // in order of id; several stations may share a name
+  // Of one that has a namesake elsewhere: a station nearby, and its English name.
+  std::string near{};
+  std::string near_en{};
 };
 
 // The station resolver: finds stations and cities by what people type. Case, width, accents,
@@ -32,7 +36,9 @@ class place_index {
 
   // A station's id is its position. `calls` says for each how many services call there: busier
   // stations rank first, and those with none are not offered. Empty: all count alike.
-  explicit place_index(std::span<station const>, std::span<std::uint32_t const> calls = {});
+  explicit place_index(std::span<station const>,
+                       std::span<std::uint32_t const> calls = {},
+                       station_places const& = {});
 
   // The places that the text names in full, the busiest first. An exact code wins over an exact
   // name, and that over any other spelling. The name of a city means all its stations, but 北京站
@@ -46,7 +52,7 @@ class place_index {
   std::vector<place_match> suggest(std::string_view text, std::size_t limit = 5) const;
 
   // Stations for a picker: whole names first, then stations of that city, then names that begin
-  // with the text or contain it.
+  // with the text or contain it. Stops of one place and name are offered once.
   std::vector<station_id> search(std::string_view text, std::size_t limit) const;
   // The places with these initials, such as "bjn". Initials never resolve.
   std::vector<place_match> abbreviated(std::string_view text) const;
@@ -63,6 +69,8 @@ class place_index {
     std::string name_en;
     std::optional<std::uint32_t> city;
     std::uint32_t calls = 0;
+    std::optional<station_id> head{};  // of its place; none if it has no position or no service
+    std::optional<station_id> landmark{};
   };
   struct city {
     std::string name;
@@ -103,6 +111,7 @@ class place_index {
   std::string const& name_of(key const&) const;
   std::vector<place_match> places_for(matches const&) const;
   std::vector<place_match> served_places_for(matches const&) const;
+  bool is_part_of(entry const&, place_match const&) const;
   place_match station_place(station_id) const;
   std::uint64_t calls_at(place_match const&) const;
 

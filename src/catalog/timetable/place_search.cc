@@ -95,7 +95,10 @@ std::vector<station_id> place_index::search(std::string_view text, std::size_t l
 
   auto out = std::vector<station_id>{};
   for (auto i = std::uint32_t{0}; i < stations_.size(); ++i) {
-    if (ranks[i] != search_rank::none && stations_[i].calls > 0) {
+    auto const head = position(stations_[i].head.value_or(station_id{i}));
+    auto const is_offered_by_head =
+        head != i && stations_[head].name == stations_[i].name && ranks[head] <= ranks[i];
+    if (ranks[i] != search_rank::none && stations_[i].calls > 0 && !is_offered_by_head) {
       out.push_back(station_id{i});
     }
   }

@@ -13,7 +13,8 @@ namespace chepiao {
 
 place_index const& place_index_of(timetable const& t) {
   std::call_once(t.lookup->places_built, [&t] {
-    t.lookup->places = std::make_shared<place_index const>(t.stations, t.lookup->calls);
+    t.lookup->places =
+        std::make_shared<place_index const>(t.stations, t.lookup->calls, places_of(t));
   });
   return *t.lookup->places;
 }
@@ -27,8 +28,9 @@ std::vector<station_id> find_stations(timetable const& t,
 std::vector<station_id> busiest_stations(timetable const& t, std::size_t limit) {
   auto out = std::vector<station_id>{};
   for (auto i = std::size_t{0}; i < t.stations.size(); ++i) {
-    if (t.lookup->calls[i] > 0) {
-      out.push_back(static_cast<station_id>(static_cast<std::uint32_t>(i)));
+    auto const id = static_cast<station_id>(static_cast<std::uint32_t>(i));
+    if (t.lookup->calls[i] > 0 && places_of(t).head_of(id) == id) {
+      out.push_back(id);
     }
   }
   auto const calls = [&](station_id id) { return t.lookup->calls[std::to_underlying(id)]; };
@@ -41,7 +43,9 @@ std::vector<station_id> busiest_stations(timetable const& t, std::size_t limit) 
   return out;
 }
 
-std::vector<station_id> resolve_place(timetable const& t, std::string_view typed) {
+namespace {
+
+std::vector<station_id> stations_called(timetable const& t, std::string_view typed) {
   if (auto const by_code = t.station_by_code(typed)) {
     return {*by_code};
   }
@@ -56,6 +60,19 @@ std::vector<station_id> resolve_place(timetable const& t, std::string_view typed
     return {};
   }
   return {station_id{static_cast<std::uint32_t>(by_stop_id - t.stations.begin())}};
+}
+
+}  // namespace
+
+std::vector<station_id> resolve_place(timetable const& t, std::string_view typed) {
+  auto const called = stations_called(t, typed);
+  auto out = called;
+  for (auto const id : called) {
+    for (auto const member : places_of(t).members_of(id)) {
+      if (std::ranges::find(out, member) == out.end()) out.push_back(member);
+    }
+  }
+  return out;
 }
 
 }  // namespace chepiao

@@ -14,6 +14,10 @@ inline std::string gtfs_route_id(service const& s) {
   return !s.route.empty() ? s.route : !s.kind.empty() ? s.kind : "train";
 }
 
+constexpr std::int32_t basic_route_type(transport_mode mode) {
+  return mode == transport_mode::ferry ? 4 : mode == transport_mode::bus ? 3 : 2;
+}
+
 // The imported route_type, unless the service has another mode; else the basic type of its mode.
 inline std::int32_t gtfs_route_type(timetable const& schedule, service const& s) {
   auto const mode = mode_of(schedule, s);
@@ -21,7 +25,7 @@ inline std::int32_t gtfs_route_type(timetable const& schedule, service const& s)
       route != nullptr && mode_of_route_type(route->type) == mode) {
     return route->type;
   }
-  return mode == transport_mode::ferry ? 4 : mode == transport_mode::bus ? 3 : 2;
+  return basic_route_type(mode);
 }
 
 }  // namespace chepiao

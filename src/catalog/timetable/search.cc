@@ -49,7 +49,11 @@ class day_window {
   service_day date() const { return date_; }
   bool holds(station_id station, instant at) const { return station_day_.holds(station, at); }
 
-  instant start_of(std::uint32_t zone, service_day day) {
+  instant start_of(service const& run, service_day day) {
+    if (run.keeps_clock_time) {
+      return schedule_.service_start(run, day);
+    }
+    auto const zone = run.zone;
     for (auto const& known : starts_) {
       if (known.zone == zone && known.day == day) {
         return known.at;
@@ -98,7 +102,7 @@ struct candidate {
 
 // The pair for the run of `day`, if it leaves on the window's date.
 std::optional<direct_journey> journey_on(candidate const& c, service_day day, day_window& window) {
-  auto const start = window.start_of(c.what->zone, day);
+  auto const start = window.start_of(*c.what, day);
   auto found = std::optional<direct_journey>{};
   auto alighting = c.alightings.begin();
   for (auto const& boarding : c.boardings) {

@@ -52,7 +52,8 @@ std::vector<station_id> find_stations(timetable const&,
 std::vector<station_id> busiest_stations(timetable const&, std::size_t limit = 20);
 
 // The stations of place_index::resolve(): a code means that station, a city's name all stations of
-// the city, and any other name the station so called. Empty: unknown or ambiguous.
+// the city, and any other name the station so called. The other stops of their places follow.
+// Empty: unknown or ambiguous.
 std::vector<station_id> resolve_place(timetable const&, std::string_view code_or_name);
 
 }  // namespace chepiao

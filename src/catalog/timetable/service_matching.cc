@@ -15,6 +15,7 @@
 
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/night_services.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/timetable_index.h"
 #include "catalog/timetable/zone_time.h"
@@ -26,6 +27,8 @@ namespace {
 constexpr auto kMatchReach = std::ptrdiff_t{8};
 // A train without a number that moves further than this cannot be told from its neighbours.
 constexpr auto kUnnumberedShiftMaxS = std::int32_t{15 * 60};
+// Nor does its trip id prove that it is the same beyond this: feeds deal their ids out anew.
+constexpr auto kUnnumberedKeyShiftMaxS = std::int32_t{60 * 60};
 
 // What two services have in common, from the strongest evidence to the weakest.
 enum class likeness : std::uint8_t {
@@ -130,7 +133,8 @@ std::size_t common_stops(service const& a, service const& b) {
 
 std::optional<likeness> likeness_of(unmatched_service const& next,
                                     service const& old,
-                                    bool same_key) {
+                                    bool same_key,
+                                    bool same_line) {
   auto const& run = next.run;
   auto const lacks_number = next.number_from_id || run.number_assumed || old.number_assumed;
   auto const same_number =
@@ -154,12 +158,17 @@ std::optional<likeness> likeness_of(unmatched_service const& next,
   if (same_calls) {
     return likeness::renumbered_calls;
   }
-  if (same_stations && lacks_number && run.kind == old.kind &&
+  if (same_stations && lacks_number && same_line &&
       std::abs(first_time_s(run) - first_time_s(old)) <= kUnnumberedShiftMaxS &&
       std::abs(last_time_s(run) - last_time_s(old)) <= kUnnumberedShiftMaxS) {
     return likeness::near_times;
   }
-  return same_key && common >= 2 ? std::optional{likeness::key_and_stops} : std::nullopt;
+  auto const is_far =
+      std::min(std::abs(first_time_s(run) - first_time_s(old)),
+               std::abs(last_time_s(run) - last_time_s(old))) > kUnnumberedKeyShiftMaxS;
+  return same_key && common >= 2 && !(run.number_assumed && is_far)
+             ? std::optional{likeness::key_and_stops}
+             : std::nullopt;
 }
 
 // Previous services by something that they share, and then by departure time.
@@ -248,6 +257,9 @@ class service_matcher {
     for (auto const id : candidates_of(next)) {
       auto const& old = previous_.services[position(id)];
       auto pairing = std::optional<service_pairing>{};
+      if (old.calls.empty() && next.run.number_assumed && is_from_gtfs(old)) {
+        continue;
+      }
       if (old.calls.empty()) {
         pairing = {.has_only_key = true,
                    .has_changed = true,
@@ -279,15 +291,16 @@ class service_matcher {
     auto const& run = next.run;
     auto const same_key =
         old.key == run.key || std::ranges::find(run.other_keys, old.key) != run.other_keys.end();
-    auto const evidence = likeness_of(next, old, same_key);
+    auto const* const route = previous_.route_of(old);
+    auto const same_line = run.kind == old.kind || (route != nullptr && run.kind == route->name());
+    auto const evidence = likeness_of(next, old, same_key, same_line);
     if (!evidence) {
       return std::nullopt;
     }
     auto const& old_days = previous_.calendars[old.days];
     auto const had = coming_days_[old.days];
-    // An extra departure shares its number and stops with regular trains that it is not.
-    if (old.is_extra && !same_key && (had != days || days == 0) &&
-        ((had & days) == 0 || !have_same_times(run.calls, old.calls))) {
+    // What the operator added is handed over day by day, and keeps the days that the source lacks.
+    if ((old.is_extra || old.is_own) && !same_key) {
       return std::nullopt;
     }
     auto const lost = std::popcount(had & ~days);
@@ -298,7 +311,7 @@ class service_matcher {
         .misses_most_days = is_apart || 2 * lost > std::popcount(had),
         .evidence = *evidence,
         .has_no_common_day = is_apart,
-        .has_other_kind = run.kind != old.kind,
+        .has_other_kind = !same_line,
         .lost_days = lost,
         .has_other_key = !same_key,
         .shift_s = std::abs(first_time_s(run) - first_time_s(old))};

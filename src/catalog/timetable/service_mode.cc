@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/timetable_index.h"
 #include "platform/text/ascii.h"
@@ -102,6 +103,10 @@ service withdrawn_service(timetable const& schedule, service const& run) {
   out.id = run.id;
   out.key = run.key;
   out.mode = run.calls.empty() ? run.mode : mode_of(schedule, run);
+  out.number_assumed = run.number_assumed;
+  out.line = run.line;
+  out.carrier = run.carrier;
+  copy_lasting_keys(run, out);
   return out;
 }
 

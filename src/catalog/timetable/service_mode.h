@@ -28,7 +28,8 @@ transport_mode mode_of_route_type(std::int64_t route_type);
 // A mode as people write it: "Bus", "coach", "轮渡".
 std::optional<transport_mode> parse_transport_mode(std::string_view);
 
-// What remains of a service of this timetable once it is withdrawn.
+// What remains of a service of this timetable once it is withdrawn: what past sales still show or
+// are followed by.
 service withdrawn_service(timetable const&, service const&);
 
 }  // namespace chepiao

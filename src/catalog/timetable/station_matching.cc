@@ -332,6 +332,11 @@ class station_matcher {
 
 }  // namespace
 
+void note_unused_station_row(std::string const& id, import_report& report) {
+  report.note(
+      {"station_map.csv", 0, "mapping_unused", "the source has no station with the id " + id});
+}
+
 std::vector<station_match> match_stations(std::span<unmatched_station const> stations,
                                           timetable const& previous,
                                           station_map const& decisions,

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "catalog/feed/import_report.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -22,6 +23,9 @@ struct unmatched_station {
 
 // The operator's decisions: a station's code by the source's id. An empty code means a new station.
 using station_map = std::map<std::string, std::string, std::less<>>;
+
+// For a row whose id the source lacks.
+void note_unused_station_row(std::string const& id, import_report&);
 
 struct station_match {
   std::optional<station_id> same;

@@ -25,7 +25,7 @@ instant time_at(timetable const& t,
                 service_day day,
                 std::int32_t seconds_of_day) {
   CHECK(seconds_of_day != kNoTime);
-  return service_day_start(*t.lookup->zones[s.zone], day) + seconds{seconds_of_day};
+  return t.service_start(s, day) + seconds{seconds_of_day};
 }
 
 // FNV-1a over 64-bit words: the value is written into journals, so it may never change.
@@ -120,6 +120,15 @@ std::optional<std::uint32_t> timetable::formation_called(std::string_view wanted
 bool timetable::runs(departure_id id) const {
   auto const* const s = find(id.service);
   return s != nullptr && calendars[s->days].runs_on(id.day);
+}
+
+instant timetable::service_start(service const& s, service_day day) const {
+  auto const& zone = *lookup->zones[s.zone];
+  if (!s.keeps_clock_time) {
+    return service_day_start(zone, day);
+  }
+  auto const leaves = seconds{either(s.calls.front().departs_s, s.calls.front().arrives_s)};
+  return clock_instant(zone, day, leaves) - leaves;
 }
 
 instant timetable::departs_at(service const& s, service_day day, stop_index stop) const {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/timetable/day_set.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
@@ -26,6 +27,8 @@ struct geo_point {
   friend bool operator==(geo_point const&, geo_point const&) = default;
 };
 
+inline constexpr auto kStationTextBytesMax = std::size_t{600};  // of an address or directions
+
 struct station {
   std::string code;           // telecode or feed id, unique: "BJP"
   std::string name;           // "北京"
@@ -42,6 +45,9 @@ struct station {
   std::vector<std::string> stop_ids{};
   bool is_deleted = false;  // by a draft; the entry stays because ids are never reused
   std::map<std::string, std::string> platform_codes{};  // by stop id: what the signs say
+  std::string address{};
+  std::string directions{};                 // how to find it
+  std::vector<std::string> former_codes{};  // which sold passes may still name
 };
 
 // A seat or berth within a coach type. Its place in the list is its seat_index within the class.
@@ -116,6 +122,12 @@ struct calendar {
   bool runs_on(service_day) const;
 };
 
+// Days on which a service runs another train than its usual one (lasting_keys.h).
+struct borrowed_days {
+  std::string lasting_key;
+  day_set days;
+};
+
 struct service {
   service_id id{};
   std::string key;                   // unique; an import may give the same train a new one
@@ -136,11 +148,20 @@ struct service {
   std::string headsign{};
   bool is_extra = false;  // a single departure that no timetable file has; imports keep it
   std::optional<transport_mode> mode{};  // only if it was stated; read it with mode_of()
+  // The lasting ids of its line and carrier, which build_index() takes from its route. A service id
+  // never passes to another line or carrier, so that past sales keep theirs.
+  std::string line{};
+  std::string carrier{};
+  std::string lasting_key{};  // read these two with lasting_key_of()
+  std::vector<borrowed_days> borrowed{};
+  bool is_own = false;            // the operator made it in a draft; imports keep it
+  bool is_disputed = false;       // it stays for its tickets while an import waits, and is not sold
+  bool keeps_clock_time = false;  // see timetable::service_start()
 
   std::uint16_t segments() const { return static_cast<std::uint16_t>(calls.size() - 1); }
 };
 
-// A route of a GTFS feed with its agency, kept for realtime feeds and the published feed.
+// A line, under the route id that its source has for it now.
 struct route_info {
   std::string id;
   std::string short_name{};
@@ -149,16 +170,36 @@ struct route_info {
   std::string agency_id{};
   std::string agency_name{};
   std::string agency_url{};
+  // These three last through renaming and new ids. build_index() fills in those that are empty.
+  std::string line{};
+  std::string carrier{};
+  std::string kind{};  // of its GTFS services: the name that it had first
 
   std::string const& name() const {
     return !short_name.empty() ? short_name : !long_name.empty() ? long_name : id;
   }
 };
 
+// A company that runs lines.
+struct carrier_info {
+  std::string name;
+  std::string url{};
+  std::string source_name{};  // what the source calls it
+};
+
+// A service as its source has it, kept because the operator has changed or deleted it.
+struct source_service {
+  service run;  // its formation, days and zone are the next three, and not indices
+  std::string formation;
+  calendar days;
+  std::string zone;
+  std::optional<service_day> conflict_on{};  // when the source changed what the operator had
+};
+
 struct transfer_table;  // transfer_table.h
 
 // Everything by value and index. Ids index the vectors; a service whose `calls` is empty was
-// withdrawn by a later import and keeps only its id, key and mode.
+// withdrawn by a later import and keeps only what withdrawn_service() leaves.
 struct timetable {
   std::string name;  // shown to users: "Demo railway (sample data)"
   currency money;
@@ -172,6 +213,8 @@ struct timetable {
   std::shared_ptr<transfer_table const> transfers{};        // null when the feed has none
   std::string operator_url{};                               // the operator's website; may be empty
   std::map<std::string, route_info, std::less<>> routes{};  // by id; a service's may be missing
+  std::map<std::string, carrier_info, std::less<>> carriers{};  // by lasting id
+  std::map<service_id, source_service> edited_services{};
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn
   station const* find(station_id) const;
@@ -185,9 +228,11 @@ struct timetable {
 
   // Does it run that day?
   bool runs(departure_id) const;
+  // What the times of its calls are counted from: noon minus 12 h in the service's zone, as GTFS
+  // defines. With `keeps_clock_time`, the moment that makes it leave at the written time of day.
+  instant service_start(service const&, service_day) const;
   // When the departure leaves or reaches a stop. Requires that the call has that time (else the
-  // other of the two is used). Times are counted from noon minus 12 h in the service's zone, as
-  // GTFS defines.
+  // other of the two is used).
   instant departs_at(service const&, service_day, stop_index) const;
   instant arrives_at(service const&, service_day, stop_index) const;
   // Offset from UTC to show a time at this station with.

@@ -95,7 +95,19 @@ station station_from(schedule::v1::Station const& from) {
           .location = from.has_location() ? std::optional{location} : std::nullopt,
           .stop_ids = {from.stop_ids().begin(), from.stop_ids().end()},
           .is_deleted = from.is_deleted(),
-          .platform_codes = std::move(platform_codes)};
+          .platform_codes = std::move(platform_codes),
+          .address = from.address(),
+          .directions = from.directions(),
+          .former_codes = {from.former_codes().begin(), from.former_codes().end()}};
+}
+
+borrowed_days borrowed_from(schedule::v1::BorrowedDays const& from) {
+  auto out = borrowed_days{from.lasting_key(), {.first = {from.first()}}};
+  demand(from.days().size() == day_set::kDays / 8);
+  for (auto i = std::size_t{0}; i < day_set::kDays; ++i) {
+    out.days.bits[i] = ((octet(from.days(), i / 8) >> (i % 8)) & 1) != 0;
+  }
+  return out;
 }
 
 std::vector<call> calls_from(schedule::v1::Service const& from, std::size_t stations) {
@@ -133,14 +145,31 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   out.headsign = from.headsign();
   out.is_extra = from.is_extra();
   if (from.mode() != 0 && from.mode() <= kTransportModes.size()) {
- out.mode = kTransportModes.at(from.mode() - 1);
-}
+    out.mode = kTransportModes.at(from.mode() - 1);
+  }
   for (auto const& each : from.stop_numbers()) {
     out.stop_numbers[each.key()].assign(each.numbers().begin(), each.numbers().end());
   }
-  demand(out.calls.empty() ||
-         (out.formation < t.formations.size() && out.days < t.calendars.size() &&
-          out.zone < t.zones.size() && !out.numbers.empty()));
+  out.line = from.line();
+  out.carrier = from.carrier();
+  out.lasting_key = from.lasting_key();
+  for (auto const& each : from.borrowed()) {
+    out.borrowed.push_back(borrowed_from(each));
+  }
+  out.is_own = from.is_own();
+  out.is_disputed = from.is_disputed();
+  out.keeps_clock_time = from.keeps_clock_time();
+  return out;
+}
+
+source_service source_from(schedule::v1::SourceService const& from, timetable const& t) {
+  auto out = source_service{service_from(from.run(), t), from.formation(),
+                            calendar_from(from.days()), from.zone()};
+  demand(from.id() < t.services.size() && !out.run.calls.empty() && !out.run.numbers.empty());
+  out.run.id = service_id{from.id()};
+  if (from.has_conflict_on()) {
+    out.conflict_on = service_day{from.conflict_on()};
+  }
   return out;
 }
 
@@ -237,11 +266,21 @@ timetable decode_timetable(std::span<std::byte const> bytes) {
   }
   out.services.reserve(static_cast<std::size_t>(message.services_size()));
   for (auto const& s : message.services()) {
-    out.services.push_back(service_from(s, out));
+    auto const& run = out.services.emplace_back(service_from(s, out));
+    demand(run.calls.empty() ||
+           (run.formation < out.formations.size() && run.days < out.calendars.size() &&
+            run.zone < out.zones.size() && !run.numbers.empty()));
   }
   for (auto const& r : message.routes()) {
-    out.routes[r.id()] = {r.id(),        r.short_name(),  r.long_name(), r.type(),
-                          r.agency_id(), r.agency_name(), r.agency_url()};
+    out.routes[r.id()] = {r.id(),        r.short_name(),  r.long_name(),  r.type(),
+                          r.agency_id(), r.agency_name(), r.agency_url(), r.line(),
+                          r.carrier(),   r.kind()};
+  }
+  for (auto const& c : message.carriers()) {
+    out.carriers[c.id()] = {c.name(), c.url(), c.source_name()};
+  }
+  for (auto const& s : message.edited_services()) {
+    out.edited_services[service_id{s.id()}] = source_from(s, out);
   }
   if (message.has_transfers()) {
     out.transfers =

@@ -65,6 +65,11 @@ void put(station const& s, schedule::v1::Station& out) {
     out.add_stop_ids(id);
   }
   out.set_is_deleted(s.is_deleted);
+  out.set_address(s.address);
+  out.set_directions(s.directions);
+  for (auto const& code : s.former_codes) {
+    out.add_former_codes(code);
+  }
   for (auto const& [id, code] : s.platform_codes) {
     auto& to = *out.add_platform_codes();
     to.set_stop_id(id);
@@ -80,6 +85,18 @@ void put(route_info const& r, schedule::v1::Route& out) {
   out.set_agency_id(r.agency_id);
   out.set_agency_name(r.agency_name);
   out.set_agency_url(r.agency_url);
+  out.set_line(r.line);
+  out.set_carrier(r.carrier);
+  out.set_kind(r.kind);
+}
+
+void put(borrowed_days const& b, schedule::v1::BorrowedDays& out) {
+  out.set_lasting_key(b.lasting_key);
+  out.set_first(b.days.first.days);
+  auto& bytes = out.mutable_days()->assign(day_set::kDays / 8, '\0');
+  for (auto i = std::size_t{0}; i < day_set::kDays; ++i) {
+    bytes[i / 8] = static_cast<char>(bytes[i / 8] | (b.days.bits[i] ? 1 << (i % 8) : 0));
+  }
 }
 
 void put(service const& s, schedule::v1::Service& out) {
@@ -101,6 +118,15 @@ void put(service const& s, schedule::v1::Service& out) {
   out.set_headsign(s.headsign);
   out.set_is_extra(s.is_extra);
   out.set_mode(s.mode ? std::to_underlying(*s.mode) + 1U : 0U);
+  out.set_line(s.line);
+  out.set_carrier(s.carrier);
+  out.set_lasting_key(s.lasting_key);
+  for (auto const& each : s.borrowed) {
+    put(each, *out.add_borrowed());
+  }
+  out.set_is_own(s.is_own);
+  out.set_is_disputed(s.is_disputed);
+  out.set_keeps_clock_time(s.keeps_clock_time);
   for (auto const& [key, numbers] : s.stop_numbers) {
     auto& to = *out.add_stop_numbers();
     to.set_key(key);
@@ -112,6 +138,17 @@ void put(service const& s, schedule::v1::Service& out) {
     out.add_departs_s(c.departs_s);
     out.add_distance_m(c.distance_m);
     out.mutable_doors()->push_back(static_cast<char>((c.boards ? 1 : 0) | (c.alights ? 2 : 0)));
+  }
+}
+
+void put(source_service const& s, schedule::v1::SourceService& out) {
+  out.set_id(std::to_underlying(s.run.id));
+  put(s.run, *out.mutable_run());
+  out.set_formation(s.formation);
+  put(s.days, *out.mutable_days());
+  out.set_zone(s.zone);
+  if (s.conflict_on) {
+    out.set_conflict_on(s.conflict_on->days);
   }
 }
 
@@ -183,6 +220,16 @@ std::vector<std::byte> encode_timetable(timetable const& t, std::size_t in_front
   }
   for (auto const& [id, route] : t.routes) {
     put(route, *message.add_routes());
+  }
+  for (auto const& [id, carrier] : t.carriers) {
+    auto& out = *message.add_carriers();
+    out.set_id(id);
+    out.set_name(carrier.name);
+    out.set_url(carrier.url);
+    out.set_source_name(carrier.source_name);
+  }
+  for (auto const& [id, source] : t.edited_services) {
+    put(source, *message.add_edited_services());
   }
   if (t.transfers) {
     put(*t.transfers, *message.mutable_transfers());

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/zone_time.h"
@@ -127,7 +128,11 @@ std::vector<transport_mode> modes_by_frequency(timetable const& t) {
 
 void timetable::build_index() {
   check_ranges(*this);
+  complete_lines(*this);
   auto made = std::make_shared<index>();
+  for (auto const& [id, route] : routes) {
+    made->line_routes.emplace(route.line, id);
+  }
   made->operator_zone = zone_named(operator_zone);
   for (auto const& zone : zones) {
     made->zones.push_back(zone_named(zone));
@@ -142,6 +147,7 @@ void timetable::build_index() {
   }
   index_stations(*this, *made);
   index_calls(*this, *made);
+  made->station_groups = station_places{stations, made->calls};
   made->modes = modes_by_frequency(*this);
   lookup = std::move(made);
 }

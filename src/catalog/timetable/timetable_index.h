@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include <date/tz.h>
 
+#include "catalog/timetable/station_places.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -31,11 +33,13 @@ struct timetable::index {
       alightings;                    // by station; sorted by service, stop; not at first stops
   std::vector<std::uint32_t> calls;  // by station: how busy it is
   std::vector<std::uint64_t> formation_hashes;
-  std::vector<transport_mode> modes;  // as modes_of()
+  std::vector<transport_mode> modes;                  // as modes_of()
   std::vector<date::time_zone const*> zones;          // as timetable::zones
   std::vector<date::time_zone const*> station_zones;  // by station
   std::vector<date::time_zone const*> other_zones;    // those but the operator's, each once
   date::time_zone const* operator_zone = nullptr;
+  std::map<std::string, std::string, std::less<>> line_routes;  // the route id of each line
+  station_places station_groups;
 
   // Built on first use by place_index_of().
   mutable std::once_flag places_built;

@@ -102,6 +102,29 @@ std::optional<std::int32_t> transfer_table::minimum_s(transfer_end const& from,
   return best ? std::optional{best->second} : std::nullopt;
 }
 
+void drop_transfers(timetable& schedule, std::set<service_id> const& rerouted) {
+  if (!schedule.transfers || rerouted.empty()) {
+    return;
+  }
+  auto table = *schedule.transfers;
+  auto const is_dropped = [&](transfer_trip const& trip) {
+    return rerouted.contains(trip.service);
+  };
+  std::erase_if(table.links, [&](through_link const& link) {
+    return is_dropped(table.trips[link.from]) || is_dropped(table.trips[link.to]);
+  });
+  auto moved = std::vector<std::uint32_t>{0};
+  for (auto const& trip : table.trips) {
+    moved.push_back(moved.back() + (is_dropped(trip) ? 0 : 1));
+  }
+  for (auto& link : table.links) {
+    link.from = moved[link.from];
+    link.to = moved[link.to];
+  }
+  std::erase_if(table.trips, is_dropped);
+  schedule.transfers = std::make_shared<transfer_table const>(std::move(table));
+}
+
 bool stays_on_board(timetable const& schedule, train_stop arrival, train_stop departure) {
   if (!schedule.transfers || schedule.transfers->links.empty()) {
     return false;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -93,6 +94,9 @@ struct transfer_table {
   // The index of the trip that the service is on that day.
   std::optional<std::uint32_t> trip_of(departure_id) const;
 };
+
+// A feed's rules for a trip refer to its stops by position, so they end when those change.
+void drop_transfers(timetable&, std::set<service_id> const& rerouted);
 
 // Whether a passenger who arrives at one stop continues from the other in the same vehicle.
 bool stays_on_board(timetable const&, train_stop arrival, train_stop departure);

@@ -33,6 +33,10 @@ instant service_day_start(date::time_zone const& zone, service_day day) {
   return to_utc(zone, local_day(day) + std::chrono::hours{12}) - std::chrono::hours{12};
 }
 
+instant clock_instant(date::time_zone const& zone, service_day day, seconds time) {
+  return to_utc(zone, local_day(day) + time);
+}
+
 instant calendar_day_start(date::time_zone const& zone, service_day day) {
   return to_utc(zone, local_day(day));
 }

@@ -90,6 +90,11 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     if (f.format == import_arguments::format::gtfs) {
       command.add_option("--fare-map", a.fare_map,
                          "map the feed's fares to classes and passenger types (TOML)");
+      command
+          .add_option("--agency", a.agencies,
+                      "import only this agency, by id or name; may be repeated; 'all' for all; "
+                      "default: as in the last import")
+          ->allow_extra_args(false);
     }
     if (f.format == import_arguments::format::cn) {
       command.add_option("--stations", a.stations, "12306 station list with codes and pinyin");
@@ -100,6 +105,8 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     command.add_flag(
         "--replace-all", a.replaces_all,
         "also replace the fares, formations, name and days that the source does not supply");
+    command.add_flag("--discard-edits", a.discards_edits,
+                     "let the source replace what was changed or added in drafts");
     command
         .add_option("--accept", a.accept,
                     "changes to accept although they may be harmful, separated by commas")

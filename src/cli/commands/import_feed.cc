@@ -15,6 +15,7 @@
 #include "cli/commands/import_summary.h"
 #include "cli/commands/progress_bar.h"
 #include "cli/commands/schedule_time.h"
+#include "planning/catalog_drafts/merged_import.h"
 #include "planning/catalog_versions/import_report_json.h"
 #include "planning/catalog_versions/selling_settings.h"
 #include "platform/base/clock.h"
@@ -51,7 +52,9 @@ import_request request_of(import_arguments const& arguments, catalog_target cons
           .scratch = arguments.data / kScratchFolder,
           .station_map = arguments.station_map,
           .replaces_all = arguments.replaces_all,
-          .preset = arguments.preset};
+          .preset = arguments.preset,
+          .agencies = agency_choice(arguments.agencies),
+          .discards_edits = arguments.discards_edits};
 }
 
 std::uint64_t count_departures(timetable const& schedule, service_day first, int days) {
@@ -66,7 +69,7 @@ std::uint64_t count_departures(timetable const& schedule, service_day first, int
 
 imported_bundle read_feed(import_request const& request, stored_version const& base) {
   auto bar = progress_bar{};
-  return import_bundle(request, base.info.number == catalog_version{} ? nullptr : &base.content,
+  return merged_import(request, base.info.number == catalog_version{} ? nullptr : &base.content,
                        [&](int percent, std::string const& what) { bar.show(percent, what); });
 }
 

@@ -100,10 +100,10 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
              .optional_keys = 4,
              .references = {{"areas", "from"}, {"areas", "to"}, {"classes", "class"}}}} {}
 
-  draft_result<boost::json::object> check(draft_view const&,
+  draft_result<boost::json::object> check(draft_view const& view,
                                           entity_key const& key,
                                           field_reader const& in) const override {
-    if (!key[3].empty()) {
+    if (!key[3].empty() && !view.find("passenger-types", {key[3]})) {
       TRY(check_passenger_name(key[3]));
     }
     return checked_amount(in);
@@ -113,6 +113,12 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
   std::vector<area_fare> const& rows(tariff const& t) const override { return t.areas.fares; }
   std::vector<area_fare>& rows(tariff& t) const override { return t.areas.fares; }
 
+  bool may_have_key(tariff const& prices,
+                    area_fare const& row,
+                    entity_key const& key) const override {
+    return row.from < 0 || prices.areas.areas[static_cast<std::size_t>(row.from)].name == key[0];
+  }
+
   entity_key key_of(timetable const& t, tariff const& prices, area_fare const& row) const override {
     if (!is_plain_area_fare(row)) {
       return {};
@@ -121,7 +127,7 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
       return index < 0 ? "" : prices.areas.areas[static_cast<std::size_t>(index)].name;
     };
     return {area(row.from), area(row.to), row.place_class ? class_code_of(t, *row.place_class) : "",
-            row.passenger ? passenger_name_of(*row.passenger) : ""};
+            row.passenger ? passenger_name_of(*row.passenger) : row.category};
   }
 
   boost::json::object value_of(timetable const&, area_fare const& row) const override {
@@ -132,14 +138,13 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
                                  entity_key const& key,
                                  boost::json::object const& value) const override {
     auto const& all = out.prices().areas.fares;
-    auto const old = std::ranges::find_if(all, [&](area_fare const& row) {
-      return key_of(out.edited_schedule(), out.prices(), row) == key;
-    });
+    auto const old = std::ranges::find_if(all, has_key(out, key));
     auto made = old == all.end() ? area_fare{} : *old;  // with a feed's priority and leg group
     made.from = index_of_area(out.prices(), key[0]);
     made.to = index_of_area(out.prices(), key[1]);
     made.place_class = key[2].empty() ? std::nullopt : std::optional{TRY(out.id_of_class(key[2]))};
     made.passenger = passenger_by_name(key[3]);
+    made.category = made.passenger ? "" : key[3];
     made.amount = fare_amount_in(value, "amount");
     return made;
   }

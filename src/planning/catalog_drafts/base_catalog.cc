@@ -147,6 +147,13 @@ base_catalog::table_rows const& base_catalog::sale_times() const {
   return *sale_times_;
 }
 
+source_values const& base_catalog::source() const {
+  if (!source_) {
+    source_ = parse_source_values(bundle.source_values);
+  }
+  return *source_;
+}
+
 std::string table_list::name_of(boost::json::value const& table) const {
   auto const& name = table.at(key);
   return name.is_string() ? std::string{name.get_string()} : boost::json::serialize(name);

@@ -10,6 +10,7 @@
 
 #include "catalog/bundle/catalog_bundle.h"
 #include "planning/catalog_drafts/entity_key.h"
+#include "planning/catalog_drafts/source_values.h"
 
 namespace chepiao {
 
@@ -33,6 +34,7 @@ class base_catalog {
   boost::json::object const& products() const;
   table_rows const& transfer_times() const;
   table_rows const& sale_times() const;
+  source_values const& source() const;
 
   catalog_bundle const bundle;
 
@@ -43,6 +45,7 @@ class base_catalog {
   mutable std::optional<boost::json::object> products_;
   mutable std::optional<table_rows> transfer_times_;
   mutable std::optional<table_rows> sale_times_;
+  mutable std::optional<source_values> source_;
 };
 
 // A list of named tables in such a document: {"coach", "type"}.

@@ -5,9 +5,13 @@
 #include <utility>
 
 #include "catalog/bundle/service_days.h"
+#include "catalog/bundle/service_edits.h"
 #include "catalog/fare/products.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/lasting_keys.h"
+#include "catalog/timetable/lines.h"
+#include "catalog/timetable/night_services.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/transfer_table.h"
@@ -78,6 +82,10 @@ boost::json::object& catalog_editor::rules() {
 
 boost::json::object& catalog_editor::products() {
   return products_ ? *products_ : products_.emplace(base_.products());
+}
+
+source_values& catalog_editor::source() {
+  return source_ ? *source_ : source_.emplace(base_.source());
 }
 
 station_id catalog_editor::id_of_station(std::string const& code) {
@@ -188,6 +196,7 @@ void catalog_editor::set_calls(service_id id, std::vector<call> calls) {
     run.distance_usable = distances_usable(calls);
   }
   run.calls = std::move(calls);
+  run.keeps_clock_time = needs_clock_time(run, schedule().zones[run.zone]);
 }
 
 void catalog_editor::set_days(service_id id, calendar days, std::vector<service_day> exceptions) {
@@ -268,21 +277,20 @@ draft_result<void> catalog_editor::finish_formations() {
   return {};
 }
 
-// Tickets keep their times when a train that left at 23:55 leaves at 00:05 (call_times.h).
-void catalog_editor::renumber_shifted_services() {
-  auto& all = schedule_->services;
+void catalog_editor::finish_schedule() {
+  auto& t = *schedule_;
   for (auto const& old : base_.schedule().services) {
-    auto& run = all[position(old.id)];
-    if (old.calls.empty() || run.calls.empty() || day_shift(old.calls, run.calls) == 0) {
-      continue;
+    auto const& run = t.services[position(old.id)];
+    if (!old.calls.empty() && !run.calls.empty() && day_shift(old.calls, run.calls) != 0) {
+      rerouted_.insert(old.id);
     }
-    auto moved = std::exchange(run, {});
-    run.id = old.id;
-    run.key = predecessor_key(moved.key, old.id);
-    rerouted_.insert(old.id);
-    moved.id = service_id{static_cast<std::uint32_t>(all.size())};
-    all.push_back(std::move(moved));
   }
+  drop_transfers(t, rerouted_);
+  complete_lines(t);
+  record_service_edits(t, base_.schedule());
+  renew_service_ids(t, base_.schedule());
+  finish_calendars();
+  t.build_index();
 }
 
 // Edits only append calendars, so those that they replaced are dropped here.
@@ -305,24 +313,6 @@ void catalog_editor::finish_calendars() {
   }
 }
 
-// A feed's rules for a trip refer to its stops by position, so they end when those change.
-void catalog_editor::finish_transfers() {
-  if (!schedule_->transfers || rerouted_.empty()) {
-    return;
-  }
-  auto table = *schedule_->transfers;
-  auto const moved = compact(
-      table.trips, [&](std::size_t i) { return !rerouted_.contains(table.trips[i].service); });
-  for (auto& link : table.links) {
-    link.from = moved[link.from];
-    link.to = moved[link.to];
-  }
-  std::erase_if(table.links, [](through_link const& link) {
-    return link.from == kDropped || link.to == kDropped;
-  });
-  schedule_->transfers = std::make_shared<transfer_table const>(std::move(table));
-}
-
 void catalog_editor::finish_prices() {
   compact(prices_->pairs, [&](std::size_t i) { return !removed_pairs_.contains(i); });
   prices_->build_index();
@@ -339,10 +329,7 @@ draft_result<catalog_bundle> catalog_editor::finish() {
     TRY(finish_formations());
   }
   if (schedule_) {
-    renumber_shifted_services();
-    finish_calendars();
-    finish_transfers();
-    schedule_->build_index();
+    finish_schedule();
   }
   if (prices_) {
     finish_prices();
@@ -361,6 +348,9 @@ draft_result<catalog_bundle> catalog_editor::finish() {
   }
   if (sale_times_) {
     made_.sale_times = station_table_text("station,time", *sale_times_);
+  }
+  if (source_) {
+    made_.source_values = source_values_text(*source_);
   }
   return std::move(made_);
 }

@@ -31,6 +31,7 @@ class catalog_editor {
   boost::json::object& formations();
   boost::json::object& rules();
   boost::json::object& products();
+  source_values& source();
 
   // These add what does not exist yet.
   station& station_with_code(std::string const&);
@@ -58,9 +59,8 @@ class catalog_editor {
   formation_catalog const& parsed_formations();
   draft_result<formation> build_formation(std::string const& name);
   draft_result<void> finish_formations();
-  void renumber_shifted_services();
+  void finish_schedule();
   void finish_calendars();
-  void finish_transfers();
   void finish_prices();
   draft_result<void> finish_products(boost::json::object const&);
 
@@ -72,6 +72,7 @@ class catalog_editor {
   std::optional<formation_catalog> parsed_formations_;
   std::optional<boost::json::object> rules_;
   std::optional<boost::json::object> products_;
+  std::optional<source_values> source_;
   std::optional<base_catalog::table_rows> transfer_times_;
   std::optional<base_catalog::table_rows> sale_times_;
   std::map<std::string, station_id> new_stations_;

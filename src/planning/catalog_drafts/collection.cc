@@ -8,11 +8,14 @@ collection_list const& all_collections() {
   static auto const kAll = [] {
     auto all = collection_list{};
     add_network_collections(all);
+    add_line_collections(all);
     add_formation_collections(all);
     add_service_collections(all);
     add_fare_collections(all);
     add_product_collections(all);
     add_rule_collections(all);
+    add_fare_period_collection(all);
+    add_own_change_collection(all);
     return all;
   }();
   return kAll;

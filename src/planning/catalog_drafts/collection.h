@@ -19,6 +19,8 @@ class base_catalog;
 class catalog_editor;
 class draft_view;
 class field_reader;
+struct source_service;
+struct timetable;
 
 using entity_value = std::optional<boost::json::object>;
 
@@ -92,10 +94,16 @@ draft_result<collection const*> find_collection(std::string_view name);
 collection const& collection_named(std::string_view);  // which must exist
 
 void add_network_collections(collection_list&);
+void add_line_collections(collection_list&);
 void add_formation_collections(collection_list&);
 void add_service_collections(collection_list&);
 void add_fare_collections(collection_list&);
 void add_product_collections(collection_list&);
 void add_rule_collections(collection_list&);
+void add_fare_period_collection(collection_list&);
+void add_own_change_collection(collection_list&);
+
+// As the collection of services would read it.
+boost::json::object source_service_json(timetable const&, source_service const&);
 
 }  // namespace chepiao

@@ -34,9 +34,11 @@ struct draft_feed {
   std::string encoding{};           // as in import_request
   catalog_version uploaded_onto{};  // the version in force at its first import
   boost::json::object report{};     // of its first import; empty before that
-  bool replaces_all = false;        // as in import_request, like the next two
+  bool replaces_all = false;        // as in import_request, like the rest
   bool keeps_terms = false;
   std::string preset{};
+  std::optional<std::vector<std::string>> agencies{};
+  bool discards_edits = false;
 };
 
 // When and how a draft is activated.
@@ -76,6 +78,8 @@ struct draft {
   // Why the last upload or scheduled activation failed, as draft_error::json(); else empty.
   boost::json::object failure{};
   std::string fetched_digest{};  // of a feed that the server fetched; empty for any other draft
+  // What was applied of such a feed although it waits, in `en` and `zh`; else empty.
+  boost::json::object applied_in_part{};
 
   bool is_activated() const { return activated_as != catalog_version{}; }
   // None for a draft of edits, which somebody made one by one.

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "catalog/feed/remedies.h"
+#include "planning/catalog_drafts/merged_import.h"
 #include "planning/catalog_drafts/refusals.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/text/utf8.h"
@@ -42,7 +43,7 @@ draft_result<imported_bundle> draft_feeds::import(draft_feed const& feed,
     // A first feed may bring rules that replace the built-in ones.
     auto const is_first =
         onto.info.number == catalog_version{} && onto.content.schedule->stations.empty();
-    made = import_bundle(request, is_first ? nullptr : &onto.content, progress);
+    made = merged_import(request, is_first ? nullptr : &onto.content, progress);
   } catch (unusable_feed const& wrong) {
     return std::unexpected{feed_error(wrong.code(), wrong.what())};
   }

@@ -7,6 +7,8 @@
 #include "catalog/feed/feed_source.h"
 #include "planning/catalog_drafts/draft_failure.h"
 #include "planning/catalog_drafts/draft_service.h"
+#include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_drafts/safe_part.h"
 #include "planning/catalog_versions/bundle_files.h"
 #include "planning/catalog_versions/import_report_json.h"
 #include "platform/crypto/hash.h"
@@ -73,11 +75,49 @@ draft_result<void> draft_service::import_fetched(std::string const& name,
                  std::to_underlying(outcome->version->number));
     return {};
   }
-  auto const error = outcome ? error_of(*outcome) : draft_error{outcome.error()};
+  auto error = outcome ? error_of(*outcome) : draft_error{outcome.error()};
   auto changed = *source;
+  // Once is enough, and staff may have rolled it back.
+  if (outcome && changed.applied_in_part.empty()) {
+    while_activating(changed.id, lock, [&] { apply_safe_part(changed, *outcome); });
+  }
+  if (auto const& part = changed.applied_in_part; !part.empty()) {
+    error.cause_en = fmt::format("{}. {}", text_in(part, "en"), error.cause_en);
+    error.cause_zh = fmt::format("{}。{}", text_in(part, "zh"), error.cause_zh);
+  }
   changed.failure = failure_json(error, "activation", time_.now());
   TRY(store_.save(std::move(changed)));
   return std::unexpected{error};
+}
+
+void draft_service::apply_safe_part(draft& waiting, activation_outcome const& refused) {
+  auto built = build(std::make_shared<draft const>(waiting));
+  auto const part =
+      built ? safe_part_of(built->content, built->parent.content, refused) : std::nullopt;
+  if (!part || bundle_digest(encode_bundle(part->content)) == built->parent.info.digest) {
+    return;
+  }
+  auto const outcome =
+      versions_.activate({.content = part->content,
+                          .parent = built->parent.info.number,
+                          .origin = {.source = version_source::import,
+                                     .comment = waiting.name + ", without what is disputed"},
+                          .guard = import_guard{}});
+  if (!outcome || !outcome->version) {
+    spdlog::warn("no part of the fetched timetable was applied: {}",
+                 (outcome ? error_of(*outcome) : draft_error{outcome.error()}).cause_en);
+    return;
+  }
+  auto const number = std::to_underlying(outcome->version->number);
+  waiting.feed.value().uploaded_onto = outcome->version->number;
+  waiting.applied_in_part = {
+      {"en",
+       fmt::format(
+           "Version {} has what was safe{}. Departures closed for sale until you decide: {}",
+           number, part->holds_prices ? ", but not the new prices" : "", part->closed_departures)},
+      {"zh",
+       fmt::format("无争议的部分已作为版本 {} 生效{}。在您作出决定前暂停售票的班次：{} 个", number,
+                   part->holds_prices ? "，新票价暂未采用" : "", part->closed_departures)}};
 }
 
 shared_draft draft_service::fetched_before(std::string const& digest) const {

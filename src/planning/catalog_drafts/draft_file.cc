@@ -31,14 +31,18 @@ boost::json::value stored_feed(std::optional<draft_feed> const& feed) {
   if (!feed) {
     return nullptr;
   }
-  return boost::json::object{{"folder", feed->folder},
-                             {"format", name_of(feed->format)},
-                             {"encoding", feed->encoding},
-                             {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
-                             {"report", feed->report},
-                             {"replaces_all", feed->replaces_all},
-                             {"keeps_terms", feed->keeps_terms},
-                             {"preset", feed->preset}};
+  return boost::json::object{
+      {"folder", feed->folder},
+      {"format", name_of(feed->format)},
+      {"encoding", feed->encoding},
+      {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
+      {"report", feed->report},
+      {"replaces_all", feed->replaces_all},
+      {"keeps_terms", feed->keeps_terms},
+      {"preset", feed->preset},
+      {"agencies",
+       feed->agencies ? boost::json::value(texts_json(*feed->agencies)) : boost::json::value{}},
+      {"discards_edits", feed->discards_edits}};
 }
 
 std::optional<draft_feed> feed_from(boost::json::value const& stored) {
@@ -54,7 +58,11 @@ std::optional<draft_feed> feed_from(boost::json::value const& stored) {
       .report = in.at("report").as_object(),
       .replaces_all = in.contains("replaces_all") && in.at("replaces_all").as_bool(),
       .keeps_terms = in.contains("keeps_terms") && in.at("keeps_terms").as_bool(),
-      .preset = text_in(in, "preset")};
+      .preset = text_in(in, "preset"),
+      .discards_edits = in.contains("discards_edits") && in.at("discards_edits").as_bool()};
+  if (in.contains("agencies") && !in.at("agencies").is_null()) {
+    out.agencies = texts_in(in, "agencies");
+  }
   // The folder is removed with the draft.
   if (out.folder.empty() || out.folder.find_first_not_of("0123456789abcdef") != std::string::npos) {
     throw std::runtime_error{"the folder of its feed has a wrong name"};
@@ -63,19 +71,6 @@ std::optional<draft_feed> feed_from(boost::json::value const& stored) {
 }
 
 }  // namespace
-
-std::string_view name_of(feed_format format) {
-  return format == feed_format::gtfs ? "gtfs" : format == feed_format::cn ? "cn" : "native";
-}
-
-std::optional<feed_format> feed_format_named(std::string_view name) {
-  for (auto const format : {feed_format::gtfs, feed_format::cn, feed_format::native}) {
-    if (name_of(format) == name) {
-      return format;
-    }
-  }
-  return std::nullopt;
-}
 
 std::string encode_draft(draft const& d) {
   auto out = boost::json::object{{"format", kDraftFormat},
@@ -90,7 +85,8 @@ std::string encode_draft(draft const& d) {
                                  {"upload", stored_feed(d.upload)},
                                  {"activated_as", std::to_underlying(d.activated_as)},
                                  {"failure", d.failure},
-                                 {"fetched_digest", d.fetched_digest}};
+                                 {"fetched_digest", d.fetched_digest},
+                                 {"applied_in_part", d.applied_in_part}};
   if (d.schedule) {
     out["schedule"] = boost::json::object{{"at", to_rfc3339_utc(d.schedule->at)},
                                           {"comment", d.schedule->comment},
@@ -127,6 +123,9 @@ draft decode_draft(std::string_view text) {
             .activated_as = catalog_version{in.at("activated_as").to_number<std::uint32_t>()},
             .failure = in.at("failure").as_object(),
             .fetched_digest = in.contains("fetched_digest") ? text_in(in, "fetched_digest") : ""};
+  if (auto const* const part = in.if_contains("applied_in_part")) {
+    out.applied_in_part = part->as_object();
+  }
   if (auto const* const stored = in.if_contains("schedule")) {
     auto const& schedule = stored->as_object();
     out.schedule = {.at = instant_from(schedule.at("at")),

@@ -14,7 +14,4 @@ std::string encode_draft(draft const&);
 // Throws std::exception for a text that is damaged or of a later release.
 draft decode_draft(std::string_view);
 
-std::string_view name_of(feed_format);
-std::optional<feed_format> feed_format_named(std::string_view);
-
 }  // namespace chepiao

@@ -42,7 +42,7 @@ draft_result<void> check_parent(stored_version const& in_force,
   return {};
 }
 
-// A feed replaces all services, so it would silently undo the versions since its upload.
+// A feed may replace any service, so it could silently undo an import since its upload.
 std::optional<catalog_version> parent_required(draft const& d, reviewed_draft const& seen) {
   return seen.parent || !d.feed ? seen.parent : d.feed->uploaded_onto;
 }
@@ -192,8 +192,7 @@ draft_result<shared_draft> draft_service::upload(std::string const& id,
                                                  precondition const& expected,
                                                  std::string_view archive,
                                                  std::optional<feed_format> format,
-                                                 std::string const& encoding,
-                                                 bool replaces_all) {
+                                                 draft_feed const& options) {
   auto const lock = std::lock_guard{edit_mutex_};
   auto changed = TRY(editable(id));
   if (changed.feed || expected.if_match) {
@@ -202,8 +201,10 @@ draft_result<shared_draft> draft_service::upload(std::string const& id,
   auto feed = store_.add_feed(archive);
   try {
     feed.format = format ? *format : detect_format(store_.request_for(feed).source);
-    feed.encoding = encoding;
-    feed.replaces_all = replaces_all;
+    feed.encoding = options.encoding;
+    feed.replaces_all = options.replaces_all;
+    feed.discards_edits = options.discards_edits;
+    feed.agencies = options.agencies;
     if (auto const* const preset = chosen_preset(changed.edits);
         preset != nullptr && is_new_installation(versions_.in_force().content)) {
       feed.preset = preset->code;
@@ -334,19 +335,31 @@ bool draft_service::close_if_activated(draft const& d) {
   return true;
 }
 
-// Unlocks while it builds and activates, so that other drafts can be edited.
+// Unlocks meanwhile, so that other drafts can be edited.
+void draft_service::while_activating(std::string const& id,
+                                     std::unique_lock<std::mutex>& lock,
+                                     std::function<void()> const& work) {
+  set_activity(id, draft_activity{.is_activating = true});
+  lock.unlock();
+  auto const finish = [&] {
+    lock.lock();
+    set_activity(id, std::nullopt);
+  };
+  try {
+    work();
+  } catch (...) {
+    finish();
+    throw;
+  }
+  finish();
+}
+
 draft_result<result<activation_outcome>> draft_service::activate_locked(
     shared_draft const& source,
     draft_schedule const& how,
     std::unique_lock<std::mutex>& lock,
     std::optional<catalog_version> parent) {
   if (close_if_activated(*source)) return refuse(refusal_code::draft_locked);
-  set_activity(source->id, draft_activity{.is_activating = true});
-  lock.unlock();
-  auto const finish = [&] {
-    lock.lock();
-    set_activity(source->id, std::nullopt);
-  };
   auto const attempt = [&]() -> draft_result<result<activation_outcome>> {
     auto built = TRY(build(source));
     TRY(check_parent(built.parent, parent));
@@ -361,13 +374,7 @@ draft_result<result<activation_outcome>> draft_service::activate_locked(
                                .guard = source->guard(how.accepted)});
   };
   auto outcome = draft_result<result<activation_outcome>>{};
-  try {
-    outcome = attempt();
-  } catch (...) {
-    finish();
-    throw;
-  }
-  finish();
+  while_activating(source->id, lock, [&] { outcome = attempt(); });
   close_if_activated(*source);
   return outcome;
 }

@@ -128,8 +128,7 @@ class draft_service {
                                     precondition const&,
                                     std::string_view archive,
                                     std::optional<feed_format>,
-                                    std::string const& encoding,
-                                    bool replaces_all = false);
+                                    draft_feed const& options = {});
   // The feed's report with all findings. A draft keeps only a sample, so it is imported again.
   draft_result<boost::json::object> feed_report(std::string const& id);
   draft_result<void> remove_feed(std::string const& id, precondition const&);
@@ -173,6 +172,10 @@ class draft_service {
                                                            draft_schedule const&,
                                                            std::unique_lock<std::mutex>&,
                                                            std::optional<catalog_version> parent);
+  void while_activating(std::string const& id,
+                        std::unique_lock<std::mutex>&,
+                        std::function<void()> const&);
+  void apply_safe_part(draft&, activation_outcome const& refused);
   shared_draft next_scheduled() const;
   draft_result<void> activate_due();
   milliseconds on_timer();

@@ -196,7 +196,9 @@ draft_result<std::string> draft_store::add_import(import_request const& request,
   auto const feed = draft_feed{.folder = new_id(),
                                .format = request.format,
                                .encoding = request.encoding,
-                               .replaces_all = request.replaces_all};
+                               .replaces_all = request.replaces_all,
+                               .agencies = request.agencies,
+                               .discards_edits = request.discards_edits};
   auto const source = std::filesystem::weakly_canonical(request.source).filename().string();
   try {
     copy_request(request, root_ / feed.folder);
@@ -251,7 +253,9 @@ import_request draft_store::request_for(draft_feed const& feed) const {
                             .encoding = feed.encoding,
                             .replaces_all = feed.replaces_all,
                             .keeps_terms = feed.keeps_terms,
-                            .preset = feed.preset};
+                            .preset = feed.preset,
+                            .agencies = feed.agencies,
+                            .discards_edits = feed.discards_edits};
   for (auto const& option : kFeedOptionFiles) {
     if (exists(folder / option.name)) {
       out.*option.path = folder / option.name;

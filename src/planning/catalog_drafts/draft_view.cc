@@ -12,6 +12,7 @@
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/catalog_editor.h"
+#include "planning/catalog_drafts/dated_prices.h"
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_preset.h"
 #include "planning/catalog_drafts/entity_json.h"
@@ -406,6 +407,17 @@ draft_result<void> draft_view::check_edits() const {
   return check_unused(removed);
 }
 
+// The first edit of an entity finds it as the source has it.
+void draft_view::record_source_values(catalog_editor& editor) const {
+  for (auto const& [name, edit] : edits_) {
+    if (source_file_of(name.first).empty()) continue;
+    auto const before = json_text_of(collection_named(name.first).read(base_, name.second));
+    auto const entry = editor.source().try_emplace(name, source_value{before}).first;
+    entry->second.conflict_on.reset();
+    if (entry->second.json == edit.value) editor.source().erase(entry);
+  }
+}
+
 draft_result<catalog_bundle> draft_view::build() const {
   TRY(check_edits());
   auto editor = catalog_editor{base_};
@@ -425,7 +437,10 @@ draft_result<catalog_bundle> draft_view::build() const {
         }
       }
     }
-    return editor.finish();
+    record_source_values(editor);
+    auto out = TRY(editor.finish());
+    edit_earlier_prices(out, base_, edits_, today_);
+    return out;
   } catch (unusable_feed const& wrong) {
     // A rule over several entities, such as "one set must be for all sales".
     auto const* const field = wrong.code() == "bad_rules"      ? "rule-sets"

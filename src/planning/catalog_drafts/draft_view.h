@@ -43,6 +43,9 @@ class draft_view {
   // An edit as `collection`, `key`, `edit`, `conflict`, `before`, `after` and `station_names`.
   boost::json::object show_edit(draft_edits::value_type const&) const;
 
+  // Those of the stations that an entity refers to, by code.
+  void add_station_names(collection const&, boost::json::value, boost::json::object& names) const;
+
   // The edit that gives the entity this value, or deletes it. Nothing when the base is like that.
   draft_result<std::optional<draft_edit>> edit(collection const&,
                                                entity_key const&,
@@ -60,7 +63,6 @@ class draft_view {
  private:
   draft_edit const* edit_of(collection const&, entity_key const&) const;
   bool is_void(collection const&, entity_key const&) const;
-  void add_station_names(collection const&, boost::json::value, boost::json::object& names) const;
   bool is_conflict(collection const&, entity_key const&, draft_edit const&) const;
   draft_result<boost::json::object> checked(collection const&,
                                             entity_key const&,
@@ -69,6 +71,7 @@ class draft_view {
                                       entity_key const&,
                                       boost::json::object&) const;
   draft_result<void> check_edits() const;
+  void record_source_values(catalog_editor&) const;
 
   catalog_preset const* preset_;  // that the base was given; else null
   base_catalog base_;

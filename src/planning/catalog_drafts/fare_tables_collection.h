@@ -41,7 +41,8 @@ class tariff_list_collection : public collection {
 
   entity_value read(base_catalog const& base, entity_key const& key) const final {
     for (auto const& row : rows(base.prices())) {
-      if (key_of(base.schedule(), base.prices(), row) == key) {
+      if (may_have_key(base.prices(), row, key) &&
+          key_of(base.schedule(), base.prices(), row) == key) {
         return value_of(base.schedule(), row);
       }
     }
@@ -67,13 +68,17 @@ class tariff_list_collection : public collection {
     std::erase_if(rows(out.prices()), has_key(out, key));
   }
 
- private:
+ protected:
   auto has_key(catalog_editor& out, entity_key const& key) const {
     return [this, &out, &key](Row const& row) {
-      return key_of(out.edited_schedule(), out.prices(), row) == key;
+      return may_have_key(out.prices(), row, key) &&
+             key_of(out.edited_schedule(), out.prices(), row) == key;
     };
   }
 
+ private:
+  // A quick test for a list that may be long, since key_of() allocates.
+  virtual bool may_have_key(tariff const&, Row const&, entity_key const&) const { return true; }
   virtual std::vector<Row> const& rows(tariff const&) const = 0;
   virtual std::vector<Row>& rows(tariff&) const = 0;
   // Empty for a row that the API does not show.

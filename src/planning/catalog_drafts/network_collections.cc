@@ -108,7 +108,7 @@ class station_collection final : public collection {
                                           entity_key const&,
                                           field_reader const& in) const override {
     TRY(in.only({"name", "name_en", "pinyin", "initials", "city", "zone", "other_names", "latitude",
-                 "longitude"}));
+                 "longitude", "address", "directions"}));
     auto made = station{};
     TRY(fill(made, in));
     return json_of(made);
@@ -135,6 +135,8 @@ class station_collection final : public collection {
     s.initials = plain_code(TRY(in.text("initials")));
     s.initials = s.initials.empty() ? initials_of(s.pinyin) : s.initials;
     s.city = TRY(in.text("city"));
+    s.address = TRY(in.text("address", kStationTextBytesMax));
+    s.directions = TRY(in.text("directions", kStationTextBytesMax));
     s.zone = TRY(in.zone("zone"));
     s.other_names = TRY(in.texts("other_names", 0, 100));
     auto const latitude = TRY(in.decimal("latitude", -90, 90));
@@ -159,6 +161,9 @@ class station_collection final : public collection {
                                    {"other_names", texts_json(s.other_names)},
                                    {"latitude", nullptr},
                                    {"longitude", nullptr}};
+    // Absent rather than null, so that a station equals its copy in a draft of an earlier release.
+    if (!s.address.empty()) out["address"] = s.address;
+    if (!s.directions.empty()) out["directions"] = s.directions;
     if (s.location) {
       out["latitude"] = rounded_degrees(s.location->latitude);
       out["longitude"] = rounded_degrees(s.location->longitude);

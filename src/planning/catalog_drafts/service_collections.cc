@@ -11,6 +11,7 @@
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/known_names.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 #include "planning/catalog_drafts/catalog_editor.h"
@@ -267,6 +268,23 @@ boost::json::object with_stated_mode(std::optional<transport_mode> mode, boost::
   return run;
 }
 
+boost::json::object service_json(timetable const& t,
+                                 service const& run,
+                                 std::string const& formation,
+                                 calendar const& days,
+                                 std::string const& zone) {
+  return with_stated_mode(
+      run.mode,
+      {{"numbers", texts_json(run.numbers)},
+       {"kind", text_or_null(run.kind)},
+       {"route", text_or_null(run.route)},
+       {"zone", text_or_null(zone == t.operator_zone ? "" : zone)},
+       {"formation", formation},
+       {"calendar", text_or_null(is_shared(days) ? days.name : "")},
+       {"days", is_shared(days) ? boost::json::value{} : boost::json::value(days_json(days))},
+       {"stops", stops_json(t, run)}});
+}
+
 class service_collection final : public collection {
  public:
   service_collection()
@@ -293,18 +311,8 @@ class service_collection final : public collection {
       return std::nullopt;
     }
     auto const& t = base.schedule();
-    auto const& days = defined_days(t, *run);
-    auto const& zone = t.zones[run->zone];
-    return with_stated_mode(
-        run->mode,
-        {{"numbers", texts_json(run->numbers)},
-         {"kind", text_or_null(run->kind)},
-         {"route", text_or_null(run->route)},
-         {"zone", text_or_null(zone == t.operator_zone ? "" : zone)},
-         {"formation", t.formation_of(*run).name},
-         {"calendar", text_or_null(is_shared(days) ? days.name : "")},
-         {"days", is_shared(days) ? boost::json::value{} : boost::json::value(days_json(days))},
-         {"stops", stops_json(t, *run)}});
+    return service_json(t, *run, t.formation_of(*run).name, defined_days(t, *run),
+                        t.zones[run->zone]);
   }
 
   draft_result<boost::json::object> check(draft_view const& view,
@@ -512,6 +520,7 @@ class departure_collection final : public collection {
       changed.distance_usable = services[position(parent)].distance_usable;
     }
     copy_train_identity(services[position(parent)], changed);
+    changed.lasting_key = lasting_key_of(services[position(parent)], day);
     TRY(put_formation_and_stops(out, id, value));
     out.set_days(id, {.from = {}, .until = {}, .added = {day}, .removed = {}}, {});
     return {};
@@ -541,6 +550,10 @@ class departure_collection final : public collection {
 };
 
 }  // namespace
+
+boost::json::object source_service_json(timetable const& t, source_service const& source) {
+  return service_json(t, source.run, source.formation, source.days, source.zone);
+}
 
 void add_service_collections(collection_list& all) {
   all.push_back(std::make_unique<calendar_collection>());

@@ -133,14 +133,14 @@ std::string timetable_fetcher::host() const {
 void timetable_fetcher::fail(std::string_view operation,
                              failure_reason reason,
                              std::string_view what) {
-  with_.failures.record({.service = kServiceName,
-                         .operation = operation,
-                         .reason = reason,
-                         .message = fmt::format("timetable at {}: {}", host(), what),
-                         .advice = operation == "fetch"
-                                       ? "Check --timetable-url and its headers."
-                                       : "Nothing has changed. A file that could be read waits as "
-                                         "a draft for your review."});
+  with_.failures.record(
+      {.service = kServiceName,
+       .operation = operation,
+       .reason = reason,
+       .message = fmt::format("timetable at {}: {}", host(), what),
+       .advice = operation == "fetch"
+                     ? "Check --timetable-url and its headers."
+                     : "A file that could be read waits as a draft for your review."});
 }
 
 }  // namespace chepiao

@@ -20,6 +20,7 @@ struct bundle_text {
   std::string_view part;  // as in catalog_problem
   std::string_view file;
   std::string catalog_bundle::* text;
+  bool is_shown = true;  // in the API and in differences
 };
 
 inline constexpr auto kBundleTexts = std::to_array<bundle_text>({
@@ -32,6 +33,8 @@ inline constexpr auto kBundleTexts = std::to_array<bundle_text>({
     {"settings", "selling.toml", &catalog_bundle::settings},
     {"products", "products.toml", &catalog_bundle::products},
     {"preset", "preset.toml", &catalog_bundle::preset},
+    {"source", "source.json", &catalog_bundle::source, false},
+    {"source_values", "source_values.json", &catalog_bundle::source_values, false},
 });
 
 struct bundle_file {

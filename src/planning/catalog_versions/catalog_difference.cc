@@ -228,7 +228,7 @@ catalog_difference difference_of(catalog_bundle const& from, catalog_bundle cons
                                 .passenger_types = passenger_type_difference(from, to),
                                 .texts = {}};
   for (auto const& each : kBundleTexts) {
-    if (from.*each.text != to.*each.text) {
+    if (each.is_shown && from.*each.text != to.*each.text) {
       out.texts.emplace_back(each.part);
     }
   }

@@ -6,12 +6,14 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/fare_periods.h"
 #include "catalog/fare/native_tariff.h"
 #include "catalog/fare/unpriced_services.h"
 #include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/formations.h"
 #include "catalog/timetable/great_circle.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "planning/catalog_versions/bundle_files.h"
 #include "planning/catalog_versions/product_difference.h"
@@ -23,9 +25,8 @@ namespace chepiao {
 namespace {
 
 constexpr auto kStationMoveMaxM = 1000.0;
-constexpr auto kTicketShiftMax = std::chrono::hours{2};
-// A price in major units that is read as minor ones falls at least this far.
-constexpr auto kFareFallMax = 10;
+// A price whose decimal point has slipped changes at least so many times.
+constexpr auto kFareChangeFactor = 10;
 // In rows of a tariff looked at. Beyond it, rides are sampled.
 constexpr auto kFareWorkMax = std::uint64_t{400'000'000};
 
@@ -33,6 +34,11 @@ void add_change(import_risk& risk, std::string en, std::string zh) {
   if (++risk.count <= import_risk::kListedMax) {
     risk.listed.push_back({std::move(en), std::move(zh)});
   }
+}
+
+bool is_absurd_change(minor_units had, minor_units has) {
+  return count(has) * kFareChangeFactor < count(had) ||
+         (had > minor_units{} && count(has) >= count(had) * kFareChangeFactor);
 }
 
 void add_deleted(changed_items const& items, import_risk& out) {
@@ -60,23 +66,16 @@ class catalog_comparer {
         today_{before_.today(now)} {
     auto by_key = std::map<std::string_view, service const*>{};
     for (auto const& run : after_.services) {
-      by_key.emplace(run.key, &run);
+      if (!run.calls.empty()) by_key.emplace(usual_lasting_key(run), &run);
     }
     for (auto const& was : before_.services) {
-      if (was.calls.empty() || position(was.id) >= after_.services.size()) {
+      auto const heir = by_key.find(usual_lasting_key(was));
+      auto const* is = after_.find(was.id);
+      is = is == nullptr && heir != by_key.end() ? heir->second : is;
+      if (was.calls.empty() || was.is_disputed || is == nullptr) {
         continue;
       }
-      auto const* is = &after_.services[position(was.id)];
-      // One whose days are counted anew has left its id behind.
-      if (auto const suffix = predecessor_key("", was.id);
-          is->calls.empty() && is->key.ends_with(suffix)) {
-        auto const heir =
-            by_key.find(std::string_view{is->key}.substr(0, is->key.size() - suffix.size()));
-        is = heir != by_key.end() ? heir->second : is;
-      }
-      if (auto const day = is->calls.empty()
-                               ? std::nullopt
-                               : next_running_day(after_.calendars[is->days], today_)) {
+      if (auto const day = next_running_day(after_.calendars[is->days], today_)) {
         lasting_.push_back({was, *is, *day});
       }
     }
@@ -107,7 +106,13 @@ class catalog_comparer {
               after_.formation_of(each.is).classes.size() * (50 + next_.prices->areas.fares.size());
     }
     for (auto const& each : changed) {
+      auto const listed = out.count;
       compare_fares(each, 1 + work / kFareWorkMax, out);
+      // The prices of a season that has not begun are compared too.
+      if (auto const from = latest_prices_from(*next_.prices, each.day);
+          from && out.count == listed) {
+        compare_fares({each.was, each.is, *from}, 1 + work / kFareWorkMax, out);
+      }
     }
     return out;
   }
@@ -145,7 +150,7 @@ class catalog_comparer {
     }
     auto const is_assumed = [](timetable const& schedule) {
       return [&schedule](service const& run) {
-        return !run.calls.empty() && schedule.formation_of(run).assumed;
+        return !run.calls.empty() && !run.is_disputed && schedule.formation_of(run).assumed;
       };
     };
     if (!lasting_.empty() && std::ranges::none_of(before_.services, is_assumed(before_))) {
@@ -169,9 +174,8 @@ class catalog_comparer {
          ++i) {
       auto const& was = before_.stations[i];
       auto const& is = after_.stations[i];
-      auto const metres =
-          was.location && is.location ? great_circle_m(*was.location, *is.location) : 0;
-      if (metres > kStationMoveMaxM && !was.is_deleted) {
+      if (has_moved_far(was, is)) {
+        auto const metres = great_circle_m(was.location.value(), is.location.value());
         add_change(
             out, fmt::format("{} ({}) would move by {:.1f} km", was.name, was.code, metres / 1000),
             fmt::format("{}（{}）的位置将移动 {:.1f} 公里", was.name, was.code, metres / 1000));
@@ -249,7 +253,7 @@ class catalog_comparer {
       if (had && after_.seats_of(each.is, seats.place_class) != nullptr) {
         auto const has = price_after(seats.place_class);
         has_any |= has.has_value();
-        if (!has || (before_.money == after_.money && count(*has) * kFareFallMax < count(*had))) {
+        if (!has || (before_.money == after_.money && is_absurd_change(*had, *has))) {
           fall = {*had, has};
         }
       }
@@ -268,7 +272,7 @@ class catalog_comparer {
       auto const has = amount_text(*fall->second, after_.money);
       add_change(out,
                  fmt::format("{} from {} to {} would cost {} instead of {}", train, a, b, has, had),
-                 fmt::format("{} 从{}到{}的票价将从 {} 降到 {}", train, a, b, had, has));
+                 fmt::format("{} 从{}到{}的票价将从 {} 变为 {}", train, a, b, had, has));
     } else {
       add_change(out, fmt::format("{} would lose a fare from {} to {}", train, a, b),
                  fmt::format("{} 从{}到{}将缺少票价", train, a, b));
@@ -325,6 +329,11 @@ class catalog_comparer {
 };
 
 }  // namespace
+
+bool has_moved_far(station const& was, station const& is) {
+  return was.location && is.location && !was.is_deleted &&
+         great_circle_m(*was.location, *is.location) > kStationMoveMaxM;
+}
 
 std::string_view name_of(risk_kind kind) {
   return enum_entry(kRiskNames, kind);

@@ -21,6 +21,11 @@ enum class risk_kind : std::uint8_t { fares, days, capacity, stations, tickets }
 inline constexpr auto kRiskNames =
     std::to_array<std::string_view>({"fares", "days", "capacity", "stations", "tickets"});
 
+inline constexpr auto kTicketShiftMax = std::chrono::hours{2};
+
+// Whether the station is further from where it was than a correction would put it.
+bool has_moved_far(station const& was, station const& is);
+
 using accepted_risks = std::set<risk_kind>;
 
 std::string_view name_of(risk_kind);

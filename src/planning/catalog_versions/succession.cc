@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/service_mode.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 
@@ -43,6 +44,15 @@ std::shared_ptr<timetable const> with_all_ids(timetable schedule, timetable cons
   for (auto id = services_before; id < schedule.services.size(); ++id) {
     schedule.services[id] = withdrawn_service(in_force, schedule.services[id]);
   }
+  // Past sales name the newer lines and carriers.
+  for (auto [id, route] : in_force.routes) {
+    if (find_line(schedule, route.line) == nullptr) {
+      route.id =
+          unused_id(id, [&](std::string const& each) { return schedule.routes.contains(each); });
+      schedule.routes.emplace(std::string{route.id}, std::move(route));
+    }
+  }
+  schedule.carriers.insert(in_force.carriers.begin(), in_force.carriers.end());
   schedule.build_index();
   return std::make_shared<timetable const>(std::move(schedule));
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "retail/order_notices/email_draft.h"
+#include "sales/journeys/leg_title.h"
 #include "sales/live_catalog/offset_at.h"
 
 namespace chepiao::booking_mail {
@@ -13,9 +14,9 @@ std::string draft::time(leg_end const& end, instant at) const {
 }
 
 std::string draft::train(leg_facts const& leg) const {
-  return leg.numbers.empty()
-             ? local_date(leg.departure.day, in)
-             : fmt::format("{} {} – {}", leg.numbers.front(), station(leg.from), station(leg.to));
+  return leg.numbers.empty() ? local_date(leg.departure.day, in)
+                             : fmt::format("{} {} – {}", leg_title(schedule, leg),
+                                           station(leg.from), station(leg.to));
 }
 
 std::string draft::passenger(passenger_id id) const {

@@ -3,6 +3,7 @@
 #include <ranges>
 #include <utility>
 
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/service_mode.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
@@ -25,11 +26,13 @@ outbound::letter departure_message_email(identity const& accounts,
   auto const update = update_of(booking, {{.kind = kKind, .order = first.order}}, catalog);
   auto const link = buyer_lookup_in(accounts).link(update.booking, to.address);
   auto const t = translator{to.speaks, mode_of(catalog.schedule(), leg.departure.service)};
-  auto const journey = text_map{{"reference", to_text(reference_of(first.order))},
-                                {"service", train_title(leg.numbers)},
-                                {"from", t.place(leg.from.station.name, leg.from.station.name_en)},
-                                {"to", t.place(leg.to.station.name, leg.to.station.name_en)},
-                                {"time", local_time(leg.from.at, leg.from.utc_offset, to.speaks)}};
+  auto const journey = text_map{
+      {"reference", to_text(reference_of(first.order))},
+      {"service",
+       passenger_title(catalog.schedule(), leg.departure.service, train_title(leg.numbers))},
+      {"from", t.place(leg.from.station.name, leg.from.station.name_en)},
+      {"to", t.place(leg.to.station.name, leg.to.station.name_en)},
+      {"time", local_time(leg.from.at, leg.from.utc_offset, to.speaks)}};
   auto content = outbound::email_content{
       .subject = t("message.subject", journey),
       .blocks = {{.text = t("email.greeting")}, {.text = t("message.intro", journey)}}};

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/lines.h"
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "retail/order_notices/ticket_conditions.h"
@@ -109,6 +110,18 @@ std::string leg_warning(draft const& d, journey_leg const& leg) {
   std::unreachable();
 }
 
+void add_boarding_rows(draft const& d, leg_facts const& leg, email_block& card) {
+  if (auto const* const carrier = carrier_of(d.schedule, leg.departure.service)) {
+    card.rows.push_back({d.say("email.itinerary.carrier"), carrier->name});
+  }
+  auto const* const stop = d.schedule.find(leg.from.station.id);
+  if (stop != nullptr && !(stop->address.empty() && stop->directions.empty())) {
+    auto const* const between = stop->address.empty() || stop->directions.empty() ? "" : " · ";
+    card.rows.push_back(
+        {d.say("email.itinerary.boarding_point"), stop->address + between + stop->directions});
+  }
+}
+
 email_block leg_card(draft const& d, journey_leg const& leg) {
   auto const& route = leg.route;
   auto const& now = route.current();
@@ -122,11 +135,12 @@ email_block leg_card(draft const& d, journey_leg const& leg) {
          stop_text(d, now, now.to, arrives, route.status.arrival_platform)},
         {d.say("email.itinerary.duration"),
          local_duration(arrives - expected_departure(route), d.in)}};
+    add_boarding_rows(d, now, out);
   }
   if (route.changed) {
     out.rows.push_back({d.say("email.itinerary.booked"),
                         d.say("email.itinerary.booked_times",
-                              {{"journey", local_journey(route.sold, d.in)},
+                              {{"journey", local_journey(d.schedule, route.sold, d.in)},
                                {"time", d.time(route.sold.to, route.sold.to.at)}})});
   }
   for (auto const id : leg.tickets) {
@@ -160,7 +174,8 @@ void add_waitlist(draft& d, waiting_view const& request) {
   auto card = email_block{block_style::card, d.say("email.itinerary.waitlist")};
   for (auto const& choice : request.wishes) {
     if (choice.leg) {
-      card.rows.push_back({class_name(d, choice.place_class), local_journey(*choice.leg, d.in)});
+      card.rows.push_back(
+          {class_name(d, choice.place_class), local_journey(d.schedule, *choice.leg, d.in)});
     }
   }
   for (auto const& each : request.passengers) {
@@ -226,7 +241,7 @@ void add_void_tickets(draft& d) {
   auto cards = std::vector<email_block>{};
   for (auto const id : ended) {
     auto const& leg = d.update.order(id.order).routes.at(id.index).current();
-    auto const title = local_journey(leg, d.in);
+    auto const title = local_journey(d.schedule, leg, d.in);
     auto card = std::ranges::find(cards, title, &email_block::text);
     if (card == cards.end()) {
       card = cards.insert(card, email_block{block_style::card, title, warning});

@@ -288,7 +288,7 @@ void add_dropped_changes(draft& d) {
     if (order.replaces && order.status == order_status::cancelled && !order.routes.empty() &&
         order.created_at <= news.at && news.at < order.expires_at) {
       d.add(d.say("email.news.change_dropped",
-                  {{"journey", local_journey(order.routes.front().current(), d.in)}}));
+                  {{"journey", local_journey(d.schedule, order.routes.front().current(), d.in)}}));
     }
   }
 }
@@ -319,8 +319,8 @@ void add_news(draft& d) {
     d.content.subject =
         d.say("email.subject.plain", {{"news", subject}, {"reference", d.reference()}});
   } else {
-    auto const journey =
-        local_journey(named.front().current(), d.in) + late_start_of(d, first, named.front()).delay;
+    auto const journey = local_journey(d.schedule, named.front().current(), d.in) +
+                         late_start_of(d, first, named.front()).delay;
     d.content.subject =
         d.say(named.size() > 1 ? "email.subject.journeys" : "email.subject.journey",
               {{"news", subject}, {"journey", journey}, {"reference", d.reference()}});
@@ -332,14 +332,14 @@ void add_news(draft& d) {
       d.add(headline_for(d, news).sentence);
       for (auto const& route : trains_in(d.update, news.kind)) {
         auto const late = late_start_of(d, news, route);
-        d.add(local_journey(route.current(), d.in) + key_fact(d, news.kind, route) + late.delay +
-                  late.departure + only_for(d, news.kind, route.current()),
+        d.add(local_journey(d.schedule, route.current(), d.in) + key_fact(d, news.kind, route) +
+                  late.delay + late.departure + only_for(d, news.kind, route.current()),
               block_style::highlight);
       }
     }
   }
   for (auto const& train : cancelled_trains_of_copy(d.update)) {
-    d.add(local_journey(train, d.in) + " · " + d.say("email.itinerary.not_running"),
+    d.add(local_journey(d.schedule, train, d.in) + " · " + d.say("email.itinerary.not_running"),
           block_style::highlight);
   }
   add_seat_changes(d);

@@ -6,6 +6,7 @@
 
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
+#include "sales/journeys/leg_title.h"
 #include "sales/live_catalog/offset_at.h"
 
 namespace chepiao {
@@ -27,28 +28,35 @@ std::vector<leg_facts> legs_of(order_view const& order,
   return out;
 }
 
-std::string train_and_stations(leg_facts const& leg, outbound::language language) {
+std::string train_and_stations(timetable const& schedule,
+                               leg_facts const& leg,
+                               outbound::language language) {
   auto const name_of = [&](leg_end const& end) {
     return translator{language}.place(end.station.name, end.station.name_en);
   };
-  return fmt::format("{} {} – {}", leg.numbers.front(), name_of(leg.from), name_of(leg.to));
+  return fmt::format("{} {} – {}", leg_title(schedule, leg), name_of(leg.from), name_of(leg.to));
 }
 
 }  // namespace
 
-std::string journey_of(leg_facts const& leg, outbound::language language) {
+std::string journey_of(timetable const& schedule,
+                       leg_facts const& leg,
+                       outbound::language language) {
   if (leg.numbers.empty()) {
     return numeric_date(leg.departure.day, language);
   }
-  return train_and_stations(leg, language) + ", " +
+  return train_and_stations(schedule, leg, language) + ", " +
          numeric_time(leg.from.at, leg.from.utc_offset, language);
 }
 
-std::string local_journey(leg_facts const& leg, outbound::language language) {
+std::string local_journey(timetable const& schedule,
+                          leg_facts const& leg,
+                          outbound::language language) {
   if (leg.numbers.empty()) {
     return local_date(leg.departure.day, language);
   }
-  return train_and_stations(leg, language) + (language == outbound::language::zh ? "，" : ", ") +
+  return train_and_stations(schedule, leg, language) +
+         (language == outbound::language::zh ? "，" : ", ") +
          local_time(leg.from.at, leg.from.utc_offset, language);
 }
 
@@ -61,13 +69,14 @@ leg_facts waitlisted_leg(std::span<waiting_wish const> choices,
       leg_facts{.departure = choice.departure, .numbers = {}, .kind = {}, .from = {}, .to = {}});
 }
 
-std::string journey_of(order_view const& order,
+std::string journey_of(timetable const& schedule,
+                       order_view const& order,
                        std::uint64_t tickets,
                        outbound::language language,
                        std::optional<departure_id> departure) {
   auto legs = std::vector<std::string>{};
   for (auto const& each : legs_of(order, tickets, departure)) {
-    auto leg = journey_of(each, language);
+    auto leg = journey_of(schedule, each, language);
     if (std::ranges::find(legs, leg) == legs.end()) {  // one for all passengers
       legs.push_back(std::move(leg));
     }

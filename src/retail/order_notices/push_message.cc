@@ -58,7 +58,7 @@ void add_schedule(fact_lists& facts,
   facts.add("arrives",
             numeric_time(route.current().to.at, route.current().to.utc_offset, language));
   if (route.changed) {
-    facts.add("was", journey_of(route.sold, language));
+    facts.add("was", journey_of(schedule, route.sold, language));
     facts.add("was_arriving", numeric_time(route.sold.to.at, route.sold.to.utc_offset, language));
   }
   if (ticket.place == ticket_place::seat) {
@@ -89,13 +89,13 @@ void add_train_change(fact_lists& facts,
     if (!is_meant || (order.refunded >> i & 1U) != 0) {
       continue;
     }
-    facts.add("journey", journey_of(route.current(), language));
+    facts.add("journey", journey_of(schedule, route.current(), language));
     if (kind == letter_kind::schedule_changed) {
       add_schedule(facts, schedule, order.tickets[i], route, language);
     } else if (kind == letter_kind::train_delayed || kind == letter_kind::running_again) {
       add_delay(facts, route, language);
     } else if (kind == letter_kind::connection_missed && route.alternative) {
-      facts.add("offer", journey_of(*route.alternative, language));
+      facts.add("offer", journey_of(schedule, *route.alternative, language));
     }
     if (!route.status.departure_platform.empty()) {
       facts.add("platform", route.status.departure_platform);
@@ -111,6 +111,7 @@ void add_train_change(fact_lists& facts,
 }
 
 void add_broken_journey(fact_lists& facts,
+                        timetable const& schedule,
                         letter_kind kind,
                         party_journey const& journey,
                         outbound::language language) {
@@ -120,11 +121,11 @@ void add_broken_journey(fact_lists& facts,
     if (leg.state == leg_state::missed && kind == letter_kind::connection_missed) {
       // The delay that causes a missed connection has no message of its own.
       if (feeder.status.arrival_delay > seconds{0}) {
-        facts.add("late_train", journey_of(feeder.current(), language));
+        facts.add("late_train", journey_of(schedule, feeder.current(), language));
         add_delay(facts, feeder, language);
       }
     } else if (leg.state == leg_state::missed || leg.state == leg_state::unreachable) {
-      facts.add("unreachable", journey_of(leg.route.current(), language));
+      facts.add("unreachable", journey_of(schedule, leg.route.current(), language));
     }
   }
 }
@@ -154,10 +155,11 @@ outbound::letter push_message(booking_update const& update,
     facts.add("amount", printed_money(news.amount, order.money, to.speaks));
   }
   for (auto const& journey : update.booking.journeys) {
-    add_broken_journey(facts, news.kind, journey, to.speaks);
+    add_broken_journey(facts, schedule, news.kind, journey, to.speaks);
   }
   auto out = outbound::letter{to.address, to.speaks, news.kind, facts.joined(), order.expires_at};
-  out.facts.try_emplace("journey", journey_of(order, news.tickets, to.speaks, news.departure));
+  out.facts.try_emplace("journey",
+                        journey_of(schedule, order, news.tickets, to.speaks, news.departure));
   return out;
 }
 

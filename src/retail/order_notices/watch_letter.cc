@@ -25,7 +25,8 @@ outbound::letter letter_about(timetable const& schedule,
                : leg_of(schedule, *run, way.departure.day, way.from, way.to);
   };
   auto const text = [&](leg_facts const& each) {
-    return to.is_channel ? journey_of(each, to.speaks) : local_journey(each, to.speaks);
+    return to.is_channel ? journey_of(schedule, each, to.speaks)
+                         : local_journey(schedule, each, to.speaks);
   };
   auto const first = leg(found.way);
   auto const last = leg(found.then.value_or(found.way));

@@ -29,17 +29,17 @@ live_status status_of(free_counts const* counts,
                       service const& run,
                       stop_index from,
                       stop_index to) {
-  auto out = live_status{};
+  auto out = live_status{.sales_closed = run.is_disputed};
   if (counts == nullptr) {
     return out;
   }
   out.leg.cancelled = is_cancelled(counts, run, from, to);
   auto const announced = counts->status();
   if (announced == nullptr || out.leg.cancelled) {
-    out.sales_closed = announced != nullptr && announced->skips_all(run.calls.size());
+    out.sales_closed |= announced != nullptr && announced->skips_all(run.calls.size());
     return out;
   }
-  out.sales_closed = announced->sales_closed;
+  out.sales_closed |= announced->sales_closed;
   if (counts->segments() == run.segments()) {
     out.leg.departure_delay = announced->delay_at(from);
     out.leg.arrival_delay = announced->arrival_delay_at(to);

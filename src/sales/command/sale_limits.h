@@ -60,7 +60,7 @@ struct sale_limits {
   // midnight where nothing is said.
   std::vector<seconds> sale_times{};
   int passengers_per_order_max = 5;  // at most 64
-  int legs_per_order_max = 4;        // passengers x legs is at most 64: a refund mask has 64 bits
+  int legs_per_order_max = 5;        // a journey with the most changes that a search finds
   int unpaid_orders_per_account_max = 1;
   int open_orders_per_account_max = 100;  // RESERVED or TICKETED
   seconds quote_lifetime{300};            // of what a refund, a change or a ticket was told to cost

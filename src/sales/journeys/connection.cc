@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "catalog/timetable/station_places.h"
 #include "catalog/timetable/transfer_table.h"
 #include "sales/command/expected_times.h"
 
@@ -20,7 +21,8 @@ bool have_routes(leg_ends const& a, leg_ends const& b) {
 bool is_same_place(timetable const& schedule, station_id a, station_id b) {
   auto const* const one = schedule.find(a);
   auto const* const other = schedule.find(b);
-  return a == b ||
+  auto const& places = places_of(schedule);
+  return places.head_of(a) == places.head_of(b) || places.walk_between(a, b) ||
          (one != nullptr && other != nullptr && !one->city.empty() && one->city == other->city);
 }
 

@@ -8,7 +8,7 @@
 
 namespace chepiao {
 
-// The same station, or two of one city.
+// The same station, or two of one place or city, or within walking distance.
 bool is_same_place(timetable const&, station_id, station_id);
 
 bool starts_where_ends(timetable const&, leg_ends const& feeder, leg_ends const& onward);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/english_name.h"
+#include "catalog/timetable/lines.h"
 #include "platform/base/enum_table.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
@@ -106,7 +107,8 @@ std::vector<std::pair<std::string, std::string>> offer_text::validity(
                    pass.rides == 0 ? say("ticket.pass.unlimited") : std::to_string(pass.rides));
   add("ticket.pass.stations", pass.scope.stations, station_name);
   add("ticket.pass.classes", pass.scope.classes, class_name);
-  add("ticket.pass.kinds", pass.scope.kinds, std::identity{});
+  add("ticket.pass.kinds", pass.scope.kinds,
+      [&](std::string const& kind) { return kind_condition_name(schedule, kind); });
   add("ticket.pass.services", pass.scope.numbers, std::identity{});
   return out;
 }

@@ -16,7 +16,8 @@ live_leg::obstacle obstacle_of(service const& train, stretch stops, departure_st
   auto const runs = state.runs.value_or(stops);
   auto const* const status = state.status;
   if (runs.from == runs.to) return cancelled;
-  if (status != nullptr && (status->sales_closed || status->skips_all(train.calls.size()))) {
+  if (train.is_disputed ||
+      (status != nullptr && (status->sales_closed || status->skips_all(train.calls.size())))) {
     return sales_closed;
   }
   if (status != nullptr && status->skips_either(stops.from, stops.to)) {

@@ -101,7 +101,7 @@ boost::container::small_vector<trip, 4> trips_of(timetable const& schedule,
 }
 
 void earn_transfer_fares(point_of_sale const& at, trip const& own) {
-  if (!at.rules.prices.areas.has_transfer_fares() &&
+  if (!at.rules.prices.has_transfer_fares() &&
       sum_of(own.tickets, transfer_amount) == minor_units{}) {
     return;
   }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "catalog/feed/import_report.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/name_pattern.h"
 #include "sales/quota/quota_reader.h"
 
@@ -15,7 +16,7 @@ namespace {
 constexpr auto kFileMax = std::uintmax_t{1} << 20U;
 
 bool fits(quota_book::plan const& p, service const& s, std::optional<service_day> day) {
-  return fits_pattern(p.kind, s.kind) &&
+  return fits_kind(p.kind, s) &&
          std::ranges::any_of(s.numbers,
                              [&](auto const& number) { return fits_pattern(p.number, number); }) &&
          (!day || ((!p.from || *p.from <= *day) && (!p.until || *day <= *p.until)));

@@ -57,7 +57,7 @@ bool bookable_legs::operator()(departure_id id, stop_index from, stop_index to) 
   return std::ranges::any_of(
       coaches_run(schedule, run, counts).classes, [&](class_seats const& each) {
         return left.available(run, each, from, to) >= passengers &&
-               price_of(places.rules.prices, schedule, run, from, to, each.place_class,
+               price_of(places.rules.prices.on(id.day), schedule, run, from, to, each.place_class,
                         passenger_type::adult) &&
                (!has_extras ||
                 has_room_for_extras(places.rules, published_leg(run, {id, from, to}, counts, each),

@@ -72,7 +72,8 @@ fare_lister::known_ride const& fare_lister::similar_ride(live_leg const& leg) co
     return known.ticket.travel_day == leg.travel_day && known.ticket.from == leg.scheduled.from &&
            known.ticket.to == leg.scheduled.to && later >= milliseconds{0} &&
            later <= known.later_max &&
-           (!has_rules_by_kind_ || known.run->kind == leg.train->kind) &&
+           (!has_rules_by_kind_ ||
+            (known.run->kind == leg.train->kind && known.run->line == leg.train->line)) &&
            (!has_rules_by_number_ || known.run->numbers == leg.train->numbers);
   });
   return found != known_rides_.end() ? *found : add_ride(leg);

@@ -63,7 +63,7 @@ struct journey_pricer {
       made.price = fare != nullptr ? sum(made.price, fare->price) : std::nullopt;
       made.child_price = fare != nullptr ? sum(made.child_price, fare->child_price) : std::nullopt;
     }
-    if (made.legs.size() > 1 && places.rules.prices.areas.has_transfer_fares()) {
+    if (made.legs.size() > 1 && places.rules.prices.has_transfer_fares()) {
       apply_transfer_fares(made);
     }
     return made;

@@ -4,13 +4,14 @@
 
 namespace chepiao::api {
 
-void append_station(std::string& out, station_facts const& station) {
+void append_station(std::string& out, wire_names const& names, station_facts const& station) {
   out += "{\"code\":";
   append_quoted(out, station.code);
   out += ",\"name\":";
   append_quoted(out, station.name);
   out += ",\"name_en\":";
   append_quoted(out, station.name_en);
+  out += names.station_details(station.id);
   out += '}';
 }
 
@@ -21,11 +22,11 @@ void append_leg_facts(std::string& out, wire_names const& names, leg_facts const
   } else {
     append_quoted(out, train_title(leg.numbers));
   }
-  names.append_mode(out, leg.departure.service);
+  names.append_mode_and_line(out, leg.departure.service);
   out += ",\"from\":";
-  append_station(out, leg.from.station);
+  append_station(out, names, leg.from.station);
   out += ",\"to\":";
-  append_station(out, leg.to.station);
+  append_station(out, names, leg.to.station);
   out += ",\"departs_at\":";
   append_time(out, leg.from.at, leg.from.utc_offset);
   out += ",\"arrives_at\":";

@@ -10,7 +10,7 @@
 namespace chepiao::api {
 
 // Schema StationRef.
-void append_station(std::string&, station_facts const&);
+void append_station(std::string&, wire_names const&, station_facts const&);
 
 // The members service, mode, from, to, departs_at and arrives_at, each after a comma. Requires a
 // known leg.

@@ -17,7 +17,7 @@ namespace {
 void append_unknown_route(std::string& out, wire_names const& names, ticket_route const& route) {
   out += ",\"service\":";
   out += names.service_title(route.sold.departure.service);
-  names.append_mode(out, route.sold.departure.service);
+  names.append_mode_and_line(out, route.sold.departure.service);
   out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
   out += R"(,"departs_at":null,"arrives_at":null)";
   out += R"(,"expected_departs_at":null,"expected_arrives_at":null)";

@@ -4,6 +4,8 @@
 
 #include "catalog/fare/fare_names.h"
 #include "catalog/timetable/english_name.h"
+#include "catalog/timetable/lines.h"
+#include "catalog/timetable/station_places.h"
 #include "platform/base/enum_table.h"
 #include "server/contract/money.h"
 #include "server/contract/writer.h"
@@ -47,12 +49,22 @@ contract::RideScope scope_json(timetable const& schedule, ride_scope const& scop
                                  .numbers = texts(scope.numbers),
                                  .classes = texts(scope.classes),
                                  .stations = {}};
+  auto other_stops = std::vector<contract::text>{};
   for (auto const& code : scope.stations) {
-    if (auto const id = schedule.station_by_code(code)) {
+    if (auto const id = station_ever_called(schedule, code)) {
       auto const& at = *schedule.find(*id);
       out.stations.push_back({.code = at.code, .name = at.name, .name_en = english_name(at)});
+      for (auto const other : places_of(schedule).members_of(*id)) {
+        if (other != *id) other_stops.emplace_back(schedule.find(other)->code);
+      }
     }
   }
+  if (!other_stops.empty()) out.other_stops = std::move(other_stops);
+  auto names = std::vector<std::string>{};
+  for (auto const& kind : scope.kinds) {
+    names.push_back(kind_condition_name(schedule, kind));
+  }
+  if (names != scope.kinds) out.kind_names = texts(names);
   return out;
 }
 

@@ -18,6 +18,7 @@
 #include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
 #include "sales/event/discounts_by_kind.h"
+#include "sales/journeys/leg_title.h"
 #include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/calendar_legs.h"
@@ -130,11 +131,13 @@ std::string times_text(leg_facts const& leg,
 }
 
 // What has changed since the sale, a sentence each.
-std::vector<std::string> change_notes(ticket_route const& route, translator const& say) {
+std::vector<std::string> change_notes(timetable const& schedule,
+                                      ticket_route const& route,
+                                      translator const& say) {
   auto const& status = route.status;
   auto out = std::vector<std::string>{};
   if (route.changed) {
-    out.push_back(say("ticket.change.retimed", {{"service", route.sold.numbers.front()},
+    out.push_back(say("ticket.change.retimed", {{"service", leg_title(schedule, route.sold)},
                                                 {"times", times_text(route.sold, say.in)}}));
   }
   if (status.cancelled) {
@@ -220,12 +223,15 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   auto const origin = printed_names(route.sold.from.station, language);
   auto const destination = printed_names(route.sold.to.station, language);
   auto details = offer_details(*t.offer, order.money, words);
+  if (auto const* const carrier = carrier_of(schedule, t.departure.service)) {
+    details.insert(details.begin(), say("ticket.carrier", {{"carrier", carrier->name}}));
+  }
   if (!route.fee_free) {
     auto const forfeit = printed_money(t.offer->forfeit, order.money, language);
     std::ranges::move(restriction_notes(rules, t, forfeit, language), std::back_inserter(details));
   }
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
-          .service = leg.numbers.front(),
+          .service = leg_title(schedule, leg),
           .from = origin.name,
           .to = destination.name,
           .from_other = origin.other_name,
@@ -242,7 +248,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .barcode = {},
           .departs_at = leg.from.at + route.status.departure_delay,
           .arrives_at = expected_arrival(route),
-          .changes = change_notes(route, say),
+          .changes = change_notes(schedule, route, say),
           .is_test = order.is_test,
           .details = std::move(details),
           .proof = proof_note(prices, t, language),

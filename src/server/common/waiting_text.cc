@@ -16,7 +16,7 @@ void append_wish_leg(std::string& out, wire_names const& names, waiting_wish con
   }
   out += ",\"service\":";
   out += names.service_title(wish.departure.service);
-  names.append_mode(out, wish.departure.service);
+  names.append_mode_and_line(out, wish.departure.service);
   out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
   out += ",\"departs_at\":null";
 }

@@ -6,6 +6,7 @@
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/service_mode.h"
 #include "platform/text/json_text.h"
+#include "server/common/service_labels.h"
 
 namespace chepiao::api {
 namespace {
@@ -40,6 +41,18 @@ std::string service_piece(service const& s, std::string_view title) {
   return out;
 }
 
+std::string optional_member(std::string const& name, std::string_view text) {
+  return text.empty() ? std::string{} : ",\"" + name + "\":" + in_quotes(text);
+}
+
+std::string line_piece(timetable const& schedule, service const& s) {
+  auto const labels = service_labels_of(schedule, s.id);
+  auto out = optional_member("title", labels.title.value_or(""));
+  if (labels.line) out += ",\"line\":" + contract::to_json(*labels.line);
+  if (labels.carrier) out += ",\"carrier\":" + contract::to_json(*labels.carrier);
+  return out;
+}
+
 std::string_view at(std::vector<std::string> const& pieces,
                     std::size_t index,
                     std::string_view missing) {
@@ -51,8 +64,11 @@ std::string_view at(std::vector<std::string> const& pieces,
 wire_names::wire_names(timetable const& schedule) {
   stations_.reserve(schedule.stations.size());
   for (auto const& s : schedule.stations) {
+    station_details_.push_back(optional_member("address", s.address) +
+                               optional_member("directions", s.directions));
     stations_.push_back("{\"code\":" + in_quotes(s.code) + ",\"name\":" + in_quotes(s.name) +
-                        ",\"name_en\":" + in_quotes(english_name(s)) + "}");
+                        ",\"name_en\":" + in_quotes(english_name(s)) + station_details_.back() +
+                        "}");
   }
   for (auto const& c : schedule.place_classes) {
     classes_.push_back("\"class\":" + in_quotes(c.code) + ",\"name\":" + in_quotes(c.name_zh) +
@@ -64,7 +80,8 @@ wire_names::wire_names(timetable const& schedule) {
     titles_.push_back(in_quotes(s.numbers.empty() ? s.key : joined(s.numbers)));
     services_.push_back(service_piece(s, titles_.back()));
     modes_.push_back(mode_of(schedule, s));
-    append_mode(services_.back(), s.id);
+    lines_.push_back(line_piece(schedule, s));
+    append_mode_and_line(services_.back(), s.id);
   }
   modes_.push_back(mode_of(schedule, static_cast<service_id>(schedule.services.size())));
 }
@@ -85,10 +102,15 @@ std::string_view wire_names::service_title(service_id id) const {
   return at(titles_, std::to_underlying(id), R"("")");
 }
 
-void wire_names::append_mode(std::string& out, service_id id) const {
+std::string_view wire_names::station_details(station_id id) const {
+  return at(station_details_, std::to_underlying(id), "");
+}
+
+void wire_names::append_mode_and_line(std::string& out, service_id id) const {
   out += R"(,"mode":")";
   out += name_of(modes_[std::min<std::size_t>(std::to_underlying(id), modes_.size() - 1)]);
   out += '"';
+  out += at(lines_, std::to_underlying(id), "");
 }
 
 }  // namespace chepiao::api

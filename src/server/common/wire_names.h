@@ -23,11 +23,16 @@ class wire_names {
   std::string_view service(service_id) const;
   // The number as shown, quoted: "D48/D49". A withdrawn service shows its key.
   std::string_view service_title(service_id) const;
-  // Appends ,"mode":"bus". Also for a withdrawn service.
-  void append_mode(std::string&, service_id) const;
+  // Appends ,"mode":"bus", and its title, line and carrier if it has them. Also for a withdrawn
+  // service.
+  void append_mode_and_line(std::string&, service_id) const;
+  // ,"address":"…","directions":"…", as far as it has them.
+  std::string_view station_details(station_id) const;
 
  private:
   std::vector<std::string> stations_;
+  std::vector<std::string> station_details_;
+  std::vector<std::string> lines_;  // by service
   std::vector<std::string> classes_;
   std::vector<std::string> services_;
   std::vector<std::string> titles_;

@@ -35,7 +35,7 @@ constexpr auto kDefaultReportDays = 30;
 constexpr auto kReportPeriods = std::to_array<std::string_view>({"day", "week", "month"});
 constexpr auto kReportGroupings = std::to_array<std::string_view>(
     {"period", "channel", "method", "class", "cause", "train", "pair", "departure", "product",
-     "passenger_type", "tender", "employee"});
+     "passenger_type", "tender", "employee", "line", "carrier"});
 
 // Without dates, sales are those of the last days and load is that of the next.
 reports::day_range report_days(contract::ReportQuery const& query,

@@ -7,10 +7,15 @@
 namespace chepiao::api {
 
 contract::PlaceMatch place_match_json(place_match const& place) {
-  return {.code = place.code,
-          .name = place.name,
-          .name_en = place.name_en,
-          .kind = place.is_city ? "city" : "station"};
+  auto out = contract::PlaceMatch{.code = place.code,
+                                  .name = place.name,
+                                  .name_en = place.name_en,
+                                  .kind = place.is_city ? "city" : "station"};
+  if (!place.near.empty()) {
+    out.near = place.near;
+    out.near_en = place.near_en;
+  }
+  return out;
 }
 
 api_error with_suggestions(timetable const& schedule, refusal const& why, std::string_view text) {

@@ -9,7 +9,10 @@
 namespace chepiao::api {
 
 inline contract::StationRef station_ref_json(station const& at) {
-  return {.code = at.code, .name = at.name, .name_en = english_name(at)};
+  auto out = contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+  if (!at.address.empty()) out.address = at.address;
+  if (!at.directions.empty()) out.directions = at.directions;
+  return out;
 }
 
 inline contract::StationRef station_ref_json(station_facts const& at) {

@@ -40,6 +40,8 @@ struct import_arguments {
   std::optional<std::filesystem::path> fare_map;
   std::optional<std::filesystem::path> station_map;
   bool replaces_all = false;
+  bool discards_edits = false;
+  std::vector<std::string> agencies;
   std::string preset;               // empty: by the feed's currency and vehicles
   std::vector<std::string> accept;  // of kRiskNames, or "all"
   std::string encoding;             // of the tables; empty: detect it
@@ -70,8 +72,8 @@ struct serve_arguments {
   int backup_months = 0;
   std::filesystem::path archive;  // empty: in the data folder; a cluster then has none
   int archive_base_days = 7;
-  int retention_years = kDefaultRetentionYears;  // 0: for ever
-  int clock_gap_days = kClockGapDays;            // 0: any gap is believed
+  int retention_years = kDefaultRetentionYears;   // 0: for ever
+  int clock_gap_days = kClockGapDays;             // 0: any gap is believed
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
   std::string sandbox = "auto";                   // or "off", "opt-in"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md

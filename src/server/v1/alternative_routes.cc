@@ -108,7 +108,7 @@ class alternative_search {
     auto const& c = context_;
     auto const& booked = journey_.legs[leg].route.current().from;
     auto const legs_max = static_cast<std::size_t>(c.catalog.limits.legs_per_order_max);
-    auto const changes = std::max(kJourneyChangesMax, journey_.legs.size() - leg - 1);
+    auto const changes = std::max(kUsualChangesMax, journey_.legs.size() - leg - 1);
     auto question =
         journey_question{.from = {booked.station.id},
                          .to = criteria_.to,
@@ -155,8 +155,9 @@ class alternative_search {
     auto const to = journey_.legs[leg].origin();
     auto const& rules = context_.version.plan.rules();
     auto const least = rules.least(context_.schedule, from, to);
-    return std::max<instant>(
-        ready, expected_arrival(feeder.route) + least.value_or(rules.default_for(from, to)));
+    return std::max<instant>(ready,
+                             expected_arrival(feeder.route) +
+                                 least.value_or(rules.default_for(context_.schedule, from, to)));
   }
 
   // The party needs no free seats on a train that it has tickets for.

@@ -16,6 +16,7 @@
 #include "sales/live_catalog/ride.h"
 #include "sales/offer/extra_seats.h"
 #include "server/common/leg_status_text.h"
+#include "server/common/service_labels.h"
 #include "server/common/stretch.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/station_json.h"
@@ -116,8 +117,9 @@ result<contract::Departure> get_departure(public_context const& c) {
   auto const now = c.time.now();
   auto const whole =
       published_leg(c.schedule, c.inventory.seats(), id, {{}, stop_index{run->segments()}});
+  auto const is_closed = state.announced.sales_closed || run->is_disputed;
   auto const on_sale =
-      runs && !state.announced.sales_closed &&
+      runs && !is_closed &&
       check_sale_period({c.version.rules, {sales_channel::web, now}}, whole).has_value();
   auto out =
       contract::Departure{.departure_id = to_text(id),
@@ -128,7 +130,7 @@ result<contract::Departure> get_departure(public_context const& c) {
                           .kind = run->kind,
                           .formation = train.name,
                           .status = status_name(!runs, state.is_late()),
-                          .sales_closed = state.announced.sales_closed || is_reported_cancelled,
+                          .sales_closed = is_closed || is_reported_cancelled,
                           .stops = {},
                           .classes = {},
                           .coaches = {},
@@ -136,6 +138,10 @@ result<contract::Departure> get_departure(public_context const& c) {
                           .formation_assumed = train.assumed,
                           .fares_assumed = c.catalog.prices().assumed,
                           .number_assumed = run->number_assumed};
+  auto labels = service_labels_of(c.schedule, id.service);
+  out.title = std::move(labels.title);
+  out.line = std::move(labels.line);
+  out.carrier = std::move(labels.carrier);
   for (auto i = std::size_t{0}; i < run->calls.size(); ++i) {
     out.stops.push_back(departure_stop_json(c.schedule, departure, state, i));
   }

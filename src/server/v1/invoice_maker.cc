@@ -11,6 +11,7 @@
 #include "platform/i18n/translator.h"
 #include "retail/documents/invoice_rules.h"
 #include "retail/order_notices/ticket_conditions.h"
+#include "sales/journeys/leg_title.h"
 #include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/leg_facts_text.h"
@@ -36,7 +37,7 @@ std::string invoice_line_text(held_ticket const& t,
   auto const station = [&](leg_end const& end) {
     return translator{in}.place(end.station.name, end.station.name_en);
   };
-  return fmt::format("{} {} - {}, {}{}{}{}", sold.numbers.front(), station(sold.from),
+  return fmt::format("{} {} - {}, {}{}{}{}", leg_title(schedule, sold), station(sold.from),
                      station(sold.to), leaves.substr(0, leaves.find(' ')),
                      t.label.empty() ? "" : ", ",
                      has_coach_number(schedule, t) ? t.coach + " " : "", t.label);

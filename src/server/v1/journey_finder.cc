@@ -156,10 +156,10 @@ journey_finder::candidates journey_finder::without_beaten(candidates const& all)
   auto out = candidates{};
   for (auto each = all.begin(); each != all.end(); ++each) {
     auto const beats = [&one = **each](candidate const* later) {
-      return later->way.changes() <= one.way.changes() &&
+      return !later->way.is_cheaper && later->way.changes() <= one.way.changes() &&
              later->last.expected_arrival() <= one.last.expected_arrival();
     };
-    if (std::none_of(std::next(each), all.end(), beats)) {
+    if ((*each)->way.is_cheaper || std::none_of(std::next(each), all.end(), beats)) {
       out.push_back(*each);
     }
   }

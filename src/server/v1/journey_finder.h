@@ -30,8 +30,8 @@ class journey_finder {
   std::vector<planned_journey> still_to_leave(std::vector<direct_journey> const&);
   // Every direct train, in order of departure.
   std::vector<planned_journey> direct(service_day, bool needs_seats);
-  // The journeys with at most `changes_max` changes that no other beats by expected times, and the
-  // cancelled and late direct trains, in order of departure.
+  // The journeys with at most `changes_max` changes that no other beats by expected times, those
+  // that are clearly cheaper, and the cancelled and late direct trains, in order of departure.
   std::vector<planned_journey> best(service_day, bool needs_seats);
   // What the results since the last call depend on.
   std::vector<observed_leg> take_observed() { return std::exchange(observed_, {}); }

@@ -47,7 +47,9 @@ struct journey_wish {
 };
 
 // Most that anybody may ask for.
-constexpr std::size_t kJourneyChangesMax = 2;
+constexpr std::size_t kJourneyChangesMax = 4;
+// More are tried only where these lead nowhere.
+constexpr std::size_t kUsualChangesMax = 2;
 
 // Refusals: invalid_field, unknown_station, ambiguous_station, past_date, not_on_sale; those of
 // checked_party and outward_route.

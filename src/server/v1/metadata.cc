@@ -193,14 +193,20 @@ result<contract::Stations> search_stations(public_context const& c,
       text.empty() ? busiest_stations(c.schedule, wanted) : find_stations(c.schedule, text, wanted);
   auto page = paginate(found, {query.limit}, [&](station_id id) {
     auto const& each = *c.schedule.find(id);
-    return contract::Station{.code = each.code,
-                             .name = each.name,
-                             .name_en = english_name(each),
-                             .pinyin = each.pinyin,
-                             .initials = each.initials,
-                             .city = each.city,
-                             .city_en = places.city_en(id),
-                             .code_assumed = each.code_assumed};
+    auto item = contract::Station{.code = each.code,
+                                  .name = each.name,
+                                  .name_en = english_name(each),
+                                  .pinyin = each.pinyin,
+                                  .initials = each.initials,
+                                  .city = each.city,
+                                  .city_en = places.city_en(id),
+                                  .code_assumed = each.code_assumed};
+    if (!each.address.empty()) item.address = each.address;
+    if (auto const landmark = places_of(c.schedule).landmark_of(id)) {
+      item.near = c.schedule.find(*landmark)->name;
+      item.near_en = english_name(*c.schedule.find(*landmark));
+    }
+    return item;
   });
   auto const named = places.named(text);
   auto out = contract::Stations{.stations = std::move(page.items),

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "catalog/fare/lowest_leg_prices.h"
 #include "catalog/timetable/timetable_index.h"
 #include "catalog/timetable/zone_time.h"
 #include "sales/availability/live_status.h"
@@ -89,14 +90,24 @@ std::vector<planned_journey> leg_observer::plan(planner const& routes,
   auto const live = live_timetable{places.rules.schedule, places.rules.limits, bookable_.seats};
   auto const delays = observed_delays{live, *this, observed};
   question.delays = &delays;
-  auto journeys = routes(question, [&](departure_id id, stop_index from, stop_index to) {
+  auto const may_take = leg_filter{[&](departure_id id, stop_index from, stop_index to) {
     auto const leg = direct_journey{.departure = id, .from = from, .to = to};
     if (!is_on_sale(leg)) return false;
     auto const seen = observe(leg, needs_seats);
     if (seen.state.runs && seen.state.is_bookable) return true;
     observed.push_back(seen);
     return false;
-  });
+  }};
+  auto const changes_max = question.changes_max;
+  question.changes_max = std::min(changes_max, kUsualChangesMax);
+  auto journeys = routes(question, may_take);
+  while (journeys.empty() && question.changes_max < changes_max) {
+    ++question.changes_max;
+    journeys = routes(question, may_take);
+  }
+  auto prices = lowest_leg_prices{places.rules.prices, places.rules.schedule};
+  std::ranges::move(routes.cheaper(question, journeys, may_take, std::ref(prices)),
+                    std::back_inserter(journeys));
   for (auto const& journey : journeys) {
     for (auto const& leg : journey.legs) {
       auto const seen = observe(leg, needs_seats);

@@ -43,8 +43,9 @@ class leg_observer {
   observed_leg observe(direct_journey const&, bool needs_seats) const;
   bool is_on_sale(direct_journey const&) const;
 
-  // Plans by expected times, and adds what the result depends on to `observed`: its own legs, the
-  // legs that were refused, and the delays that were met. Any other leg can only get worse.
+  // Plans by expected times, with the journeys that are clearly cheaper, and adds what the result
+  // depends on to `observed`: its own legs, the legs that were refused, and the delays that were
+  // met. Any other leg can only get worse.
   std::vector<planned_journey> plan(planner const&,
                                     journey_question,
                                     bool needs_seats,

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/timetable/lines.h"
 #include "contract/waiting_room.h"
 #include "identity/accounts/identity.h"
 #include "platform/text/hex.h"
@@ -126,7 +127,7 @@ contract::Sale sale_json(public_context const& c, known_sale const& sale) {
   auto const& plan = sale.plan;
   auto const train_number = [&](service_id id) {
     auto const* run = c.schedule.find(id);
-    return run == nullptr ? "" : run->numbers.front();
+    return run == nullptr ? "" : passenger_title(c.schedule, run->id, run->numbers.front());
   };
   auto const shown =
       std::span{plan.services}.first(std::min(plan.services.size(), kSaleServicesShownMax));

@@ -184,7 +184,8 @@ exact_journeys::exact_journeys(timetable const& t, change_rules const& rules, se
     std::ranges::sort(arrivals_[from], {}, [&](std::size_t e) { return events_[e].arrives; });
     std::ranges::sort(departures_[from], {}, [&](std::size_t e) { return events_[e].departs; });
     for (auto to = std::uint32_t{0}; to < t.stations.size(); ++to) {
-      if (auto const least = rules.least(t, station_id{from}, station_id{to})) {
+      if (auto const least =
+              reference_general_minimum(t, rules, station_id{from}, station_id{to})) {
         ways_[from].emplace_back(to, *least);
       }
     }

@@ -60,8 +60,11 @@ TEST(time_of_a_call, keeps_clock_times_after_the_change_in_berlin) {
   EXPECT_EQ(leaves(t, "2026-10-25"), "2026-10-25T07:00:00.000Z");  // back at 3
 }
 
-TEST(time_of_a_call, is_an_hour_beside_the_clock_before_the_change) {
-  auto const t = one_run("Europe/Berlin", at(0, 30), at(12));
+TEST(time_of_a_call, is_an_hour_beside_the_clock_before_the_change_only_in_gtfs) {
+  auto t = one_run("Europe/Berlin", at(0, 30), at(12));
+  EXPECT_EQ(leaves(t, "2026-03-29"), "2026-03-28T23:30:00.000Z");
+  EXPECT_EQ(leaves(t, "2026-10-25"), "2026-10-24T22:30:00.000Z");
+  t.services[0].keeps_clock_time = false;
   // Noon minus 12 h is 23:00 of the day before when a day has 23 hours, 01:00 when it has 25.
   EXPECT_EQ(leaves(t, "2026-03-29"), "2026-03-28T22:30:00.000Z");
   EXPECT_EQ(leaves(t, "2026-10-25"), "2026-10-24T23:30:00.000Z");

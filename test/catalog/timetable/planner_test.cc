@@ -261,6 +261,16 @@ struct country {
     test::add(builder, std::move(draft));
   }
 
+  // Within a square of about 700 m, so that some are a walk apart and others are not.
+  void add_locations() {
+    for (auto& each : schedule.stations) {
+      if (below(8) != 0) {
+        each.location = {.latitude = 30 + below(70) * 1e-4, .longitude = 110 + below(70) * 1e-4};
+      }
+    }
+    schedule.build_index();
+  }
+
   void add_station_zones() {
     constexpr auto kZones =
         std::array{"", "America/Vancouver", "Pacific/Kiritimati", "Europe/Berlin"};
@@ -406,6 +416,38 @@ TEST(planning_by_exact_search, agrees_when_clocks_change) {
   compare_countries("America/Toronto", day("2026-10-31"), 60);
 }
 
+TEST(planning_by_exact_search, agrees_with_walks_between_stations) {
+  auto const date = day(kDate);
+  auto changed_by_walks = 0;
+  for (auto seed = std::uint64_t{1}; seed <= 120; ++seed) {
+    auto land = country{seed, "Asia/Shanghai"};
+    auto const has_transfers = seed % 3 == 0;
+    if (has_transfers) {
+      land.add_transfers();
+    }
+    auto const plain = land.schedule;
+    land.add_locations();
+    auto const plan = planner{land.schedule, land.rules};
+    auto exact = test::exact_journeys{land.schedule, land.rules, date};
+    for (auto n = 0; n < 4; ++n) {
+      auto q = land.ask(date);
+      auto const tries_all = has_transfers || n < 2;
+      q.changes_max = !tries_all ? 4 : n == 0 ? 2 : 1;
+      auto const filter = n % 2 == 0 ? leg_filter{} : sold_out(30, seed);
+      auto const got = plan(q, filter);
+      auto const values = test::values_of(got);
+      ASSERT_EQ(values, tries_all ? test::best_by_trying_all(land.schedule, land.rules, q, filter)
+                                  : exact(q, filter))
+          << "country " << seed << ", question " << n;
+      for (auto const& journey : got) {
+        ASSERT_EQ(test::wrong_with(journey, land.schedule, land.rules, q, filter), "");
+      }
+      changed_by_walks += values != test::values_of(planner{plain, land.rules}(q, filter)) ? 1 : 0;
+    }
+  }
+  EXPECT_GT(changed_by_walks, 100);
+}
+
 // Half of the trains are up to four hours late, and lose more time at each stop.
 class random_delays final : public known_delays {
  public:
@@ -466,8 +508,9 @@ TEST(planning_by_exact_search, agrees_with_transfer_rules_through_trains_and_sta
       ASSERT_EQ(values, test::best_by_trying_all(land.schedule, land.rules, q, filter))
           << "country " << seed << ", question " << n;
       changed_by_feed += values != test::values_of(planner{plain, land.rules}(q, filter)) ? 1 : 0;
-      for (auto const& [legs] : got) {
-        ASSERT_EQ(test::wrong_with({legs}, land.schedule, land.rules, q, filter), "");
+      for (auto const& journey : got) {
+        auto const& legs = journey.legs;
+        ASSERT_EQ(test::wrong_with(journey, land.schedule, land.rules, q, filter), "");
         if (legs.size() > 1 && stays_on_board(land.schedule, {legs[0].departure, legs[0].to},
                                               {legs[1].departure, legs[1].from})) {
           ++on_board;

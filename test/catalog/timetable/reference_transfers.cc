@@ -1,7 +1,10 @@
 #include "test/catalog/timetable/reference_transfers.h"
 
 #include <algorithm>
+#include <chrono>
+#include <cmath>
 #include <cstdint>
+#include <numbers>
 #include <utility>
 
 #include "catalog/timetable/position.h"
@@ -50,7 +53,44 @@ int specification_rank(transfer_rule const& rule) {
   return from.route != 0 || to.route != 0 ? 5 : 6;
 }
 
+// On a flat earth, which is exact enough for some hundred metres.
+std::optional<seconds> reference_walk(timetable const& t, station_id from, station_id to) {
+  auto const is_served = [&](station_id at) {
+    return std::ranges::any_of(t.services, [&](service const& run) {
+      return std::ranges::count(run.calls, at, &call::at) > 0;
+    });
+  };
+  auto const& a = t.stations[position(from)].location;
+  auto const& b = t.stations[position(to)].location;
+  if (!a || !b) return std::nullopt;
+  constexpr auto kRadians = std::numbers::pi / 180;
+  auto const east =
+      (a->longitude - b->longitude) * std::cos((a->latitude + b->latitude) / 2 * kRadians);
+  auto const metres = std::hypot(a->latitude - b->latitude, east) * kRadians * 6'371'009;
+  if (metres > 400 || !is_served(from) || !is_served(to)) return std::nullopt;
+  return std::chrono::minutes{std::lround(std::ceil(metres * 1.3 / 1.2 / 60))};
+}
+
+seconds reference_default(timetable const& t,
+                          change_rules const& rules,
+                          station_id from,
+                          station_id to) {
+  auto const walk = from == to ? seconds{0} : reference_walk(t, from, to);
+  return walk ? rules.at_station + *walk : rules.between_stations;
+}
+
 }  // namespace
+
+std::optional<seconds> reference_general_minimum(timetable const& t,
+                                                 change_rules const& rules,
+                                                 station_id from,
+                                                 station_id to) {
+  if (auto const* const own = rules.row_for(from, to)) return own->least;
+  auto const& city = t.stations[position(from)].city;
+  auto const is_reached = from == to || reference_walk(t, from, to) ||
+                          (!city.empty() && city == t.stations[position(to)].city);
+  return is_reached ? std::optional{reference_default(t, rules, from, to)} : std::nullopt;
+}
 
 std::optional<seconds> reference_minimum(timetable const& t,
                                          change_rules const& rules,
@@ -59,7 +99,7 @@ std::optional<seconds> reference_minimum(timetable const& t,
   auto const from = reference_station(t, arrival);
   auto const to = reference_station(t, departure);
   if (!t.transfers) {
-    return rules.least(t, from, to);
+    return reference_general_minimum(t, rules, from, to);
   }
   if (is_linked(*t.transfers, arrival, departure)) {
     return seconds{0};
@@ -68,13 +108,14 @@ std::optional<seconds> reference_minimum(timetable const& t,
   for (auto const& rule : t.transfers->rules) {
     if (side_applies(t, rule.from, arrival) && side_applies(t, rule.to, departure)) {
       auto const platforms = (rule.from.platform != 0 ? 1 : 0) + (rule.to.platform != 0 ? 1 : 0);
-      auto const time = rule.minimum_s == transfer_rule::kDefaultTime ? rules.default_for(from, to)
-                                                                      : seconds{rule.minimum_s};
+      auto const time = rule.minimum_s == transfer_rule::kDefaultTime
+                            ? reference_default(t, rules, from, to)
+                            : seconds{rule.minimum_s};
       best = std::max(best, {10 * (7 - specification_rank(rule)) + platforms, time});
     }
   }
   if (best.first == 0 || rules.row_for(from, to) != nullptr) {
-    return rules.least(t, from, to);
+    return reference_general_minimum(t, rules, from, to);
   }
   return best.second == seconds{transfer_rule::kForbidden} ? std::nullopt
                                                            : std::optional{best.second};

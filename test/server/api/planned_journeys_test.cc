@@ -214,7 +214,7 @@ TEST_F(planned, offers_nothing_that_has_left_or_is_not_yet_on_sale) {
 
 TEST_F(planned, refuses_bad_wishes) {
   for (auto const& [more, field] :
-       {std::pair{"&changes=3", "changes"}, std::pair{"&changes=-1", "changes"},
+       {std::pair{"&changes=5", "changes"}, std::pair{"&changes=-1", "changes"},
         std::pair{"&changes=", "changes"}, std::pair{"&changes=1&sort=best", "sort"},
         std::pair{"&only_available=yes", "only_available"},
         std::pair{"&passengers=0", "passengers"}, std::pair{"&passengers=6", "passengers"}}) {

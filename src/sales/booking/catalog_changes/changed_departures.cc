@@ -49,11 +49,12 @@ class route_comparer {
   };
 
   instant day_start(service const& train, service_day day) {
+    if (train.keeps_clock_time) {
+      return schedule_.service_start(train, day);
+    }
     auto const [at, is_new] = day_starts_.try_emplace({train.zone, day});
     if (is_new) {
-      auto const& first = train.calls.front();
-      at->second = schedule_.departs_at(train, day, {}) -
-                   seconds{first.departs_s != kNoTime ? first.departs_s : first.arrives_s};
+      at->second = schedule_.service_start(train, day);
     }
     return at->second;
   }

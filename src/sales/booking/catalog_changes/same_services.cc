@@ -52,7 +52,7 @@ std::vector<bool> same_services(timetable const& before, timetable const& next) 
     auto const& b = next.services[i];
     out[i] = !b.calls.empty() && std::ranges::equal(a.calls, b.calls, is_same_call) &&
              a.numbers == b.numbers && a.kind == b.kind && a.formation == b.formation &&
-             before.zones[a.zone] == next.zones[b.zone];
+             a.keeps_clock_time == b.keeps_clock_time && before.zones[a.zone] == next.zones[b.zone];
   }
   return out;
 }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "sales/booking/catalog_changes/stop_map.h"
 #include "sales/booking/state/recorded_route.h"
@@ -16,10 +17,10 @@ namespace chepiao {
 namespace {
 
 // The best reason first.
-enum class likeness : std::uint8_t { base_key, times_and_number, times, number };
+enum class likeness : std::uint8_t { lasting_key, times_and_number, times, number };
 
-// Services by their base key, their numbers, and where and when they start. Look-ups go by hash, so
-// the caller compares what it finds.
+// Services by their lasting keys, their numbers, and where and when they start. Look-ups go by
+// hash, so the caller compares what it finds.
 class service_finder {
  public:
   explicit service_finder(timetable const& schedule) {
@@ -28,7 +29,9 @@ class service_finder {
         continue;
       }
       auto const& first = train.calls.front();
-      entries_.emplace_back(text_hash(base_key(train.key)), train.id);
+      for (auto const key : lasting_keys_of(train)) {
+        entries_.emplace_back(text_hash(key), train.id);
+      }
       entries_.emplace_back(start_hash(first.at, departure_s(first)), train.id);
       for (auto const& number : train.numbers) {
         entries_.emplace_back(text_hash(number), train.id);
@@ -91,8 +94,9 @@ std::vector<std::pair<likeness, departure_id>> lookalikes(timetable const& sched
                                                           departure_row const& row) {
   auto const& run = *row.route.run;
   auto const own = position(row.id.service);
-  auto const key =
-      own < schedule.services.size() ? base_key(schedule.services[own].key) : std::string_view{};
+  auto const key = own < schedule.services.size()
+                       ? lasting_key_of(schedule.services[own], row.id.day)
+                       : std::string_view{};
   auto const recorded = recorded_calls(row);
   auto out = std::vector<std::pair<likeness, departure_id>>{};
   auto namesakes = std::vector<departure_id>{};
@@ -108,8 +112,8 @@ std::vector<std::pair<likeness, departure_id>> lookalikes(timetable const& sched
     auto const shift_s = day_start_shift_s(schedule, train, candidate.day, row);
     shift_times(calls, shift_s);
     auto const has_number = shares_number(run, train);
-    if (!key.empty() && base_key(train.key) == key) {
-      out.emplace_back(likeness::base_key, candidate);
+    if (!key.empty() && lasting_key_of(train, candidate.day) == key) {
+      out.emplace_back(likeness::lasting_key, candidate);
     } else if (have_same_times(recorded, calls)) {
       out.emplace_back(has_number ? likeness::times_and_number : likeness::times, candidate);
     }

@@ -1,9 +1,11 @@
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "catalog/timetable/call_times.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/search.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/orders/check_leg.h"
@@ -46,9 +48,15 @@ std::optional<leg_facts> leg_wished(timetable const& schedule, waiting_wish cons
 
 // A new service is not a new train if it took over a day of another, or a wished departure.
 bool is_added_for(timetable const& schedule, waiting_row const& row, departure_id id) {
-  auto const& key = schedule.find(id.service)->key;
+  auto const& run = *schedule.find(id.service);
+  auto const& key = run.key;
+  auto const was_this_train = [&](service const& old) {
+    return usual_lasting_key(old) == lasting_key_of(run, id.day);
+  };
   return std::to_underlying(id.service) >= row.added->known && base_key(key) == key &&
-         std::ranges::find(row.wishes, id, &waiting_wish::departure) == row.wishes.end();
+         std::ranges::find(row.wishes, id, &waiting_wish::departure) == row.wishes.end() &&
+         std::ranges::none_of(schedule.services | std::views::take(row.added->known),
+                              was_this_train);
 }
 
 // In the order of the wishes, each once.

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/feed/cell_text.h"
 #include "contract/draft_editors.h"
 #include "contract/drafts.h"
 #include "planning/catalog_drafts/draft_file.h"
@@ -104,12 +105,19 @@ draft_result<tagged_draft> upload_draft_feed(request_context const& c,
     return reject_field("encoding", "encoding must be a name such as UTF-8 or GB18030",
                         "encoding 应为编码名称，如 UTF-8 或 GB18030");
   }
-  if (query.replace && *query.replace != "all") {
-    return reject_field("replace", "replace must be all, or be left out",
-                        "replace 应为 all，或不填写");
+  if (query.replace && *query.replace != "all" && *query.replace != "edits") {
+    return reject_field("replace", "replace must be all or edits, or be left out",
+                        "replace 应为 all 或 edits，或不填写");
   }
-  return draft_response(c, TRY(c.drafts.upload(c.path(), precondition_of(c), c.request.body, format,
-                                               *encoding, query.replace.has_value())));
+  auto const replace = std::string{query.replace.value_or("")};
+  auto const options =
+      draft_feed{.folder = {},
+                 .encoding = *encoding,
+                 .replaces_all = replace == "all",
+                 .agencies = agency_choice(list_items(query.agencies.value_or(""))),
+                 .discards_edits = replace == "edits"};
+  return draft_response(
+      c, TRY(c.drafts.upload(c.path(), precondition_of(c), c.request.body, format, options)));
 }
 
 draft_result<boost::json::object> get_draft_feed_report(request_context const& c) {

@@ -35,7 +35,7 @@ result<contract::GetCatalogVersionResult> get_catalog_version(request_context co
   auto const is_running = [](service const& each) { return !each.calls.empty(); };
   auto texts = boost::json::object{};
   for (auto const& each : kBundleTexts) {
-    texts[each.part] = found.content.*each.text;
+    if (each.is_shown) texts[each.part] = found.content.*each.text;
   }
   return contract::GetCatalogVersionResult{
       .version = version_with_author(c, found.info, c.catalogs.in_force().info.number),

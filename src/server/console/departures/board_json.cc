@@ -160,6 +160,7 @@ contract::BoardDeparture board_departure_json(timetable const& schedule,
   auto const& d = entry.departure;
   auto const sums = occupancy_of(d);
   auto const is_reported_cancelled = !d.is_cancelled() && d.status.skips_all(d.stops);
+  auto const* const run = schedule.find(d.id.service);
   return {.departure_id = to_text(d.id),
           .date = d.id.day,
           .service = train_title(d.route.run.numbers),
@@ -173,7 +174,8 @@ contract::BoardDeparture board_departure_json(timetable const& schedule,
           .status = d.is_cancelled() ? "cancelled" : (d.is_shortened() ? "shortened" : "runs"),
           .phase = enum_entry(kBoardPhases, phase_of(d, now)),
           .delay_minutes = longest_delay(d).count() / 60,
-          .sales_closed = d.status.sales_closed || is_reported_cancelled,
+          .sales_closed = d.status.sales_closed || (run != nullptr && run->is_disputed) ||
+                          is_reported_cancelled,
           .seats = sums.seats,
           .sold = d.sold,
           .held = d.held,

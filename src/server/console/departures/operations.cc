@@ -84,7 +84,8 @@ contract::DepartureRun departure_run_json(timetable const& schedule,
           .tickets = view.tickets,
           .waiting = view.waiting,
           .settled = view.is_settled,
-          .sales_closed = view.status.sales_closed || view.status.skips_all(route.stops.size()),
+          .sales_closed = view.status.sales_closed || train.is_disputed ||
+                          view.status.skips_all(route.stops.size()),
           .stops = run_stops_json(route, view.status),
           .blocked = run_blocks_json(route, view.blocks)};
 }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "catalog/fare/base_fare.h"
+#include "catalog/fare/fare_periods.h"
 #include "catalog/timetable/known_names.h"
 #include "catalog/timetable/position.h"
 #include "contract/draft_editors.h"
@@ -80,6 +81,8 @@ boost::json::array pair_fares_json(draft_view const& view,
 }
 
 auto base_prices_json(tariff const& prices, matrix_line const& line, instant now) {
+  auto const today = line.schedule.today(now);
+  auto const day = latest_prices_from(prices, today).value_or(today);  // those that one edits
   auto out = std::vector<contract::FareMatrixPricesItem>{};
   for (auto from = line.stops.begin(); from != line.stops.end(); ++from) {
     for (auto to = from + 1; to != line.stops.end(); ++to) {
@@ -90,7 +93,7 @@ auto base_prices_json(tariff const& prices, matrix_line const& line, instant now
                                            .to = *to,
                                            .place_class = line.place_class,
                                            .berth = {},
-                                           .day = line.schedule.today(now),
+                                           .day = day,
                                            .trace = &trace});
       if (base) {
         out.push_back(

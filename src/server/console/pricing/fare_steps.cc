@@ -26,7 +26,7 @@ contract::PriceStep base_step(tariff const& prices, fare_trace const& trace) {
   if (trace.pair != nullptr) {
     step.kind = contract::unless_empty(trace.pair->kind);
   } else if (trace.area != nullptr) {
-    add_areas(step, prices, *trace.area);
+    add_areas(step, *trace.tables, *trace.area);
   } else if (trace.band != nullptr) {
     step.kind = contract::unless_empty(trace.bands->kind);
     step.km_from = trace.band->km_from;
@@ -71,7 +71,7 @@ void add_passenger_step(std::vector<contract::PriceStep>& steps,
     step.rounding_step = prices.rounding_step;
   } else if (trace.passenger_area != nullptr) {
     step.step = "passenger_area";
-    add_areas(step, prices, *trace.passenger_area);
+    add_areas(step, *trace.tables, *trace.passenger_area);
   } else if (trace.rule != nullptr) {
     auto const& percents = trace.rule->percents;
     step.step = "passenger_rule";
