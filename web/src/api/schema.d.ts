@@ -4418,7 +4418,7 @@ export interface paths {
         };
         /**
          * Report tickets and revenue by day of sale
-         * @description `totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded, fees and net_change_tickets. `by=train` takes no channel, method or class. Each request is written to the audit log.
+         * @description `totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded, fees and net_change_tickets. `by=train`, `line` and `carrier` take no channel, method or class. Each request is written to the audit log.
          */
         get: operations["getSalesReport"];
         put?: never;
@@ -10303,6 +10303,7 @@ export interface components {
              * @description Likewise.
              */
             arrives_at: string | null;
+            carrier?: components["schemas"]["Carrier"];
             /** @description Class code. */
             class: string;
             /** @description Name in Chinese. */
@@ -10333,6 +10334,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description As in the tickets. */
             leg: number;
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description The train and scheduled times now. Present if they are not those that were sold. */
             schedule_change?: components["schemas"]["ScheduledLeg"];
@@ -10346,6 +10348,7 @@ export interface components {
             status: components["schemas"]["LegStatus"];
             /** @description In an alternative: the tickets that are kept, so empty for a new leg. */
             ticket_ids: string[];
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         /** @description `paid` less `refunded` and `fees` is the price of the paid tickets that are left, or a waitlist deposit. */
@@ -10529,6 +10532,13 @@ export interface components {
         CancelRun: {
             /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
+        };
+        /** @description The company that runs the service. Absent if the timetable names none. */
+        Carrier: {
+            /** @description It stays when the carrier gets another name or agency id. */
+            id: string;
+            name: string;
+            url?: string;
         };
         CashDay: {
             /** @description Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer. */
@@ -11343,6 +11353,7 @@ export interface components {
             username: string;
         };
         Departure: {
+            carrier?: components["schemas"]["Carrier"];
             classes: components["schemas"]["DepartureClass"][];
             coaches: components["schemas"]["Coach"][];
             /**
@@ -11360,6 +11371,7 @@ export interface components {
             formation_assumed: boolean;
             /** @description Kind of service. */
             kind: string;
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description The feed has no train numbers. */
             number_assumed: boolean;
@@ -11372,6 +11384,7 @@ export interface components {
             service: string;
             status: components["schemas"]["LegStatus"];
             stops: components["schemas"]["Stop"][];
+            title?: components["schemas"]["ServiceTitle"];
         };
         DepartureBoard: {
             /**
@@ -11712,6 +11725,12 @@ export interface components {
             /** @description 1 is Monday. */
             weekdays?: number[];
         };
+        /** @description `carriers/{id}` */
+        DraftCarrier: {
+            id?: string;
+            name: string;
+            url?: string | null;
+        };
         DraftChange: {
             /** @description The entity with the edit; null if it is deleted. */
             after: {
@@ -11763,7 +11782,7 @@ export interface components {
             type?: string;
         };
         /** @enum {string} */
-        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules" | "passenger-types" | "products" | "product-order" | "order-discounts";
+        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules" | "passenger-types" | "products" | "product-order" | "order-discounts" | "carriers" | "lines" | "fare-periods" | "own-changes";
         /** @description `departures/{departure_id}` or `departures/{service},{date}`. What is left out is as in the service. */
         DraftDeparture: {
             /** Format: date */
@@ -11811,6 +11830,13 @@ export interface components {
             from?: string;
             kind?: string | null;
             to?: string;
+        };
+        /** @description `fare-periods/{from}`: a day on which other prices begin. If a draft adds one, its edits of prices apply from that day. */
+        DraftFarePeriod: {
+            /** Format: date */
+            from?: string;
+            /** @enum {string} */
+            readonly set_by?: "operator" | "source";
         };
         /** @description `fare-rules`, with the keys of fares.toml. */
         DraftFareRules: {
@@ -11908,6 +11934,16 @@ export interface components {
                 number?: string | null;
             }[];
         };
+        /** @description `lines/{id}` */
+        DraftLine: {
+            carrier?: string | null;
+            id?: string;
+            /** @description The `kind` of those that a GTFS feed brings. */
+            readonly kind?: string | null;
+            name: string;
+            /** @description The `route` of its services. */
+            readonly route?: string;
+        };
         /** @description `network` */
         DraftNetwork: {
             currency: string;
@@ -11927,6 +11963,20 @@ export interface components {
                 percent: number;
             }[];
             return_percent?: number;
+        };
+        /** @description `own-changes/{collection},{entity}`: something that an import leaves as the operator made it. Saving it with `conflict` false keeps the operator's value, and deleting it returns to the source's. */
+        DraftOwnChange: {
+            collection?: components["schemas"]["DraftCollection"];
+            /** @description The source has changed it since. */
+            conflict?: boolean;
+            /** Format: date */
+            readonly conflict_on?: string | null;
+            /** @description Its key. */
+            entity?: string;
+            /** @description Null if the operator deleted it. */
+            readonly own?: Record<string, never> | null;
+            /** @description Null if the source lacks it. */
+            readonly source?: Record<string, never> | null;
         };
         /** @description `passenger-types/{type}`, with the columns of passengers.csv. */
         DraftPassengerType: {
@@ -12146,8 +12196,10 @@ export interface components {
         };
         /** @description `stations/{code}` */
         DraftStation: {
+            address?: string | null;
             city?: string | null;
             code?: string;
+            directions?: string | null;
             initials?: string | null;
             latitude?: number | null;
             longitude?: number | null;
@@ -12185,7 +12237,7 @@ export interface components {
             to?: string;
         };
         /** @description The fields of an entity, by collection. Those of its key may be left out. */
-        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"] | components["schemas"]["DraftPassengerType"] | components["schemas"]["DraftProduct"] | components["schemas"]["DraftProductOrder"] | components["schemas"]["DraftOrderDiscounts"];
+        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"] | components["schemas"]["DraftPassengerType"] | components["schemas"]["DraftProduct"] | components["schemas"]["DraftProductOrder"] | components["schemas"]["DraftOrderDiscounts"] | components["schemas"]["DraftCarrier"] | components["schemas"]["DraftLine"] | components["schemas"]["DraftFarePeriod"] | components["schemas"]["DraftOwnChange"];
         DriverAssignment: {
             /** @description Usernames of the service's regular drivers. */
             every_day?: string[];
@@ -12940,6 +12992,7 @@ export interface components {
              * @description At `to`, in its local offset.
              */
             arrives_at: string;
+            carrier?: components["schemas"]["Carrier"];
             /** @description Only in the answer to a search with more than from, to and date. */
             classes?: components["schemas"]["ClassOffer"][];
             /**
@@ -12968,6 +13021,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description Kind of service. */
             kind: string;
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description All numbers of the run. */
             numbers: string[];
@@ -12981,6 +13035,7 @@ export interface components {
             /** @description Train number as shown; the numbers of one run are joined by a slash. */
             service: string;
             status: components["schemas"]["LegStatus"];
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         /**
@@ -13033,6 +13088,12 @@ export interface components {
             sending: boolean;
             /** @description The number of emails waiting to be sent. */
             waiting: number;
+        };
+        /** @description Absent if the service has none. */
+        Line: {
+            /** @description It stays when the line gets another name or route id. */
+            id: string;
+            name: string;
         };
         LogbookCheckpoint: {
             /** @description `CL1-NUMBER-HASH-SIGNATURE`: the number of the newest entry, its chain hash, which covers all earlier entries, and an Ed25519 signature of everything before the last dash. */
@@ -14008,6 +14069,7 @@ export interface components {
              * @description Likewise.
              */
             arrives_at: string | null;
+            carrier?: components["schemas"]["Carrier"];
             /**
              * Format: date-time
              * @description As sold. Null only for a ticket of release 0.1.0 whose service had left the timetable before the upgrade.
@@ -14032,12 +14094,14 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description As in the tickets. */
             leg: number;
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description The train and scheduled times now. Present if they are not those that were sold. */
             schedule_change?: components["schemas"]["ScheduledLeg"];
             /** @description Train number as sold. */
             service: string;
             status: components["schemas"]["LegStatus"];
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         OrderNote: {
@@ -14385,6 +14449,9 @@ export interface components {
             kind: "station" | "city";
             name: string;
             name_en: string;
+            /** @description Of a station that has a namesake elsewhere: the nearest one with another name. */
+            near?: string;
+            near_en?: string;
         };
         /** @description One step in the calculation of a price. */
         PriceStep: {
@@ -14897,7 +14964,7 @@ export interface components {
         };
         Report: {
             /** @enum {string} */
-            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure" | "product" | "passenger_type" | "tender" | "employee";
+            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure" | "product" | "passenger_type" | "tender" | "employee" | "line" | "carrier";
             /** @description The fields of each row, in the order of the exported file. */
             columns: string[];
             /** @description The currencies that were sold or refunded in the range. */
@@ -15154,10 +15221,14 @@ export interface components {
         RideScope: {
             /** @description Class codes. */
             classes: string[];
-            /** @description Patterns of service kinds. */
+            /** @description For each of `kinds`, the name of its line or carrier. Absent if they are the same. */
+            kind_names?: string[];
+            /** @description Patterns of service kinds, or `line:ID` or `carrier:ID`. */
             kinds: string[];
             /** @description Patterns of service numbers: `*` is any text, `?` a character, `#` a digit. */
             numbers: string[];
+            /** @description Codes of stops that count too, since they are one place with one of `stations`. */
+            other_stops?: string[];
             /** @description A ride begins and ends among them. */
             stations: components["schemas"]["StationRef"][];
         };
@@ -15239,6 +15310,7 @@ export interface components {
              * @description Scheduled arrival.
              */
             arrives_at: string;
+            carrier?: components["schemas"]["Carrier"];
             /**
              * Format: date-time
              * @description Scheduled departure.
@@ -15247,9 +15319,11 @@ export interface components {
             /** @description The departure. */
             departure_id: string;
             from: components["schemas"]["StationRef"];
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description Train number as shown. */
             service: string;
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         Seat: {
@@ -15325,6 +15399,8 @@ export interface components {
             /** @enum {string} */
             service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime" | "mail" | "timetable_feed";
         };
+        /** @description What to show passengers in place of `service`, where that was made of a feed's trip id. It is the name of the line. */
+        ServiceTitle: string;
         Session: {
             /**
              * Format: date-time
@@ -15765,6 +15841,7 @@ export interface components {
             what: "paid" | "returned" | "fee";
         };
         Station: {
+            address?: string;
             /** @description City; empty when unknown. */
             city: string;
             /** @description The city in English; empty when unknown. */
@@ -15779,6 +15856,9 @@ export interface components {
             name: string;
             /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
             name_en: string;
+            /** @description Of a station that has a namesake elsewhere: the nearest one with another name. */
+            near?: string;
+            near_en?: string;
             /** @description Pinyin, or the lower-case name. */
             pinyin: string;
         };
@@ -15793,8 +15873,12 @@ export interface components {
             }[];
         };
         StationRef: {
+            /** @description In searches, departures and orders, if it has one. */
+            address?: string;
             /** @description Unique station code. */
             code: string;
+            /** @description How to find it. Likewise. */
+            directions?: string;
             /** @description Name as printed. */
             name: string;
             /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
@@ -15910,6 +15994,7 @@ export interface components {
              * @description Likewise.
              */
             arrives_at: string | null;
+            carrier?: components["schemas"]["Carrier"];
             /**
              * @description Present if the ticket has been checked in; only when the order is read.
              * @constant
@@ -15947,6 +16032,7 @@ export interface components {
             from: components["schemas"]["StationRef"];
             /** @description Which leg of the order, from 1. */
             leg: number;
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             /** @description What a refund keeps at least, because an earlier fare of this ticket would not have given it back. */
             non_refundable?: components["schemas"]["Money"];
@@ -15977,6 +16063,7 @@ export interface components {
             test?: true;
             /** @description `<order>-<n>`, n from 1. */
             ticket_id: string;
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         TicketAction: {
@@ -16172,6 +16259,7 @@ export interface components {
              * @description Absent where `departs_at` is null.
              */
             arrives_at?: string;
+            carrier?: components["schemas"]["Carrier"];
             class: string;
             class_name: string;
             class_name_en: string;
@@ -16186,10 +16274,12 @@ export interface components {
             /** @description An estimate of the chances, by the formula in docs/guide/waitlist.md; null like `ahead`. */
             estimated_permille: number | null;
             from: components["schemas"]["StationRef"];
+            line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
             price: components["schemas"]["Money"];
             service: string;
             standing: boolean;
+            title?: components["schemas"]["ServiceTitle"];
             to: components["schemas"]["StationRef"];
         };
         Waiver: {
@@ -20904,12 +20994,14 @@ export interface operations {
     uploadDraftFeed: {
         parameters: {
             query?: {
+                /** @description The ids or names of the GTFS agencies to import, joined by `|`, or `all`. Default: as in the last import. */
+                agencies?: string;
                 /** @description Of all tables, such as `GB18030`. Default: detected. */
                 encoding?: string;
                 /** @description Default: detected from the file names. */
                 format?: "gtfs" | "native" | "cn";
-                /** @description `all` also replaces the fares, formations, name and days that the feed does not supply. */
-                replace?: "all";
+                /** @description `all` also replaces the fares, formations, name and days that the feed does not supply. `edits` only lets the feed replace what was changed or added in earlier drafts. */
+                replace?: "all" | "edits";
             };
             header?: {
                 /** @description The ETag that was read. Required to change or delete what exists. */
@@ -25874,7 +25966,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description What a row stands for. */
-                by?: "period" | "class" | "train" | "channel" | "method";
+                by?: "period" | "class" | "train" | "line" | "carrier" | "channel" | "method";
                 /** @description A comma-separated list of `web`, `counter` and `agency`. */
                 channel?: components["parameters"]["ReportChannel"];
                 /** @description The code of a class. */
@@ -30125,7 +30217,7 @@ export interface operations {
                 /** @description Only journeys that arrive at or before this local time. `date` is then the local date of arrival, so journeys that leave on earlier days are included. */
                 arrive_by?: string;
                 /**
-                 * @description The maximum number of changes.
+                 * @description The maximum number of changes. More than two are used only where fewer lead nowhere.
                  * @example 2
                  */
                 changes?: number;
@@ -30206,7 +30298,7 @@ export interface operations {
                 /** @description Only journeys that arrive at or before this local time. `date` is then the local date of arrival, so journeys that leave on earlier days are included. */
                 arrive_by?: string;
                 /**
-                 * @description The maximum number of changes.
+                 * @description The maximum number of changes. More than two are used only where fewer lead nowhere.
                  * @example 2
                  */
                 changes?: number;

@@ -4,6 +4,7 @@ import type { NewPassenger, Order } from '@/api/types'
 import { useSaleStart } from '@/composables/useSaleStart'
 import SignInDialog from '@/features/account/SignInDialog.vue'
 import GuestCheckout from '@/features/guest/GuestCheckout.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { atFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
@@ -119,7 +120,7 @@ async function focusError(): Promise<void> {
               :products="catalog.products"
               :passengers="products.faresOn(leg).types.length"
               :passenger-types="products.faresOn(leg).types"
-              :label="legs.length > 1 ? pt('fare.of', { service: leg.leg.service }) : undefined"
+              :label="legs.length > 1 ? pt('fare.of', { service: serviceTitle(leg.leg) }) : undefined"
               @update:model-value="products.selectFare(leg, $event)"
             />
           </template>

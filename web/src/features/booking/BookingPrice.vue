@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { Money, NewPassenger } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { fareOf } from '@/features/journey/legOffers'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { kindOf } from '@/features/passenger/passengerKind'
 import { typeOffer } from '@/features/passenger/passengerRules'
 import { hasOwnTypes, typeName } from '@/features/passenger/passengerTypes'
@@ -61,7 +62,7 @@ function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex:
 }
 
 const trains = computed(() =>
-  legs.map((each, index) => ({ heading: [each.leg.service, each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
+  legs.map((each, index) => ({ heading: [serviceTitle(each.leg), each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
 )
 const total = computed(() => {
   const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))

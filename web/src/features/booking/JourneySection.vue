@@ -9,6 +9,7 @@ import LegHeading from '@/features/journey/LegHeading.vue'
 import { isSold } from '@/features/journey/legOffers'
 import LegState from '@/features/journey/LegState.vue'
 import { refusedClasses, totalsOf } from '@/features/journey/partyTotals'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { kindOf } from '@/features/passenger/passengerKind'
 import WatchOffer from '@/features/watch/WatchOffer.vue'
 import { dayOf, dayText } from '@/i18n/format'
@@ -40,7 +41,7 @@ const refused = computed(() => refusedClasses(journey, { passengers: draft.seats
       <ClassPicker
         v-if="isSold(each.leg)"
         :model-value="each.classCode"
-        :aria-label="legs.length > 1 ? $t('booking.classOf', { mode: each.leg.mode, service: each.leg.service }) : $t('booking.class', { mode: each.leg.mode })"
+        :aria-label="legs.length > 1 ? $t('booking.classOf', { mode: each.leg.mode, service: serviceTitle(each.leg) }) : $t('booking.class', { mode: each.leg.mode })"
         :offers="each.offers"
         :passengers="draft.seatsNeeded"
         :kinds="draft.passengers.map(kindOf)"

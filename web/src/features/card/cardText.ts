@@ -23,10 +23,10 @@ export function spentText(card: OrderCard): string | undefined {
   return ridesLeft(card) ? undefined : pt('card.status.usedUp')
 }
 
-export function scopeRows({ stations, classes, kinds, numbers }: Schemas['RideScope']): { label: string; text: string }[] {
+export function scopeRows({ stations, classes, kinds, kind_names, numbers }: Schemas['RideScope']): { label: string; text: string }[] {
   const known = useSettingsStore().settings?.place_classes ?? []
   const className = (code: string): string => nameOf(known.find((each) => each.class === code) ?? { name: code, name_en: code })
-  const lists = { stations: stations.map(placeName), classes: classes.map(className), kinds, numbers }
+  const lists = { stations: stations.map(placeName), classes: classes.map(className), kinds: kind_names ?? kinds, numbers }
   const rows = Object.entries(lists).flatMap(([name, list]) => (list.length ? { label: pt(`card.${name}`), text: list.join(' · ') } : []))
   return rows.length ? rows : [{ label: pt('card.stations'), text: pt('card.anywhere') }]
 }

@@ -14,9 +14,10 @@ function fitsAny(patterns: readonly string[], text: string): boolean {
 export function isValidOn({ scope, first_day = '', last_day = '' }: OrderCard, leg: Leg, classCode: string, stops: readonly { code: string }[] = [leg.from, leg.to]): boolean {
   const day = dayOf(leg.departs_at)
   if (!scope || day < first_day || day > last_day) return false
-  const hasStation = ({ code }: { code: string }): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code)
+  const hasStation = ({ code }: { code: string }): boolean => !scope.stations.length || scope.stations.some((station) => station.code === code) || !!scope.other_stops?.includes(code)
   const hasClass = !scope.classes.length || scope.classes.includes(classCode)
-  return hasClass && stops.filter(hasStation).length > 1 && fitsAny(scope.kinds, leg.kind) && leg.numbers.some((number) => fitsAny(scope.numbers, number))
+  const hasKind = fitsAny(scope.kinds, leg.kind) || scope.kinds.some((kind) => kind === `line:${leg.line?.id}` || kind === `carrier:${leg.carrier?.id}`)
+  return hasClass && stops.filter(hasStation).length > 1 && hasKind && leg.numbers.some((number) => fitsAny(scope.numbers, number))
 }
 
 const daysAheadMax = 366

@@ -7,6 +7,7 @@ import { useLoad } from '@/composables/useLoad'
 import { fareIn } from '@/features/booking/priceLines'
 import ChangeCost from '@/features/itinerary/ChangeCost.vue'
 import ConnectionNote from '@/features/itinerary/ConnectionNote.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import DroppedExtras from '@/features/product/DroppedExtras.vue'
 import { hasChosenSeat } from '@/features/product/extraChoice'
 import { useProductStore } from '@/features/product/productStore'
@@ -79,7 +80,7 @@ async function submit(): Promise<void> {
         <UiSelect
           v-if="leg.classes.length > 1"
           v-model="leg.class"
-          :label="$t('change.classOn', { service: leg.service })"
+          :label="$t('change.classOn', { service: serviceTitle(leg) })"
           :options="leg.classes.map((offer) => ({ value: offer.class, text: className(offer) }))"
           @update:model-value="Object.assign(leg, { seats: [], product: '' })"
         />
@@ -91,7 +92,7 @@ async function submit(): Promise<void> {
           :products="catalog.products"
           :passengers="seatCount"
           :passenger-types="payingTypes"
-          :label="pt('fare.of', { service: leg.service })"
+          :label="pt('fare.of', { service: serviceTitle(leg) })"
           @update:model-value="leg.product = $event"
         />
         <SeatPicker v-if="choosingSeats" v-model="leg.seats" :leg="leg" :class-code="leg.class" :wanted="seatCount" version="" :rejected="problem?.code === 'seat_taken'" />

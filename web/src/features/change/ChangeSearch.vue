@@ -33,7 +33,7 @@ watch(
 const { results, problem, load } = useJourneyResults(() => {
   const from = legs[0]?.from
   const to = (endsJourney && goesElsewhere.value && destination.value) || legs.at(-1)?.to
-  const changes = withChanges.value ? Math.min(legs.length > 3 ? 3 : 2, settings.legs_max - 1) : 0
+  const changes = withChanges.value ? Math.min(4, settings.legs_max - 1) : 0
   return from && to && { from: from.code, to: to.code, date: date.value, passengers: passengers.value, changes }
 })
 </script>

@@ -3,6 +3,7 @@
 import { ref } from 'vue'
 import type { Booking, SeatChoice, Ticket } from '@/api/types'
 import ChangeBalance from '@/features/itinerary/ChangeBalance.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import SeatPicker from '@/features/seat/SeatPicker.vue'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { placeName } from '@/i18n/placeName'
@@ -27,7 +28,7 @@ async function submit(): Promise<void> {
 <template>
   <UiDialog :heading="$t('seat.for', { name: ticket.passenger.name })" wide @close="$emit('close')">
     <div class="space-y-3">
-      <p class="text-muted">{{ ticket.service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }} · {{ $t('seat.current', { place: placeText(ticket) }) }}</p>
+      <p class="text-muted">{{ serviceTitle(ticket) }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }} · {{ $t('seat.current', { place: placeText(ticket) }) }}</p>
       <SeatPicker v-model="seats" :leg="ticket" :class-code="ticket.class" :wanted="1" version="" :rejected="problem?.code === 'seat_taken'" />
       <div v-if="quote && !noQuote" class="space-y-1 border-t border-line pt-3" :class="{ 'opacity-50': quoting }" :aria-busy="quoting" aria-live="polite">
         <ChangeBalance :quote="quote" class="text-lg" />

@@ -15,6 +15,8 @@ import JourneyTimes from './JourneyTimes.vue'
 import { isSold, type Party } from './legOffers'
 import LegState from './LegState.vue'
 import { hasRefusal, refusedClasses } from './partyTotals'
+import OperatedBy from './OperatedBy.vue'
+import { serviceTitle } from './serviceTitle'
 import StopList from './StopList.vue'
 
 // `date` is the day searched. A search by arrival, or a delay past midnight, also finds trains of earlier days.
@@ -26,7 +28,7 @@ const opensAt = useSaleStart(() => journey.legs)
 const { live, classesOf, legsOf } = useLiveAvailability(() => (open ? journey : undefined))
 const legs = computed(() => legsOf(journey))
 const day = computed(() => dayOf(departsAt(journey)))
-const trains = computed(() => journey.legs.map((leg) => leg.service).join(' · '))
+const trains = computed(() => journey.legs.map((leg) => serviceTitle(leg)).join(' · '))
 const mode = computed(() => commonMode(journey.legs.map((leg) => leg.mode)))
 const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
 const refused = computed(() => refusedClasses(journey, party))
@@ -58,6 +60,7 @@ const soldOutClasses = computed(() => {
             <UiChevron :up="open" />
           </button>
         </JourneyTimes>
+        <OperatedBy :legs="legs" />
         <LegState v-for="leg in legs" :key="leg.departure_id" :leg="leg" :named="legs.length > 1" class="mt-1" />
       </div>
       <p v-if="!legs.every(isSold)" class="rounded-lg bg-paper px-3 py-2 text-sm text-muted">

@@ -20,7 +20,12 @@ const className = useClassName()
 const id = useId()
 
 const stationChoice = (station: Leg['from'] | undefined): Choice => [station?.code ?? '', placeName(station)]
-const kindChoice = (kind: string): Choice => [kind, te(`journey.kinds.${kind}`) ? t(`journey.kinds.${kind}`) : kind]
+// A feed's services keep the first name of their line as their kind.
+function kindChoice(kind: string): Choice {
+  const lines = new Set(journeys.flatMap(({ legs }) => legs.filter((leg) => leg.kind === kind).map((leg) => leg.line?.name)))
+  const [line] = lines
+  return [kind, te(`journey.kinds.${kind}`) ? t(`journey.kinds.${kind}`) : (lines.size === 1 && line) || kind]
+}
 
 function group(list: FilterList, label: string, found: Choice[]): { list: FilterList; label: string; choices: Choice[] } {
   const choices = new Map(found)

@@ -7,6 +7,7 @@ import { placeName } from '@/i18n/placeName'
 import ChangeNote from './ChangeNote.vue'
 import { departsAt } from './journeyFilter'
 import { legOffers } from './legOffers'
+import { serviceTitle } from './serviceTitle'
 import { staysOnBoard } from './throughService'
 
 // The legs of a journey with changes, one under the other, with the cheapest class of each. With `brief`, phones show only the changes.
@@ -30,7 +31,7 @@ const before = (index: number) => journey.legs[index - 1] as Leg
       </p>
       <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-s-2 border-rail ps-2" :class="{ 'max-sm:hidden': brief }">
         <p>
-          <span class="me-2 font-semibold">{{ leg.service }}</span>
+          <span class="me-2 font-semibold">{{ serviceTitle(leg) }}</span>
           {{ placeName(leg.from) }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at)
           }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 whitespace-nowrap text-warn">{{ $t('journey.nextDay', { count: shift(leg.arrives_at) }) }}</sup>
           {{ placeName(leg.to) }}

@@ -4,6 +4,7 @@ import type { Journey } from '@/api/types'
 import { clockTime, dayShift, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { arrivesAt, departsAt } from './journeyFilter'
+import { serviceTitle } from './serviceTitle'
 import { trainChanges } from './throughService'
 
 // The ends of a journey. The slot replaces the train numbers.
@@ -23,7 +24,7 @@ const count = computed(() => trainChanges(journey))
       <div class="min-w-0 text-[0.8125rem] leading-tight text-muted sm:text-sm">
         <p class="flex flex-wrap items-center justify-center gap-x-2 text-center">
           <slot>
-            <span class="font-semibold text-ink">{{ journey.legs.map((leg) => leg.service).join(' · ') }}</span>
+            <span class="font-semibold text-ink">{{ journey.legs.map((leg) => serviceTitle(leg)).join(' · ') }}</span>
           </slot>
           <span class="whitespace-nowrap">{{ duration(journey.duration_minutes) }}</span>
           <span v-if="changes.length" class="whitespace-nowrap">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService', { mode: journey.legs[0]?.mode }) }}</span>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Leg } from '@/api/types'
 import { clockTime, duration, minutesBetween } from '@/i18n/format'
 import { isSold } from './legOffers'
+import { serviceTitle } from './serviceTitle'
 
 // How a leg runs on the day. Shows nothing for a train that is on time, on sale and has no platform yet.
 // `named`: with the train's number, among other legs.
@@ -16,7 +17,7 @@ const isRetimed = computed(() => leg.status === 'scheduled' && (leg.expected_dep
 
 <template>
   <p v-if="leg.status === 'delayed' || isRetimed || !isSold(leg) || leg.departure_platform" class="flex flex-wrap items-center gap-x-2 gap-y-1 text-sm">
-    <span v-if="named" class="font-semibold">{{ leg.service }}</span>
+    <span v-if="named" class="font-semibold">{{ serviceTitle(leg) }}</span>
     <span v-if="leg.status === 'cancelled'" class="rounded-full bg-danger-soft px-2.5 py-0.5 font-semibold text-danger">
       {{ $t('leg.badges.cancelled') }}
     </span>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { JourneyLeg } from '@/api/types'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -26,7 +27,7 @@ const times = ({ departs_at, arrives_at }: Times) =>
   <UiNotice v-if="upset || leg.departure_platform || leg.arrival_platform" :tone="cancelled ? 'danger' : upset ? 'warn' : 'info'" class="space-y-1">
     <p class="font-semibold">{{ now.service }} {{ placeName(now.from) }} → {{ placeName(now.to) }}</p>
     <p v-if="leg.schedule_change">
-      {{ $t('leg.changed', { mode: leg.mode, now: `${now.service} ${times(leg.schedule_change)}`, sold: `${leg.service} ${times(leg)}` }) }}
+      {{ $t('leg.changed', { mode: leg.mode, now: `${now.service} ${times(leg.schedule_change)}`, sold: `${serviceTitle(leg)} ${times(leg)}` }) }}
     </p>
     <p v-if="cancelled">{{ $t('leg.cancelled', { mode: leg.mode }) }}</p>
     <template v-else>

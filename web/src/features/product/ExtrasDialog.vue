@@ -6,6 +6,7 @@ import type { Booking, Money, Schemas, Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { orderIdOf } from '@/features/itinerary/bookingTickets'
 import ChangeBalance from '@/features/itinerary/ChangeBalance.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { useOrderActions } from '@/features/order/useOrderActions'
 import { money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -64,7 +65,7 @@ async function confirm(): Promise<void> {
 <template>
   <UiDialog :heading="pt('extras.for', { name: ticket.passenger.name })" @close="$emit('close')">
     <div class="space-y-3">
-      <p class="text-muted">{{ ticket.service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</p>
+      <p class="text-muted">{{ serviceTitle(ticket) }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</p>
       <div :inert="pending || doneOrders.length > 0">
         <TicketExtrasFields :booking="booking" :ticket="ticket" :extras-on="(each, signal) => extrasOn(each, each.class, signal)" @chosen="chosen = $event" />
       </div>

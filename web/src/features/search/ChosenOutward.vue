@@ -6,6 +6,7 @@ import { useClassName } from '@/composables/useClassName'
 import { arrivesAt, departsAt } from '@/features/journey/journeyFilter'
 import { legOffers, type Party } from '@/features/journey/legOffers'
 import { totalsOf } from '@/features/journey/partyTotals'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { atLowestFare, faresLeft } from '@/features/product/fareChoice'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import type { Chosen } from '@/stores/draft'
@@ -38,7 +39,7 @@ const price = computed(() => {
         {{ clockTime(departsAt(journey)) }}–{{ clockTime(arrivesAt(journey)) }}
         <span v-if="days" class="font-normal whitespace-nowrap">{{ $t('journey.nextDay', { count: days }) }}</span>
       </span>
-      <span>{{ [...journey.legs.map((leg) => leg.service), classNames, price].filter(Boolean).join(' · ') }}</span>
+      <span>{{ [...journey.legs.map((leg) => serviceTitle(leg)), classNames, price].filter(Boolean).join(' · ') }}</span>
     </p>
     <button
       type="button"

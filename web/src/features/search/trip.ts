@@ -20,7 +20,7 @@ export interface Trip {
   changes: boolean
 }
 
-const changesMax = 2
+const changesMax = 4
 
 export const wholeDay = (date: string): When => ({ date, mode: 'depart_after', time: '' })
 export const isArriveBy = ({ mode, time }: When): boolean => mode === 'arrive_by' && time !== ''

@@ -4,6 +4,7 @@ import { watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { useProductStore } from '@/features/product/productStore'
 import { nameOf } from '@/i18n/serverTexts'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -25,5 +26,5 @@ watch(() => `${ticket.coach} ${ticket.seat}`, loadQuietly, { immediate: true })
 </script>
 
 <template>
-  <UiNotice v-if="extra" tone="warn">{{ $t(textKey, { seat: ticket.seat, service: ticket.service, extra: nameOf(extra) }) }}</UiNotice>
+  <UiNotice v-if="extra" tone="warn">{{ $t(textKey, { seat: ticket.seat, service: serviceTitle(ticket), extra: nameOf(extra) }) }}</UiNotice>
 </template>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { ExtraOffer, SeatChoice } from '@/api/types'
 import type { BookingLeg } from '@/features/booking/useBookingLegs'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -45,7 +46,7 @@ function assignAutomatically(): void {
     <template v-if="choosing">
       <div v-for="each in legs" :key="each.key" class="mt-4 border-t border-line pt-4">
         <h3 class="mb-2 flex flex-wrap justify-between gap-x-4">
-          <span><span class="me-1 font-semibold">{{ each.leg.service }}</span> {{ placeName(each.leg.from) }} → {{ placeName(each.leg.to) }}</span>
+          <span><span class="me-1 font-semibold">{{ serviceTitle(each.leg) }}</span> {{ placeName(each.leg.from) }} → {{ placeName(each.leg.to) }}</span>
           <span class="text-rail">{{ seatList(each.seats, each.classCode, each.leg.mode) }}</span>
         </h3>
         <p v-if="showErrors && each.seats.length && each.seats.length < wanted" role="alert" tabindex="-1" data-form-error class="mb-2 text-danger">

@@ -5,6 +5,7 @@ import { language } from '@/i18n'
 import { placeName } from '@/i18n/placeName'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import NamesakeHint from './NamesakeHint.vue'
 import { useStationSearch } from './useStationSearch'
 
 defineProps<{ label: string; error?: string }>()
@@ -162,7 +163,7 @@ defineExpose({
           @pointermove="active = index"
           @click="pick(option)"
         >
-          <span class="font-medium">{{ placeName(option) }}</span>
+          <span class="font-medium">{{ placeName(option) }} <NamesakeHint :place="option" /></span>
           <span class="text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>

@@ -5,8 +5,8 @@ export interface Place extends Station {
   whole?: true
 }
 
-export function asPlace({ code, name, name_en, kind }: PlaceMatch): Place {
-  return { code, name, name_en, pinyin: '', initials: '', city: '', city_en: '', code_assumed: false, ...(kind === 'city' && { whole: true }) }
+export function asPlace({ code, name, name_en, kind, near, near_en }: PlaceMatch): Place {
+  return { code, name, name_en, pinyin: '', initials: '', city: '', city_en: '', code_assumed: false, ...(near && { near, near_en }), ...(kind === 'city' && { whole: true }) }
 }
 
 // Puts the city first when the best match is one of several stations of it.

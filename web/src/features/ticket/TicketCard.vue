@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Ticket, TicketActions } from '@/api/types'
 import { isOffered, type ActionKind } from '@/features/itinerary/openTickets'
+import OperatedBy from '@/features/journey/OperatedBy.vue'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import { hasChosenSeat, isSelectable } from '@/features/product/extraChoice'
 import { nameOf, productText as pt } from '@/features/product/productText'
@@ -32,6 +33,7 @@ const days = computed(() =>
   now.value.departs_at && now.value.arrives_at ? dayShift(now.value.departs_at, now.value.arrives_at) : 0,
 )
 // A passenger without a seat has none to choose, and an operator may sell no extras.
+const boardingPoint = computed(() => [ticket.from.address, ticket.from.directions].filter(Boolean).join(' · '))
 const kinds = computed(() => {
   const hasExtras = ticket.place !== 'lap' && (ticket.extras?.some(isSelectable) || sellsExtras())
   return (['seat', 'extras', 'change', 'refund'] as const).filter((kind) => (kind === 'seat' ? Boolean(ticket.seat) : kind !== 'extras' || hasExtras))
@@ -95,6 +97,10 @@ const labels = computed(() => ({
           <span class="block text-sm text-muted">{{ ticketTypeName(ticket) }}</span>
           <span class="text-xl font-semibold" :class="{ 'line-through': over }">{{ money(ticket.price) }}</span>
         </p>
+      </div>
+      <div v-if="ticket.line || boardingPoint" class="-mt-1 px-5 pb-4">
+        <OperatedBy :legs="[ticket]" />
+        <p v-if="boardingPoint" class="text-sm wrap-anywhere">{{ $t('journey.boardingPoint', { place: boardingPoint }) }}</p>
       </div>
       <TicketProducts :ticket="ticket" class="-mt-1 px-5 pb-4" />
       <ActionTerms v-if="actions && !checkedIn" :actions="actions" :kinds="kinds" class="mx-5 border-t border-line py-3" />

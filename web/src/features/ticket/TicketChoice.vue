@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Ticket } from '@/api/types'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { usePlaceText } from './placeText'
@@ -21,7 +22,7 @@ const hasSeveralRides = computed(() => new Set(tickets.map(rideText)).size > 1)
         <span class="min-w-0 grow">
           <span class="font-medium">{{ ticket.passenger.name }}</span>
           <span v-if="hasSeveralRides" class="block text-sm text-muted">{{ rideText(ticket) }}</span>
-          <span class="block text-sm text-muted">{{ ticket.service }} · {{ placeText(ticket) }}</span>
+          <span class="block text-sm text-muted">{{ serviceTitle(ticket) }} · {{ placeText(ticket) }}</span>
         </span>
         <span class="font-medium">{{ money(ticket.price) }}</span>
       </label>

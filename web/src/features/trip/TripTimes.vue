@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { StationRef } from '@/api/types'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayShift, dayText, weekdayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 
@@ -11,7 +12,7 @@ interface Times {
 
 // The date, train, times and stations of a ride. A scheduled time that no longer holds is struck out.
 const { ride, scheduled } = defineProps<{
-  ride: Times & { service: string; from: StationRef; to: StationRef }
+  ride: Times & { service: string; title?: string; from: StationRef; to: StationRef }
   scheduled?: Times
   label?: string
   cancelled?: boolean
@@ -27,7 +28,7 @@ const ends = computed(() => [
   <p class="text-sm text-muted">
     <span v-if="label" class="font-semibold text-rail">{{ label }} · </span>
     <span v-if="ride.departs_at" class="font-semibold text-ink">{{ $t('trip.date', { day: dayText(dayOf(ride.departs_at)), weekday: weekdayText(dayOf(ride.departs_at)) }) }} · </span>
-    {{ ride.service }}
+    {{ serviceTitle(ride) }}
   </p>
   <div class="mt-1 grid grid-cols-[auto_1fr_auto] gap-x-2">
     <template v-for="({ station, at, was, days }, index) in ends" :key="index">

@@ -6,6 +6,7 @@ import type { ClassOffer, Journey, Leg } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { useLoad } from '@/composables/useLoad'
 import { isSold } from '@/features/journey/legOffers'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { addDays, clockTime, dayOf, daysBetween, dayText, duration, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useDraftStore } from '@/stores/draft'
@@ -58,7 +59,7 @@ function book(journey: Journey, offer: ClassOffer): void {
       <div v-for="{ journey, leg, offers } in trains" :key="leg.departure_id" role="group" :aria-label="leg.service" class="py-3">
         <p class="flex flex-wrap items-baseline gap-x-3">
           <span class="text-lg font-semibold">{{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}</span>
-          <span class="font-medium">{{ leg.service }}</span>
+          <span class="font-medium">{{ serviceTitle(leg) }}</span>
           <span class="text-sm text-muted">{{ placeName(leg.from) }} → {{ placeName(leg.to) }} · {{ duration(leg.duration_minutes) }}</span>
         </p>
         <div class="mt-2 grid gap-2 sm:grid-cols-2 md:grid-cols-3">

@@ -2,6 +2,7 @@
 import { computed, ref, toRefs, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useClassName } from '@/composables/useClassName'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -18,7 +19,7 @@ const adding = ref(false)
 const { options, cutOff, standing, addedTrains } = toRefs(request)
 const cutOffs = computed(() => request.cutOffs.map(({ code, unit, count }) => ({ value: code, text: t(`waitlist.cutOffs.${unit}`, { count }, count) })))
 
-const train = ({ leg }: WaitlistOption): string => `${dayText(dayOf(leg.departs_at))} ${clockTime(leg.departs_at)} · ${leg.service}`
+const train = ({ leg }: WaitlistOption): string => `${dayText(dayOf(leg.departs_at))} ${clockTime(leg.departs_at)} · ${serviceTitle(leg)}`
 
 function remove(option: WaitlistOption): void {
   request.toggle(option)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Waiting } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 
@@ -19,7 +20,7 @@ const percent = (permille: number) => Math.round(permille / 10)
         <span class="inline-block font-semibold">{{ placeName(wish.to) }}</span>
       </p>
       <p class="text-muted">
-        {{ wish.service }} · {{ className({ name: wish.class_name, name_en: wish.class_name_en }) }}
+        {{ serviceTitle(wish) }} · {{ className({ name: wish.class_name, name_en: wish.class_name_en }) }}
         <template v-if="wish.departs_at"> · {{ dayText(dayOf(wish.departs_at)) }} {{ clockTime(wish.departs_at) }}</template>
       </p>
       <p v-if="wish.ahead !== null" class="mt-2 flex flex-wrap gap-x-5 gap-y-1">

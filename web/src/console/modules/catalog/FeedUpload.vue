@@ -11,6 +11,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import CheckField from '../../ui/CheckField.vue'
+import FormField from '../../ui/FormField.vue'
 import { draftsApi } from './api'
 import { archiveOf, archiveBytesMax } from './feed/archive'
 import FeedFailure from './feed/FeedFailure.vue'
@@ -26,6 +27,7 @@ const store = useSettingsStore()
 const draft = useWorkingDraft()
 const encoding = ref('')
 const replacesAll = ref(false)
+const agencies = ref('')
 // The share of the file that has been sent.
 const sent = ref<number>()
 const problem = shallowRef<Problem>()
@@ -52,7 +54,7 @@ async function upload(files: File[] | null) {
     if (isTooLarge.value) return
     const into = await draft.ensure()
     signal.throwIfAborted()
-    draft.choose(await draftsApi.upload(into, archive, { encoding: encoding.value, replace: replacesAll.value ? 'all' : undefined }, (share) => (sent.value = share), signal))
+    draft.choose(await draftsApi.upload(into, archive, { encoding: encoding.value, replace: replacesAll.value ? 'all' : undefined, agencies: agencies.value.split('\n').map((name) => name.trim()).filter(Boolean).join('|') || undefined }, (share) => (sent.value = share), signal))
   } catch (error) {
     if (!signal.aborted) problem.value = asProblem(error)
   } finally {
@@ -96,6 +98,7 @@ watch(isImporting, () => {
           <input type="file" multiple accept=".zip,.csv,.tsv,.txt,.xlsx,.toml" :disabled="!mayUpload" class="sr-only" @change="choose" />
         </label>
         <UiSelect v-model="encoding" :label="$t('c.catalog.feed.encoding')" :options="encodings" class="mx-auto max-w-56 text-start" />
+        <FormField v-model="agencies" :label="$t('c.catalog.feed.agencies')" :hint="$t('c.catalog.feed.agenciesHint', { all: 'all' })" multiline rows="1" class="mx-auto max-w-md text-start" />
         <CheckField
           v-if="store.settings?.has_trains"
           v-model="replacesAll"

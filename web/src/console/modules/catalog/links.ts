@@ -18,6 +18,9 @@ const pages: Partial<Record<Collection | string, string>> = {
   'product-order': '/catalog/products',
   'order-discounts': '/catalog/products',
   quotas: '/catalog/quotas',
+  carriers: '/catalog/lines',
+  lines: '/catalog/lines',
+  'own-changes': '/catalog/own-changes',
 }
 
 // The page on which an entity is edited.

@@ -48,6 +48,10 @@ export interface Values {
   products: Schemas['DraftProduct']
   'product-order': Schemas['DraftProductOrder']
   'order-discounts': Schemas['DraftOrderDiscounts']
+  carriers: Schemas['DraftCarrier']
+  lines: Schemas['DraftLine']
+  'fare-periods': Schemas['DraftFarePeriod']
+  'own-changes': Schemas['DraftOwnChange']
   'invoice-terms': TomlDocument
   'selling-settings': TomlDocument
 }

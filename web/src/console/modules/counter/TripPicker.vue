@@ -35,7 +35,7 @@ const queryText = computed(() => JSON.stringify(query.value))
 // Direct departures come first, and are sold even while the planner is overloaded.
 async function search(trip: NonNullable<typeof query.value>, signal: AbortSignal): Promise<Journey[]> {
   if (props.onlyDirect) return api.journeys(trip, signal)
-  const [direct, planned] = await Promise.allSettled([api.journeys(trip, signal), api.journeys({ ...trip, changes: 2, only_available: 'true' }, signal)])
+  const [direct, planned] = await Promise.allSettled([api.journeys(trip, signal), api.journeys({ ...trip, changes: 4, only_available: 'true' }, signal)])
   if (direct.status === 'rejected') throw direct.reason
   if (planned.status === 'fulfilled') return [...direct.value, ...planned.value.filter(({ legs }) => legs.length > 1)]
   if (!direct.value.length) throw planned.reason

@@ -8,7 +8,7 @@ export function useOptions() {
   return <const Value extends string>(group: string, values: readonly Value[]) => values.map((value) => ({ value, text: t(`c.pricing.option.${group}.${value}`) }))
 }
 
-// The draft's built-in passenger types. Only those can have fare rules and area fares.
+// The draft's built-in passenger types. Only those can have fare rules.
 export function usePassengerOptions() {
   const pricing = usePricing()
   return () => passengerTypes.filter((type) => pricing.types.some(({ key }) => key === type)).map((value) => ({ value, text: pricing.typeName(value) }))

@@ -35,7 +35,7 @@ export default {
   },
   groupBy: 'Group by',
   givenBack: '{amount} given back',
-  groupings: { period: 'Time', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', train: 'Service', pair: 'Stations', departure: 'Departure', product: 'Product', passenger_type: 'Passenger type', tender: 'Tender', employee: 'Employee' },
+  groupings: { period: 'Time', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', train: 'Service', line: 'Line', carrier: 'Carrier', pair: 'Stations', departure: 'Departure', product: 'Product', passenger_type: 'Passenger type', tender: 'Tender', employee: 'Employee' },
   period: 'Period',
   periods: { day: 'Day', week: 'Week', month: 'Month' },
   currency: 'Currency',
@@ -48,7 +48,7 @@ export default {
   formats: { xlsx: 'Excel (XLSX)', csv: 'CSV', pdf: 'PDF' },
   frequencies: { daily: 'Daily', weekly: 'Weekly', monthly: 'Monthly' },
   fields: {
-    from: 'Date', date: 'Date', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', origin: 'Origin', destination: 'Destination', train: 'Service',
+    from: 'Date', date: 'Date', channel: 'Channel', method: 'Payment method', class: 'Class', cause: 'Reason', origin: 'Origin', destination: 'Destination', train: 'Service', line: 'Line', carrier: 'Carrier',
     tickets: 'Net tickets', orders: 'Orders', sold_tickets: 'Tickets sold', refunded_tickets: 'Tickets refunded', changed_tickets: 'Tickets changed',
     net_change_tickets: 'Net from changes',
     gross: 'Gross sales', change_difference: 'Change difference', refunded: 'Refunded', refund_fees: 'Refund fees', change_fees: 'Change fees', fees: 'Fees',

@@ -19,7 +19,7 @@ interface ReportKind {
 const salesFilters: Filter[] = ['channel', 'method', 'class']
 
 export const reportKinds: Record<ReportName, ReportKind> = {
-  'sales': { permission: 'getSalesReport', groupings: ['period', 'train', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue'], line: 'tickets' },
+  'sales': { permission: 'getSalesReport', groupings: ['period', 'train', 'line', 'carrier', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue'], line: 'tickets' },
   'revenue': { permission: 'getRevenueReport', groupings: ['period', 'class', 'channel', 'method'], filters: salesFilters, bars: ['revenue', 'fees'] },
   'refunds': { permission: 'getRefundsReport', groupings: ['period', 'cause', 'class', 'channel', 'method'], filters: salesFilters, bars: ['refunded'], line: 'refunded_tickets' },
   'channels': { permission: 'getChannelsReport', groupings: ['channel', 'method'], filters: salesFilters, bars: ['revenue'] },
@@ -37,7 +37,7 @@ export const reportNames = Object.keys(reportKinds) as ReportName[]
 // The filters that the server takes with this grouping. `departure` is the one whose segments are shown.
 export function filtersOf(name: ReportName, by: string, departure: string): Filter[] {
   if (departure) return ['class']
-  if (by === 'train' || (name === 'unmet-demand' && by === 'period')) return []
+  if (by === 'train' || by === 'line' || by === 'carrier' || (name === 'unmet-demand' && by === 'period')) return []
   return reportKinds[name].filters
 }
 

@@ -32,7 +32,7 @@ export default {
   },
   groupBy: '分组',
   givenBack: '退还 {amount}',
-  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', pair: '起讫站', departure: '每日班次', product: '产品', passenger_type: '票种', tender: '收款方式', employee: '员工' },
+  groupings: { period: '时间', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', train: '班次', line: '线路', carrier: '承运人', pair: '起讫站', departure: '每日班次', product: '产品', passenger_type: '票种', tender: '收款方式', employee: '员工' },
   period: '周期',
   periods: { day: '按日', week: '按周', month: '按月' },
   currency: '币种',
@@ -45,7 +45,7 @@ export default {
   formats: { xlsx: 'Excel (XLSX)', csv: 'CSV', pdf: 'PDF' },
   frequencies: { daily: '每天', weekly: '每周', monthly: '每月' },
   fields: {
-    from: '日期', date: '开行日期', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', origin: '出发站', destination: '到达站', train: '班次',
+    from: '日期', date: '开行日期', channel: '渠道', method: '支付方式', class: '席别', cause: '退票原因', origin: '出发站', destination: '到达站', train: '班次', line: '线路', carrier: '承运人',
     tickets: '净售票数', orders: '订单数', sold_tickets: '售出票数', refunded_tickets: '退票数', changed_tickets: '改签票数', net_change_tickets: '改签净增票数',
     gross: '销售额', change_difference: '改签差价', refunded: '退款额', refund_fees: '退票费', change_fees: '改签费', fees: '手续费',
     revenue: '票款收入', income: '总收入', reversals: '拒付及外部退款', late_payments: '超时付款',

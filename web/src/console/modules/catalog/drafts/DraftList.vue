@@ -16,6 +16,7 @@ import { useWorkingDraft } from '../workingDraft'
 import { contentText } from './contentText'
 import DraftNameDialog from './DraftNameDialog.vue'
 import DraftState from './DraftState.vue'
+import ConflictNotice from '../feed/ConflictNotice.vue'
 
 const { t } = useI18n()
 const format = useFormat()
@@ -42,6 +43,7 @@ const columns = computed((): Column<Draft>[] => [
       <LinkButton v-if="access.may('uploadDraftFeed')" to="/catalog/upload">{{ $t('c.catalog.feed.title') }}</LinkButton>
       <UiButton v-if="access.may('createDraft')" variant="primary" @click="isCreating = true">{{ $t('c.catalog.draft.add') }}</UiButton>
     </template>
+    <ConflictNotice />
     <DataTable
       :label="$t('c.catalog.draft.title')"
       :list="list"

@@ -19,6 +19,7 @@ import EditProblem from '../EditProblem.vue'
 import { serviceLink } from '../links'
 import StopGrid from '../StopGrid.vue'
 import { plainText } from '../stops/cells'
+import LineSelect from '../lines/LineSelect.vue'
 import { blankRows, rowsOf } from '../stops/rows'
 import type { Entity, Mode } from '../types'
 import { useWorkingDraft } from '../workingDraft'
@@ -106,6 +107,7 @@ const label = (name: string) => t(`c.catalog.fields.${name}`)
         <FormField v-model="form.values.kind" :label="label('kind')" :error="form.errors.kind" :hint="$t('c.catalog.service.kindHint')" autocomplete="off" />
         <UiSelect v-model="form.values.formation" :label="label('formation')" :error="form.errors.formation" :options="formations.map((value) => ({ value, text: value }))" />
         <ModeSelect v-model="form.values.mode" :error="form.errors.mode" optional />
+        <LineSelect v-model="form.values.route" />
       </div>
       <details class="mt-2" :open="Boolean(base?.zone || form.errors.zone || form.errors.key || form.errors.route) || form.problem?.code === 'precondition_required' || undefined">
         <summary class="py-1 text-muted">{{ $t('c.catalog.service.more') }}</summary>

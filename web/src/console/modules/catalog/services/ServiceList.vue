@@ -20,6 +20,7 @@ import { useEntityList } from '../useEntityList'
 import { useWorkingDraft } from '../workingDraft'
 import CopyDialog from './CopyDialog.vue'
 import { titleOf, useServiceActions, type Copying, type Service } from './serviceActions'
+import ConflictNotice from '../feed/ConflictNotice.vue'
 
 const { t } = useI18n()
 const access = useAccessStore()
@@ -47,6 +48,7 @@ const columns = computed((): Column<Service>[] => [
       <LinkButton to="/catalog/services/new" primary>{{ $t('c.catalog.service.add') }}</LinkButton>
     </template>
     <DraftBar />
+    <ConflictNotice />
     <EntityFilters v-model:search="list.filters.q" v-model:edited="list.filters.edited" :list="list" :placeholder="$t('c.catalog.service.searchHint')">
       <StationPicker v-model="list.filters.station" :label="$t('c.catalog.service.callsAt')" />
     </EntityFilters>

@@ -58,6 +58,8 @@ const label = (name: string) => t(`c.catalog.fields.${name}`)
         <FormField v-model="form.values.code" :label="label('code')" :error="form.errors.code" :hint="$t('c.catalog.station.codeHint')" :disabled="code !== undefined" autocomplete="off" />
         <FormField v-model="form.values.name_en" :label="label('name_en')" :error="form.errors.name_en" />
         <FormField v-model="form.values.city" :label="label('city')" :error="form.errors.city" :hint="$t('c.catalog.station.cityHint')" />
+        <FormField v-model="form.values.address" :label="label('address')" :error="form.errors.address" />
+        <FormField v-model="form.values.directions" :label="label('directions')" :error="form.errors.directions" :hint="$t('c.catalog.station.directionsHint')" />
         <FormField v-model="form.values.pinyin" :label="label('pinyin')" :error="form.errors.pinyin" :hint="$t('c.catalog.station.pinyinHint')" />
         <FormField v-model="form.values.initials" :label="label('initials')" :error="form.errors.initials" />
         <FormField v-model="form.values.other_names" :label="label('other_names')" :error="form.errors.other_names" :hint="$t('c.catalog.station.otherNamesHint')" multiline rows="2" />

@@ -28,6 +28,8 @@ export function stationValues({ station, sale, transfer }: Partial<StoredStation
     name: text(station?.name),
     name_en: text(station?.name_en),
     city: text(station?.city),
+    address: text(station?.address),
+    directions: text(station?.directions),
     pinyin: text(station?.pinyin),
     initials: text(station?.initials),
     other_names: (station?.other_names ?? []).join('\n'),

@@ -8,14 +8,12 @@ import { usePricing } from '../context'
 import DraftDialog from '../form/DraftDialog.vue'
 import NumberInput from '../form/NumberInput.vue'
 import SelectInput from '../form/SelectInput.vue'
-import { usePassengerOptions } from '../useOptions'
 
 const { entity } = defineProps<{ entity?: Entity<'area-fares'> }>()
 
 const { t } = useI18n()
 const draft = useWorkingDraft()
 const pricing = usePricing()
-const passengers = usePassengerOptions()
 const value = reactive<Partial<Values['area-fares']>>({ ...entity })
 const areas = useCatalogLoad((signal) => draft.all('areas', {}, signal))
 const any = { value: '', text: t('c.pricing.any') }
@@ -29,7 +27,7 @@ const save = () => draft.save('area-fares', entity?.key ?? keyOf(value.from, val
       <SelectInput v-model="value.from" path="from" :label="$t('c.pricing.areas.from')" :options="areaOptions" />
       <SelectInput v-model="value.to" path="to" :label="$t('c.pricing.areas.to')" :options="areaOptions" />
       <SelectInput v-model="value.class" path="class" :label="$t('c.pricing.class')" :options="[any, ...pricing.classOptions]" />
-      <SelectInput v-model="value.type" path="type" :label="$t('c.pricing.passengerType')" :options="[any, ...passengers()]" />
+      <SelectInput v-model="value.type" path="type" :label="$t('c.pricing.passengerType')" :options="[any, ...pricing.typeOptions]" />
     </fieldset>
     <NumberInput v-model="value.amount" path="amount" :label="pricing.inCurrency($t('c.pricing.price'))" :decimals="pricing.exponent" :min="1" required />
   </DraftDialog>

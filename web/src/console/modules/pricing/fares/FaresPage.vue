@@ -1,11 +1,14 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
 import LinkButton from '@/console/ui/LinkButton.vue'
 import TabView from '@/console/ui/TabView.vue'
 import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
+import ConflictNotice from '../../catalog/feed/ConflictNotice.vue'
+import { useWorkingDraft } from '../../catalog/workingDraft'
 import PricingPage from '../PricingPage.vue'
 import { providePricing } from '../context'
 import { useOptions } from '../useOptions'
@@ -15,6 +18,8 @@ import LineFares from './LineFares.vue'
 import PairFares from './PairFares.vue'
 import PassengerFares from './PassengerFares.vue'
 import PriceAdjustments from './PriceAdjustments.vue'
+import PriceChangeDialog from './PriceChangeDialog.vue'
+import PriceChanges from './PriceChanges.vue'
 
 const { t } = useI18n()
 const route = useRoute()
@@ -22,6 +27,8 @@ const router = useRouter()
 const access = useAccessStore()
 const pricing = providePricing()
 const options = useOptions()
+const draft = useWorkingDraft()
+const isScheduling = ref(false)
 const line = useTemplateRef<InstanceType<typeof LineFares>>('line')
 
 const tabs = computed(() => options('tab', ['line', 'pairs', 'areas', 'distance', 'passengers', 'adjustments']).filter(({ value }) => value !== 'line' || access.may('getFareMatrix')))
@@ -36,9 +43,13 @@ async function open(next: string) {
 <template>
   <PricingPage :description="t('c.pricing.fares.description')">
     <template #actions>
+      <UiButton v-if="draft.editable" @click="isScheduling = true">{{ t('c.pricing.dated.schedule') }}</UiButton>
       <LinkButton v-if="access.may('testPrice')" :to="{ path: '/catalog/fares/tester', query: { service: route.query['service'], class: route.query['class'] } }">{{ t('c.pricing.tester.title') }}</LinkButton>
     </template>
     <UiNotice v-if="pricing.fareSettings?.assumed" tone="warn">{{ t('c.pricing.fares.assumed') }}</UiNotice>
+    <ConflictNotice />
+    <PriceChanges />
+    <PriceChangeDialog v-if="isScheduling" @close="isScheduling = false" />
     <TabView :model-value="tab" :label="t('c.pricing.fares.title')" :tabs="tabs" @update:model-value="open">
       <template #line><LineFares ref="line" /></template>
       <template #pairs><PairFares /></template>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { usePricing } from '../context'
 import CheckGroup from '../form/CheckGroup.vue'
 import DraftDialog from '../form/DraftDialog.vue'
+import KindsInput from '../form/KindsInput.vue'
 import ListInput from '../form/ListInput.vue'
 import MoreOptions from '../form/MoreOptions.vue'
 import NumberInput from '../form/NumberInput.vue'
@@ -59,7 +60,7 @@ const submit = () =>
     </div>
     <MoreOptions>
       <div class="grid gap-3 sm:grid-cols-3">
-        <ListInput v-model="value.kinds" :path="at('kinds')" :label="$t('c.pricing.kinds')" />
+        <KindsInput v-model="value.kinds" :path="at('kinds')" />
         <ListInput v-model="value.numbers" :path="at('numbers')" :label="$t('c.pricing.numbers')" :hint="$t('c.pricing.patternHint')" />
         <SelectInput v-model="value.on" :path="at('on')" :label="$t('c.pricing.multipliers.on')" :options="options('amount', ['executed', 'public'])" />
       </div>

@@ -3,7 +3,7 @@ import { reactive } from 'vue'
 import { usePricing } from '../context'
 import CheckGroup from '../form/CheckGroup.vue'
 import DraftDialog from '../form/DraftDialog.vue'
-import ListInput from '../form/ListInput.vue'
+import KindsInput from '../form/KindsInput.vue'
 import MoreOptions from '../form/MoreOptions.vue'
 import NumberInput from '../form/NumberInput.vue'
 import RoundingInput from '../form/RoundingInput.vue'
@@ -29,7 +29,7 @@ const at = (name: string) => `passenger_rule[${index}].${name}`
       <SelectInput v-model="value.type" :path="at('type')" :label="$t('c.pricing.passengerType')" :options="passengers()" />
       <NumberInput v-model="value.percent" :path="at('percent')" :label="$t('c.pricing.passengerRules.pays')" :max="100" required />
       <SelectInput v-model="value.base" :path="at('base')" :label="$t('c.pricing.passengerRules.of')" :options="options('amount', ['public', 'executed'])" />
-      <ListInput v-model="value.kinds" :path="at('kinds')" :label="$t('c.pricing.kinds')" />
+      <KindsInput v-model="value.kinds" :path="at('kinds')" />
       <TextInput v-model="value.valid_from" type="date" :path="at('valid_from')" :label="$t('c.pricing.soldFrom')" />
       <TextInput v-model="value.valid_until" type="date" :path="at('valid_until')" :label="$t('c.pricing.soldUntil')" :error="(value.valid_until ?? '9') < (value.valid_from ?? '') && $t('c.pricing.form.endsEarly')" />
     </div>

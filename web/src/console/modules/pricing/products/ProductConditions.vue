@@ -2,6 +2,7 @@
 // Who may buy a product, where and when. A gift card has no conditions about travel.
 import { usePricing } from '../context'
 import CheckGroup from '../form/CheckGroup.vue'
+import KindsInput from '../form/KindsInput.vue'
 import ListInput from '../form/ListInput.vue'
 import NumberInput from '../form/NumberInput.vue'
 import TextInput from '../form/TextInput.vue'
@@ -19,7 +20,7 @@ const endsEarly = (from?: string, until?: string) => from !== undefined && until
 <template>
   <template v-if="kind !== 'gift_card'">
     <div class="grid gap-3 sm:grid-cols-2">
-      <ListInput v-model="product.kinds" path="kinds" :label="$t('c.pricing.kinds')" />
+      <KindsInput v-model="product.kinds" path="kinds" />
       <ListInput v-model="product.numbers" path="numbers" :label="$t('c.pricing.numbers')" :hint="$t('c.pricing.patternHint')" />
     </div>
     <CheckGroup v-model="product.classes" path="classes" :label="$t('c.pricing.classes.title')" :hint="$t('c.pricing.noneMeansAny')" :options="pricing.classOptions" />

@@ -15,6 +15,7 @@ import type { Entity } from '../../catalog/types'
 import { useWorkingDraft } from '../../catalog/workingDraft'
 import { usePricing } from '../context'
 import CheckGroup from '../form/CheckGroup.vue'
+import KindsInput from '../form/KindsInput.vue'
 import ListInput from '../form/ListInput.vue'
 import RowList from '../form/RowList.vue'
 import StationList from '../form/StationList.vue'
@@ -89,7 +90,7 @@ async function submit() {
         </div>
         <fieldset :disabled="isLocked" class="min-w-0 space-y-4">
           <div class="grid gap-3 sm:grid-cols-3">
-            <ListInput v-model="set.kinds" path="kinds" :label="$t('c.pricing.kinds')" />
+            <KindsInput v-model="set.kinds" path="kinds" />
             <ListInput v-model="set.numbers" path="numbers" :label="$t('c.pricing.numbers')" :hint="$t('c.pricing.patternHint')" />
             <StationList v-model="set.stations" path="stations" :label="$t('c.pricing.rules.stations')" :names="original?.station_names" />
           </div>
