@@ -1,5 +1,6 @@
 // Ways to write a GTFS feed differently without changing anything for a passenger. Each changes its tables in place.
-import { daysLater, groupedBy, secondsOf, shiftCalls, weekdays } from './gtfs-tables.mjs'
+import { day } from './client.mjs'
+import { compact, daysLater, groupedBy, secondsOf, shiftCalls, weekdays } from './gtfs-tables.mjs'
 
 function rename(random, tables, table, column, referring) {
   const ids = random.shuffled([...new Set(table.flatMap((name) => (tables[name] ?? []).map((row) => row[column])))])
@@ -24,6 +25,17 @@ function shiftedService(tables, id, days) {
   return shifted
 }
 
+// Two calendars that share the days of one, the second from `split`.
+function splitService(tables, id, split) {
+  const parts = [`${id}<`, `${id}>`]
+  if ([...tables.calendar, ...tables.calendar_dates ?? []].some((row) => parts.includes(row.service_id))) return parts
+  for (const row of tables.calendar.filter((each) => each.service_id === id)) {
+    tables.calendar.push({ ...row, service_id: parts[0], end_date: daysLater(split, -1) }, { ...row, service_id: parts[1], start_date: split })
+  }
+  for (const row of (tables.calendar_dates ?? []).filter((each) => each.service_id === id)) tables.calendar_dates.push({ ...row, service_id: parts[row.date < split ? 0 : 1] })
+  return parts
+}
+
 // Around a change of the clocks, 25:00 is not 01:00 of the next day.
 function keepsItsClocks(timeZone) {
   const offsetAt = (days) => new Date(Date.now() + days * 86_400_000).toLocaleString('en', { timeZone, timeZoneName: 'longOffset' }).split('GMT')[1]
@@ -37,6 +49,23 @@ export const disguises = {
   },
   'trip ids': (random, tables) => rename(random, tables, ['trips'], 'trip_id', /trip_id$/),
   'route ids': (random, tables) => rename(random, tables, ['routes'], 'route_id', /route_id$/),
+  'route names': (random, tables) => {
+    const mark = random.between(10, 99)
+    for (const row of tables.routes) row.route_short_name = `${row.route_short_name || 'Line'} ${mark}`
+  },
+  'two periods': (random, tables) => {
+    const split = compact(day(random.between(4, 14)))
+    const spanning = new Set(tables.calendar.filter((row) => row.start_date < split && row.end_date >= split).map((row) => row.service_id))
+    const named = new Set([...tables.transfers ?? [], ...tables.frequencies ?? []].flatMap((row) => [row.trip_id, row.from_trip_id, row.to_trip_id]))
+    const calls = groupedBy(tables.stop_times, 'trip_id')
+    for (const trip of tables.trips.filter((row) => calls.has(row.trip_id) && spanning.has(row.service_id) && !named.has(row.trip_id) && random.between(0, 1) === 0)) {
+      const [first, second] = splitService(tables, trip.service_id, split)
+      const id = `${trip.trip_id}>`
+      tables.trips.push({ ...trip, trip_id: id, service_id: second })
+      tables.stop_times.push(...calls.get(trip.trip_id).map((call) => ({ ...call, trip_id: id })))
+      trip.service_id = first
+    }
+  },
   'calendar ids': (random, tables) => rename(random, tables, ['calendar', 'calendar_dates'], 'service_id', /^service_id$/),
 
   // Stops of one name share their new parent.

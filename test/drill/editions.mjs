@@ -1,12 +1,13 @@
-// A network with tickets sold is imported again and again: in disguise, and then with real changes. SEED=N repeats one network.
+// A network with tickets sold is imported again and again: in disguise, and then with real changes. SEED=N repeats one network, and SEED=NAME one real feed.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { day } from './client.mjs'
 import { disguised, disguises } from './disguises.mjs'
+import { checkSeries } from './edition-series.mjs'
+import { FeedOperator } from './feed-operator.mjs'
 import { clock, filesOf, groupedBy, madeCurrent, secondsOf, shiftCalls, tablesOf, weekdays } from './gtfs-tables.mjs'
 import { saveZip } from './imported.mjs'
-import { Operator } from './operator.mjs'
 import { Random } from './random-timetable.mjs'
 import { missingData, realData } from './real-data.mjs'
 import { newFolder, removeFolder } from './server.mjs'
@@ -150,7 +151,7 @@ async function checkRealChanges(random, { operator, orders }, feed) {
 }
 
 async function withSales(check, folder, name, [format, source, ...options], count, use) {
-  const operator = new Operator(check, folder, name)
+  const operator = new FeedOperator(check, folder, name)
   const first = operator.import(format, source, ...options)
   check(`${name} is imported`, first.code === 0, first.said)
   await operator.start()
@@ -176,7 +177,7 @@ async function drillNational(check, folder, tables, list) {
 
 export async function drill(check, { short, skip }) {
   const folder = newFolder('editions')
-  const seeds = process.env.SEED ? [Number(process.env.SEED)] : Array.from({ length: short ? 3 : 30 }, (_, i) => i + 1)
+  const seeds = process.env.SEED ? [Number(process.env.SEED)].filter(Number.isInteger) : Array.from({ length: short ? 3 : 30 }, (_, i) => i + 1)
   for (const seed of seeds) {
     const random = new Random(seed)
     const feed = randomFeed(random)
@@ -184,12 +185,17 @@ export async function drill(check, { short, skip }) {
       await sales.checkDisguises(random, feed, 3)
       await checkRealChanges(random, sales, feed)
     })
+    if (!short || seed <= 2) await withSales(check, folder, `series-${seed}`, ['gtfs', filesOf(feed)], 20, (sales) => checkSeries(random, sales, feed))
   }
-  for (const name of short || process.env.SEED ? [] : realFeeds) {
+  for (const name of realFeeds.filter((each) => (process.env.SEED ? each === process.env.SEED : !short))) {
     const archive = realData(`${name}/${name}.zip`)
     const feed = archive && madeCurrent(tablesOf(unzip(readFileSync(archive))))
-    if (feed) await withSales(check, folder, name, ['gtfs', filesOf(feed)], 500, (sales) => sales.checkDisguises(new Random(500), feed, 4))
-    else skip(name, missingData(name))
+    if (!feed) {
+      skip(name, missingData(name))
+      continue
+    }
+    await withSales(check, folder, name, ['gtfs', filesOf(feed)], 500, (sales) => sales.checkDisguises(new Random(500), feed, 4))
+    await withSales(check, folder, `series-${name}`, ['gtfs', filesOf(feed)], 100, (sales) => checkSeries(new Random(20), sales, feed))
   }
   const national = ['cn-timetable-2019', 'cn-stations-2024/stations.txt'].map(realData)
   if (!short && !process.env.SEED) await (national.every(Boolean) ? drillNational(check, folder, ...national) : skip('the national tables', missingData('cn-timetable-2019')))
