@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "back_office/departure_board/departure_rows.h"
+#include "catalog/timetable/lasting_keys.h"
 #include "catalog/timetable/position.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
@@ -180,6 +181,11 @@ class board_search {
       if (train != nullptr && scheduled_route(*train).matches) {
         recorded_.insert(c.id);
       }
+      if (itinerary_no && !route.calls.empty() && !schedule_.runs(c.id) &&
+          position(c.id.service) < schedule_.services.size()) {
+        former_.emplace(lasting_key_of(schedule_.services[position(c.id.service)], c.id.day),
+                        day_start + seconds{route.calls.front().departs_s});
+      }
       if (route.matches) {
         auto const start = itinerary_no ? day_start : day_start_of(*train, route, c.id.day);
         consider(c, route, start);
@@ -191,10 +197,20 @@ class board_search {
     auto const& route = scheduled_route(train);
     for (auto day = first_day_; route.matches && day <= last_day_; day = day + 1) {
       if (auto const id = departure_id{train.id, day};
-          schedule_.runs(id) && !recorded_.contains(id)) {
+          schedule_.runs(id) && !recorded_.contains(id) && !ran_under_other_id(train, day)) {
         consider({.id = id}, route, day_start_of(train, route, day));
       }
     }
+  }
+
+  // A departure that had arrived when an import gave its day to another service keeps its id.
+  bool ran_under_other_id(service const& train, service_day day) const {
+    if (former_.empty()) return false;
+    auto const [first, end] = former_.equal_range(lasting_key_of(train, day));
+    return std::any_of(first, end, [&](auto const& each) {
+      return std::chrono::abs(each.second - schedule_.departs_at(train, day, stop_index{})) <
+             std::chrono::hours{12};
+    });
   }
 
   void consider(board_candidate c, board_route const& route, instant day_start) {
@@ -290,6 +306,7 @@ class board_search {
   std::vector<board_route> scheduled_routes_;  // by service, each made at its first use
   std::unordered_map<std::int64_t, board_route> recorded_routes_;
   std::unordered_set<departure_id> recorded_;  // those that the timetable would add again
+  std::unordered_multimap<std::string_view, instant> former_;  // starts, by lasting key
   std::vector<board_candidate> found_;
 };
 

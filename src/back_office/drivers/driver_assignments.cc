@@ -31,6 +31,7 @@ std::string service_timing(service const& run) {
 
 // Services that share their timing and a day, like a bus and its relief, are known only by key.
 std::string distinct_timing(timetable const& schedule, service const& run) {
+  if (run.calls.empty()) return "withdrawn";
   auto const timing = service_timing(run);
   auto const has_twin = std::ranges::any_of(schedule.services, [&](service const& other) {
     return !other.calls.empty() &&

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/fare_periods.h"
 #include "catalog/feed/import_report.h"
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/known_names.h"
@@ -407,14 +408,18 @@ draft_result<void> draft_view::check_edits() const {
   return check_unused(removed);
 }
 
-// The first edit of an entity finds it as the source has it.
+// The first edit of an entity finds it as the source has it. Until a scheduled change, a price may
+// differ from the source's even if its latest value does not.
 void draft_view::record_source_values(catalog_editor& editor) const {
   for (auto const& [name, edit] : edits_) {
     if (source_file_of(name.first).empty()) continue;
     auto const before = json_text_of(collection_named(name.first).read(base_, name.second));
     auto const entry = editor.source().try_emplace(name, source_value{before}).first;
     entry->second.conflict_on.reset();
-    if (entry->second.json == edit.value) editor.source().erase(entry);
+    if (entry->second.json == edit.value &&
+        !(is_price_table(name.first) && has_scheduled_change(editor.prices(), today_))) {
+      editor.source().erase(entry);
+    }
   }
 }
 

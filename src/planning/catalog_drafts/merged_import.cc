@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/fare_periods.h"
 #include "catalog/timetable/night_services.h"
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/entity_json.h"
@@ -105,14 +106,12 @@ class entity_merger {
   }
 
  private:
+  // The record of a price also says whose it is until a scheduled change, so it stays until then.
+  bool awaits_change(collection const& of) const {
+    return is_price_table(of.is.name) && has_scheduled_change(in_force_.prices(), view_.today());
+  }
+
   bool is_supplied(collection const& of) const {
-    // The record also says what a price is until a scheduled change, even if the source has that.
-    auto const is_pending = [this](fare_period const& period) {
-      return period.is_own && period.last_day >= view_.today();
-    };
-    if (is_price_table(of.is.name) && std::ranges::any_of(in_force_.prices().earlier, is_pending)) {
-      return false;
-    }
     auto const file = source_file_of(of.is.name);
     return made_.is_same_source &&
            (made_.supplied.contains(file) || (request_.format == feed_format::native &&
@@ -125,9 +124,11 @@ class entity_merger {
          each != values.end() && each->first.first == of.is.name; ++each) {
       auto const own = of.read(in_force_, each->first.second);
       auto const base = value_of_edit({each->second.json, {}});
-      if (own.has_value() == deletes || own == base) continue;
+      if (own.has_value() == deletes || (own == base && !awaits_change(of))) continue;
       auto const key = renamed_(of, each->first.second);
-      if (has_other_currency && is_price_table(of.is.name) && of.is.name != "areas") {
+      if (own == base) {
+        recorded_[{std::string{of.is.name}, key}] = {json_text_of(of.read(view_.base(), key))};
+      } else if (has_other_currency && is_price_table(of.is.name) && of.is.name != "areas") {
         note_conflict(of, key, "is dropped, since the currency changes");
       } else {
         merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second.conflict_on);
@@ -141,7 +142,7 @@ class entity_merger {
                  entity_value const& own,
                  std::optional<service_day> conflict_on) {
     auto const next = of.read(view_.base(), key);
-    auto merged = merge_entity(base, own, next, is_supplied(of));
+    auto merged = merge_entity(base, own, next, is_supplied(of) && !awaits_change(of));
     if (merged.value != next) {
       auto edit = view_.edit(of, key, merged.value);
       if (!edit && merged.value && own != merged.value) {

@@ -84,8 +84,8 @@ result<after_sale_request<Command>> booking_request_of(request_context const& c,
 result<leg_request> new_leg_of(timetable const& schedule,
                                auto const& body,
                                std::string const& prefix) {
-  auto leg =
-      TRY(resolve_leg(schedule, {body.departure_id, body.from, body.to, body.class_}, prefix));
+  auto leg = TRY(resolve_requested_leg(
+      schedule, {body.departure_id, body.from, body.to, body.class_}, prefix));
   if (body.seats) {
     leg.seats = contract::list_of(*body.seats, [](contract::SeatChoice const& each) {
       return named_seat{.coach = each.coach, .label = each.seat};

@@ -55,8 +55,8 @@ async_result<order_response> create_waitlist_order(request_context const& c,
   auto legs = std::vector<leg_request>{};
   for (auto const& each : body.wishes) {
     auto const leg =
-        TRY(resolve_leg(c.schedule, {each.departure_id, each.from, each.to, each.class_},
-                        path_in("wishes", legs.size()) + '.'));
+        TRY(resolve_requested_leg(c.schedule, {each.departure_id, each.from, each.to, each.class_},
+                                  path_in("wishes", legs.size()) + '.'));
     legs.push_back(leg);
     order.wishes.push_back({.departure = leg.departure,
                             .from = leg.from,

@@ -102,7 +102,11 @@ result<std::vector<chosen_leg>> read_outward(public_context const& c, std::strin
   }
   auto out = std::vector<chosen_leg>{};
   for (auto const& each : *legs) {
-    auto const leg = TRY(read_leg(c.schedule, each, path_in("outward", out.size()), 0));
+    auto const path = path_in("outward", out.size());
+    auto const leg = TRY(read_leg(c.schedule, each, path, 0));
+    if (!c.schedule.runs(leg.departure)) {
+      return refuse(refusal_code::unknown_departure, path + ".departure_id");
+    }
     auto const* const fare = find_fare(c.catalog.products, leg.product);
     if (fare == nullptr) return refuse(refusal_code::unknown_product, "outward");
     out.push_back({leg.departure, {leg.from, leg.to}, leg.place_class, fare});

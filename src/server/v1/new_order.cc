@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "catalog/timetable/boarding_day.h"
+#include "catalog/timetable/position.h"
 #include "identity/accounts/traveller_type.h"
 #include "platform/base/enum_table.h"
 #include "platform/text/json_text.h"
@@ -157,6 +158,7 @@ result<void> read_passengers(request_context const& c,
     order.travellers.push_back(TRY(read_traveller(c.accounts, c.catalog, list[i], path, names)));
     order.choices.push_back(TRY(read_choices(list[i], path, order.legs.size())));
     for (auto const& leg : order.legs) {
+      if (!c.schedule.runs(leg.departure)) continue;
       TRY(check_age(c.catalog, order.travellers.back(), order.choices.back().on_lap,
                     day_of_leg(c.schedule, leg), path));
     }
@@ -285,7 +287,7 @@ result<leg_request> read_leg(timetable const& schedule,
   auto const to = TRY(fields.text("to", kPlaceBytesMax));
   auto const code = TRY(fields.text("class", kShortBytesMax));
   auto seats = TRY(read_seats(fields, passengers));
-  auto leg = TRY(resolve_leg(schedule, {id, from, to, code}, path + '.'));
+  auto leg = TRY(resolve_requested_leg(schedule, {id, from, to, code}, path + '.'));
   leg.seats = std::move(seats);
   TRY(read_places(fields, leg));
   if (fields.has("product")) {
@@ -308,6 +310,16 @@ result<leg_request> resolve_leg(timetable const& schedule,
                      .stations = stations_of(*departure.run, stops.from, stops.to)};
 }
 
+result<leg_request> resolve_requested_leg(timetable const& schedule,
+                                          leg_names const& names,
+                                          std::string const& prefix) {
+  auto const id = parse_departure_id(names.departure);
+  if (id && position(id->service) < schedule.services.size() && !schedule.runs(*id)) {
+    return leg_request{.departure = *id, .to = stop_index{1}, .seats = {}};
+  }
+  return resolve_leg(schedule, names, prefix);
+}
+
 std::vector<departure_id> departures_of(std::vector<leg_request> const& legs) {
   return contract::list_of(legs, &leg_request::departure);
 }
@@ -318,6 +330,7 @@ result<new_order> read_travellers(request_context const& c,
   auto all = new_order{};
   TRY(read_passengers(c, all, list));
   for (auto const& leg : legs) {
+    if (!c.schedule.runs(leg.departure)) continue;
     TRY(check_ages(c.catalog, all, day_of_leg(c.schedule, leg)));
   }
   return all;

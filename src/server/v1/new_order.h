@@ -61,7 +61,13 @@ struct leg_names {
 // unknown_station, not_served, unknown_class.
 result<leg_request> resolve_leg(timetable const&, leg_names const&, std::string const& prefix);
 
-// One of an order's `legs`, for so many passengers with seats.
+// The same for a command to the engine, which alone refuses a departure that no longer runs: the
+// request may be the repeat of one that it accepted before the timetable changed.
+result<leg_request> resolve_requested_leg(timetable const&,
+                                          leg_names const&,
+                                          std::string const& prefix);
+
+// One of an order's `legs`, for so many passengers with seats, as resolve_requested_leg() reads it.
 result<leg_request> read_leg(timetable const&,
                              boost::json::value const&,
                              std::string const& path,

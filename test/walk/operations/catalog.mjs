@@ -27,13 +27,18 @@ function planRetiming(tally, random) {
   return service && { service, shift }
 }
 
-/** The three-way merge: what agreed with the last feed follows the next one, and the rest is the operator's. */
-function merged({ edition, feed: last }, next) {
+/**
+ * The three-way merge: what agreed with the last feed follows the next one, and the rest is the operator's.
+ * A feed that has the price which the operator has scheduled does not bring it forward.
+ */
+function merged({ edition, feed: last, today }, next) {
   const shifts = mapValues(feedServices, (_, service) => {
     const [own, was, now] = [edition, last, next].map((each) => each.shifts[service] ?? 0)
     return own === was ? now : own
   })
-  return { rates: mapValues(edition.rates, (rate) => (rate === last.rate ? next.rate : rate)), shifts: { ...edition.shifts, ...shifts } }
+  const isScheduled = Object.keys(edition.rates).some((first) => first > today) && next.rate === rateOf(edition, { day: Infinity })
+  const sourceRate = isScheduled ? edition.sourceRate : next.rate
+  return { sourceRate, rates: mapValues(edition.rates, (rate) => (rate === edition.sourceRate ? sourceRate : rate)), shifts: { ...edition.shifts, ...shifts } }
 }
 
 /** Activates a draft. Each edit is an entity's path, and the fields to set. */

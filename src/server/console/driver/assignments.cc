@@ -4,9 +4,11 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/departure_board/departure_rows.h"
 #include "back_office/drivers/driver_assignments.h"
 #include "back_office/drivers/refusals.h"
 #include "back_office/drivers/refused_check_ins.h"
+#include "catalog/timetable/position.h"
 #include "contract/driver.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/identity.h"
@@ -48,8 +50,21 @@ std::vector<contract::RefusedCheckIn> refused_check_ins_json(request_context con
   });
 }
 
+// Also one that ran under an earlier timetable.
+result<known_departure> listed_departure(request_context const& c) {
+  auto const id = parse_departure_id(c.path());
+  auto const is_recorded = [&](sql::connection& db) {
+    return find_departure_record(db, *id).has_value();
+  };
+  if (id && position(id->service) < c.schedule.services.size() && !c.schedule.runs(*id) &&
+      c.reporting.read(is_recorded)) {
+    return known_departure{*id, &c.schedule.services[position(id->service)]};
+  }
+  return departure_of(c.schedule, c.path(), "id");
+}
+
 result<contract::DepartureDrivers> get_departure_drivers(request_context const& c) {
-  auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
+  auto const departure = TRY(listed_departure(c));
   auto const assigned = drivers_of(c.records, c.schedule, *departure.run, departure.id.day);
   auto candidates = contract::list_of(c.accounts.access().book()->grants(), &grant::holder);
   std::erase_if(candidates, [&](account_id each) { return !may_drive(c, each); });
