@@ -389,6 +389,7 @@ terms:
   discounts: {en: "discounts", zh: "折扣"}
   areas: {en: "fare zones", zh: "票价区"}
   area-fares: {en: "zone fares", zh: "分区票价"}
+  conditional-fares: {en: "fares with conditions", zh: "附条件的票价"}
   bands: {en: "distance bands", zh: "里程区段"}
   festivals: {en: "holiday periods", zh: "节假日"}
   rule-sets: {en: "refund and change rules", zh: "退改规则"}

@@ -744,6 +744,7 @@ schemas:
         discounts,
         areas,
         area-fares,
+        conditional-fares,
         bands,
         festivals,
         rule-sets,

@@ -187,6 +187,7 @@ schemas:
       departure_id: {type: string}
       date: {type: string, format: date, description: Service day.}
       service: {type: string, description: Train number as shown.}
+      title: {$ref: ServiceTitle}
       mode: {$ref: TransportMode}
       kind: {type: string}
       origin: {$ref: BoardStop}

@@ -351,11 +351,12 @@ schemas:
         type: array
         items:
           type: object
-          required: [code, name, name_en]
+          required: [code, name, name_en, return_codes]
           properties:
             code: {type: string}
             name: {type: string}
             name_en: {type: [string, "null"]}
+            return_codes: {type: array, items: {type: string}, description: The stations of its place where services call on their way back.}
         description: In the order of the first call at each.
       priced_stations: {type: integer, description: "How many of them, from the first, `fares` and `prices` cover."}
       fares:

@@ -653,6 +653,7 @@ schemas:
       - {$ref: DraftDiscount}
       - {$ref: DraftArea}
       - {$ref: DraftAreaFare}
+      - {$ref: DraftConditionalFare}
       - {$ref: DraftBands}
       - {$ref: DraftFestival}
       - {$ref: DraftTomlDocument}
@@ -734,6 +735,8 @@ schemas:
       longitude: {type: [number, "null"]}
       address: {type: [string, "null"]}
       directions: {type: [string, "null"]}
+      place: {type: array, items: {type: string}, readOnly: true, description: The codes of the other stations of its place.}
+      near: {type: string, readOnly: true, description: "If it has a namesake elsewhere, the nearest station."}
 
   DraftCarrier:
     type: object
@@ -771,6 +774,7 @@ schemas:
       entity: {type: string, description: Its key.}
       source: {type: [object, "null"], readOnly: true, description: Null if the source lacks it.}
       own: {type: [object, "null"], readOnly: true, description: Null if the operator deleted it.}
+      source_amount: {type: integer, readOnly: true, description: "For a fare that the source lacks, its area fare for the same ride."}
       conflict: {type: boolean, description: The source has changed it since.}
       conflict_on: {type: [string, "null"], format: date, readOnly: true}
 
@@ -915,7 +919,7 @@ schemas:
       conditional_fares:
         type: integer
         readOnly: true
-        description: The imported area fares that depend on routes or times. They apply, but are not listed.
+        description: The imported area fares that depend on routes or times. `conditional-fares` lists them.
       currency: {type: string, readOnly: true, description: That of `network`.}
       currency_exponent: {type: integer, readOnly: true}
 
@@ -965,6 +969,23 @@ schemas:
       to: {type: [string, "null"]}
       class: {type: [string, "null"]}
       type: {type: [string, "null"]}
+      amount: {type: integer, description: In minor units.}
+
+  DraftConditionalFare:
+    type: object
+    description: "`conditional-fares/{from},{to},{class},{type},{condition}[,{number}]`: an imported area fare that depends on lines, times or
+      the areas passed. Only its amount can be changed."
+    required: [amount]
+    properties:
+      from: {type: [string, "null"]}
+      to: {type: [string, "null"]}
+      class: {type: [string, "null"]}
+      type: {type: [string, "null"]}
+      condition:
+        type: [string, "null"]
+        description: "Terms joined by `;`: `line:ID`, `via:AREA`, `departs:` or `arrives:` with hours and weekdays, and `other:line`, `other:from`
+          or `other:to` for those that no other fare names."
+      number: {type: [string, "null"], description: Tells fares with the same conditions apart.}
       amount: {type: integer, description: In minor units.}
 
   DraftBands:

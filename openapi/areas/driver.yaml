@@ -211,6 +211,7 @@ schemas:
     properties:
       departure_id: {type: string}
       service: {type: string}
+      title: {$ref: ServiceTitle}
       closes_at: {type: string, format: date-time, description: "When check-in ends, and a device must delete the names."}
       stops: {type: array, items: {$ref: DriverStop}}
       passengers: {type: array, items: {$ref: DriverPassenger}, description: By seat.}

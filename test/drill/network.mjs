@@ -52,6 +52,8 @@ async function checkOwnFares(o) {
   const done = o.import('gtfs', valley(later('t2', 'A1', 4)))
   o.same('an own fare outlasts the next edition', [done.code, await price(o)], [0, 2700])
   o.same('and a rise of the fares around it', [o.import('gtfs', valley(priced('22.00'))).code, await price(o), (await o.legs('A', 'B', date))[0].classes[0].price.amount], [0, 2700, 2200])
+  const [hiding] = await o.inForce('own-changes')
+  o.same('which is a conflict, with the price that it hides', [hiding.conflict, hiding.source_amount], [true, 2200])
   o.same('--discard-edits gives it up', [o.import('gtfs', valley(), '--discard-edits').code, await price(o), await o.inForce('own-changes')], [0, 2000, []])
 
   const season = valley(priced('24.00'), (tables) => (tables.calendar[0].start_date = compact(day(12))))
@@ -73,6 +75,37 @@ async function checkAgreedRise(o) {
   await o.edit({ [`fare-periods/${day(9)}`]: {}, [`area-fares/${key}`]: { amount: 2300 } })
   for (const again of ['', ', also the second time']) {
     o.same(`a feed with the scheduled price does not bring it forward${again}`, [o.import('gtfs', valley(priced('23.00'))).code, await price(o, day(8)), await price(o, day(9))], [0, 2000, 2300])
+  }
+}
+
+const lineFare = (tables) => (tables.fare_rules = [{ fare_id: 'flat', route_id: tables.routes[0].route_id }])
+
+async function checkLineFares(o) {
+  const [{ key, condition }] = await o.inForce('conditional-fares')
+  o.same('a fare of one line is listed with it', condition, `line:${(await o.leg('101', 'A', 'C', date)).line.id}`)
+  await o.edit({ [`fare-periods/${day(9)}`]: {}, [`conditional-fares/${key}`]: { amount: 2200 } })
+  const prices = async () => [await price(o, day(8)), await price(o, day(9)), await conflicts(o)]
+  o.same('a scheduled rise covers it', await prices(), [2000, 2200, []])
+  const otherId = (tables) => [...tables.trips, ...tables.routes].forEach((row) => (row.route_id = 'line-9'))
+  o.same('also once its route has another id', [o.import('gtfs', valley(otherId, lineFare)).code, await prices()], [0, [2000, 2200, []]])
+}
+
+async function checkCorrection(o) {
+  const thisSeason = (tables) => (tables.calendar[0].end_date = compact(day(9)))
+  const next = valley(priced('24.00'), later('t1', 'A1', 10), addStop('E', 'Elm', 52), addRoute('r2'), addTrip('201', { route_id: 'r2' }, { D: '16:00', E: '17:00' }), (tables) => (tables.calendar[0].start_date = compact(day(10))))
+  o.import('gtfs', next)
+  const ticket = await o.buy(await o.leg('101', 'A', 'C', day(11)))
+  const sold = await o.ride(ticket)
+  await o.edit({ 'stations/B': { name: 'Birchwood Green' }, [`area-fares/${(await o.inForce('area-fares'))[0].key}`]: { amount: 2500 } })
+  await o.operate(await o.leg('101', 'A', 'C', day(12)), 'shift', { departs_at: at(day(12), '12:40') })
+  const seen = async () => [
+    ...(await Promise.all([9, 10, 12].map(async (days) => [await times(o, day(days)), await price(o, day(days))]))),
+    (await o.leg('201', 'D', 'E', day(10)))?.line.name, await o.ride(ticket), await conflicts(o),
+  ]
+  const expected = [[['12:05'], 2100], [['12:10'], 2500], [['12:40'], 2500], 'R2', sold, []]
+  const correction = valley(thisSeason, priced('21.00'), later('t1', 'A1', 5))
+  for (const [what, files] of [['a correction of this season leaves the next one alone', correction], ['also the second time', correction], ['and outlasts the next one', next]]) {
+    o.same(what, [o.import('gtfs', files).code, await seen()], [0, expected])
   }
 }
 
@@ -159,6 +192,8 @@ async function checkDecisions(o) {
   const caughtUp = o.import('gtfs', valley(unnumbered, twoPeriods, addTrip('105', {}, { A1: '18:00', B: '19:00', C: '20:00', D: '21:00' })))
   o.same('extra departures are on sale once when the feed catches up', [caughtUp.code, await free(5), await free(6)], [0, ...before])
   const leg = await noon(5)
+  await o.operate(await noon(7), 'copy', { departs_at: at(day(7), '15:00'), number: `${leg.service}A` })
+  o.same('an extra one has no trip id either', (await o.legs('A', 'C', day(7))).map(({ title }) => title), ['V1', 'V1', undefined])
   o.same('passengers see the line of a bus without a number', [leg.title, leg.line.name], ['V1', 'V1'])
 }
 
@@ -220,6 +255,8 @@ async function checkPlaces(o) {
   const held = await o.client.hold(o.token, { legs: legs.map((leg) => ({ departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: 'seat' })), passengers: [{ name: 'Ada Example' }] })
   o.check('and sold in one order', held.status === 201, held.text)
   o.same('a return leaves from either side', await numbers(o, 'C', 'B'), ['102', '206'])
+  const matrix = await o.get(`${drafts}/in-force/services/gtfs:vl:t1/fares`)
+  o.same('the fare editor knows the stops of the way back', matrix.stations.map((stop) => stop.return_codes), [['A'], ['B', 'B2'], ['C', 'C2'], ['D']])
   const { stations } = await o.get('stations?q=Birchwood')
   o.check('namesakes far apart are two places, told apart by a neighbour', stations.length === 2 && new Set(stations.map(({ near }) => near)).size === 2, JSON.stringify(stations))
   const starts = (await journeys(o, 'Birchwood', 'D')).map(({ legs: [{ from }] }) => from.near)
@@ -289,6 +326,8 @@ export async function drill(check) {
   const companies = [
     [checkOwnFares, valley()],
     [checkAgreedRise, valley()],
+    [checkLineFares, valley(lineFare)],
+    [checkCorrection, valley()],
     [checkOwnServices, valley()],
     [checkOwnDays, valley(noSundays)],
     [checkMappings, [...valley(), ['passengers.csv', 'type,percent\nchild,30\n']]],

@@ -1,6 +1,7 @@
 #include "catalog/bundle/carried_services.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <set>
 #include <string>
@@ -144,7 +145,52 @@ calendar days_left_by(service_heir const& heir, timetable const& imported, calen
   return normalized(std::move(out));
 }
 
+// Keeps the days that `days_of` gives for each service of the source. Returns how many have any.
+std::size_t keep_days(timetable& imported,
+                      timetable const& previous,
+                      service_heirs& heirs,
+                      std::function<calendar(service const&)> const& days_of) {
+  auto kept = std::size_t{0};
+  auto keys = std::set<std::string>{};
+  for (auto const& old : previous.services) {
+    auto days = old.calls.empty() || old.is_extra || old.is_own ? calendar{} : days_of(old);
+    if (!have_common_day(days, days)) {
+      continue;
+    }
+    ++kept;
+    auto& next = imported.services[position(old.id)];
+    if (keys.empty()) {
+      keys = trip_keys_of(imported);
+    }
+    auto const is_key_free = old.key == next.key || !keys.contains(old.key);
+    auto both = !next.calls.empty() && is_key_free && is_same_trip(old, previous, next, imported)
+                    ? union_of(imported.calendars[next.days], days)
+                    : std::nullopt;
+    if (both) {
+      next.days = index_of_days(imported, *both);
+      add_former_keys(next, old, keys);
+    } else if (auto const id = carry_service(imported, previous, old, std::move(days));
+               id != old.id) {
+      heirs.emplace(old.id, service_heir{.id = id});
+    }
+  }
+  return kept;
+}
+
 }  // namespace
+
+service_day last_day_of(timetable const& schedule) {
+  auto last = service_day{0};
+  for (auto const& run : schedule.services) {
+    if (run.calls.empty()) {
+      continue;
+    }
+    auto const& days = schedule.calendars[run.days];
+    last = days.weekdays != 0 ? std::max(last, days.until) : last;
+    last = !days.added.empty() ? std::max(last, days.added.back()) : last;
+  }
+  return last;
+}
 
 service_day first_day_of(timetable const& schedule) {
   auto first = service_day{std::numeric_limits<std::int32_t>::max()};
@@ -212,40 +258,34 @@ void keep_days_before_start(timetable& imported,
                             import_report& report) {
   auto const start = first_day_of(imported);
   auto const today = previous.today(now);
-  auto kept = std::size_t{0};
-  auto keys = std::set<std::string>{};
-  for (auto const& old : previous.services) {
-    if (old.calls.empty() || old.is_extra || old.is_own ||
-        start - today < -arrival_s(old.calls.back()) / kDayLengthS - 2) {
-      continue;
-    }
-    auto const last = start + (-1 - days_later_in(imported, heirs, old));
-    auto days = restricted(previous.calendars[old.days], first_open_day(previous, old, now), last);
-    if (!have_common_day(days, days)) {
-      continue;
-    }
-    ++kept;
-    auto& next = imported.services[position(old.id)];
-    if (keys.empty()) {
-      keys = trip_keys_of(imported);
-    }
-    auto const is_key_free = old.key == next.key || !keys.contains(old.key);
-    auto both = !next.calls.empty() && is_key_free && is_same_trip(old, previous, next, imported)
-                    ? union_of(imported.calendars[next.days], days)
-                    : std::nullopt;
-    if (both) {
-      next.days = index_of_days(imported, *both);
-      add_former_keys(next, old, keys);
-    } else if (auto const id = carry_service(imported, previous, old, std::move(days));
-               id != old.id) {
-      heirs.emplace(old.id, service_heir{.id = id});
-    }
-  }
+  auto const kept = keep_days(imported, previous, heirs, [&](service const& old) {
+    if (start - today < -arrival_s(old.calls.back()) / kDayLengthS - 2) return calendar{};
+    return restricted(previous.calendars[old.days], first_open_day(previous, old, now),
+                      start + (-1 - days_later_in(imported, heirs, old)));
+  });
   if (kept > 0 && start > today) {
     add_former_stop_ids(imported, previous);
     report.note({"", 0, "days_kept",
                  fmt::format("the timetable starts on {}; until then, {} services run as before",
                              to_text(start), kept)});
+  }
+}
+
+void keep_later_edition(timetable& imported,
+                        timetable const& previous,
+                        service_heirs& heirs,
+                        service_day from,
+                        import_report& report) {
+  auto const end = last_day_of(previous);
+  auto const kept = keep_days(imported, previous, heirs, [&](service const& old) {
+    return restricted(previous.calendars[old.days], from + -days_later_in(imported, heirs, old),
+                      end);
+  });
+  if (kept > 0) {
+    add_former_stop_ids(imported, previous);
+    report.note({"", 0, "days_kept",
+                 fmt::format("from {}, the {} services of the later timetable run as before",
+                             to_text(from), kept)});
   }
 }
 

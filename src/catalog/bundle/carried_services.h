@@ -25,6 +25,13 @@ std::string route_of_line(timetable const&, std::string_view line);
 void keep_days_before_start(
     timetable& imported, timetable const& previous, service_heirs&, instant now, import_report&);
 
+// Likewise those from a day after its end.
+void keep_later_edition(timetable& imported,
+                        timetable const& previous,
+                        service_heirs&,
+                        service_day from,
+                        import_report&);
+
 // Keeps the operator's own services, and the extra departures that have not arrived, without the
 // days on which the source has them now.
 void keep_own_services(timetable& imported,
@@ -32,7 +39,8 @@ void keep_own_services(timetable& imported,
                        service_heirs const&,
                        instant now);
 
-// The first day that any of its calendars speaks about.
+// The first and the last day that any of its calendars speaks about.
 service_day first_day_of(timetable const&);
+service_day last_day_of(timetable const&);
 
 }  // namespace chepiao

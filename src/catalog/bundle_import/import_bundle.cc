@@ -173,7 +173,8 @@ class bundle_importer {
     auto feed = read_feed(options, merge.previous(), progress);
     auto const first_day = first_day_of(feed.schedule);
     auto const is_same_source = source_.format.value_or(request_.format) == request_.format;
-    merge.finish(feed, keeps_setup_, is_same_source, today_);
+    auto const later = source_.add_edition(first_day, last_day_of(feed.schedule), today_);
+    merge.finish(feed, keeps_setup_, is_same_source, later, today_);
     auto const& preset = stated != nullptr ? *stated : suitable_preset(feed.schedule, own_rules);
     auto prices = read_tariff(feed, preset);
     if (prices.categories.empty()) {
@@ -215,8 +216,8 @@ class bundle_importer {
     drop_notes_about_used_files(feed.report);
     if (mapping) supplied_.emplace("formations.toml");
     if (rules_file) supplied_.emplace("rules.toml");
-    return {std::move(bundle), std::move(feed.report), first_day, std::move(supplied_),
-            is_same_source};
+    return {std::move(bundle),    std::move(feed.report), first_day,
+            std::move(supplied_), is_same_source,         later};
   }
 
  private:

@@ -60,6 +60,8 @@ struct imported_bundle {
   // Which parts are the source's, and not merely kept: names of side files and native fare tables.
   std::set<std::string, std::less<>> supplied{};
   bool is_same_source = true;  // as in service_merge
+  // The first day that stays as it is in force, because the source corrects an earlier edition.
+  std::optional<service_day> later_edition_from{};
 };
 
 // The format of a folder or zip archive, by the names of its tables. Throws unusable_feed:

@@ -59,6 +59,7 @@ timetable const* timetable_merge::previous() const {
 void timetable_merge::finish(imported& feed,
                              bool keeps_setup,
                              bool is_same_source,
+                             std::optional<service_day> later_edition_from,
                              service_day today) const {
   if (in_force_ == nullptr) {
     return;
@@ -66,6 +67,9 @@ void timetable_merge::finish(imported& feed,
   auto& schedule = feed.schedule;
   if (keeps_setup) {
     keep_days_before_start(schedule, *previous(), feed.heirs, now_, feed.report);
+    if (later_edition_from) {
+      keep_later_edition(schedule, *previous(), feed.heirs, *later_edition_from, feed.report);
+    }
     merge_service_edits(schedule, {*plain(), *previous(), today, is_same_source}, feed.heirs,
                         feed.report);
     keep_own_services(schedule, *previous(), feed.heirs, now_);

@@ -18,8 +18,12 @@ class timetable_merge {
   // The timetable as its source had it; null before the first import.
   timetable const* previous() const;
 
-  // Leaves the timetable with its index.
-  void finish(imported&, bool keeps_setup, bool is_same_source, service_day today) const;
+  // Leaves the timetable with its index. The days from `later_edition_from` stay as they are.
+  void finish(imported&,
+              bool keeps_setup,
+              bool is_same_source,
+              std::optional<service_day> later_edition_from,
+              service_day today) const;
 
  private:
   timetable const* plain() const;

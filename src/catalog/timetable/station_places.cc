@@ -151,6 +151,13 @@ std::optional<station_id> station_ever_called(timetable const& schedule, std::st
   return found;
 }
 
+std::string boarding_point_text(timetable const& schedule, station_id id) {
+  auto const* const stop = schedule.find(id);
+  if (stop == nullptr) return {};
+  return stop->address + (stop->address.empty() || stop->directions.empty() ? "" : " · ") +
+         stop->directions;
+}
+
 station_places const& places_of(timetable const& schedule) {
   return schedule.lookup->station_groups;
 }

@@ -49,6 +49,9 @@ class station_places {
 // The station with this code, or else the one that had it before.
 std::optional<station_id> station_ever_called(timetable const&, std::string const& code);
 
+// A station's address and directions in one line; empty if it has neither.
+std::string boarding_point_text(timetable const&, station_id);
+
 // Those of a timetable.
 station_places const& places_of(timetable const&);
 

@@ -21,6 +21,10 @@ std::int32_t index_of_area(tariff const& t, std::string const& name) {
                                                   all.begin());
 }
 
+std::string_view name_of_area(tariff const& prices, std::int32_t index) {
+  return index < 0 ? std::string_view{} : prices.areas.areas[static_cast<std::size_t>(index)].name;
+}
+
 class area_collection final : public tariff_list_collection<fare_area> {
  public:
   area_collection()
@@ -116,18 +120,11 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
   bool may_have_key(tariff const& prices,
                     area_fare const& row,
                     entity_key const& key) const override {
-    return row.from < 0 || prices.areas.areas[static_cast<std::size_t>(row.from)].name == key[0];
+    return has_areas_of(prices, row, key);
   }
 
   entity_key key_of(timetable const& t, tariff const& prices, area_fare const& row) const override {
-    if (!is_plain_area_fare(row)) {
-      return {};
-    }
-    auto const area = [&](std::int32_t index) {
-      return index < 0 ? "" : prices.areas.areas[static_cast<std::size_t>(index)].name;
-    };
-    return {area(row.from), area(row.to), row.place_class ? class_code_of(t, *row.place_class) : "",
-            row.passenger ? passenger_name_of(*row.passenger) : row.category};
+    return is_plain_area_fare(row) ? area_fare_key(t, prices, row) : entity_key{};
   }
 
   boost::json::object value_of(timetable const&, area_fare const& row) const override {
@@ -157,9 +154,20 @@ bool is_plain_area_fare(area_fare const& f) {
          !f.arrives && f.through.empty();
 }
 
+entity_key area_fare_key(timetable const& t, tariff const& prices, area_fare const& f) {
+  return {std::string{name_of_area(prices, f.from)}, std::string{name_of_area(prices, f.to)},
+          f.place_class ? class_code_of(t, *f.place_class) : "",
+          f.passenger ? passenger_name_of(*f.passenger) : f.category};
+}
+
+bool has_areas_of(tariff const& prices, area_fare const& f, entity_key const& key) {
+  return name_of_area(prices, f.from) == key[0] && name_of_area(prices, f.to) == key[1];
+}
+
 void add_area_collections(collection_list& all) {
   all.push_back(std::make_unique<area_collection>());
   all.push_back(std::make_unique<area_fare_collection>());
+  add_conditional_fare_collection(all);
 }
 
 std::size_t count_conditional_fares(tariff const& prices) {

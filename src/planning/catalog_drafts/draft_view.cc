@@ -31,7 +31,8 @@ constexpr auto kEntitiesNamedMax = std::size_t{100};
 
 // What show() adds, so that a client can send back what it read.
 constexpr auto kShownFields = std::to_array<std::string_view>(
-    {"key", "etag", "edit", "exceptions", "service_id", "station_names", "conditional_fares"});
+    {"key", "etag", "edit", "exceptions", "service_id", "station_names", "conditional_fares",
+     "place", "near", "source_amount"});
 
 // "services/G1, services/G2"
 std::string names_text(boost::json::array const& entities) {

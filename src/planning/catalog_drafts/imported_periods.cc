@@ -26,23 +26,48 @@ class period_maker {
 
   // `start` is the first day of the source's prices; none if it has none.
   std::vector<fare_period> make(std::optional<service_day> start, bool keeps_own) && {
+    add_before(start, keeps_own, std::nullopt);
+    return without_repeats(*next_.prices);
+  }
+
+  // The source's prices last until `end`, and those in force then go on.
+  tariff make_until(service_day start, service_day end, bool keeps_own) && {
+    auto out = *next_.prices;
+    set_price_tables(out, *carried(in_force_.prices()));
+    add_before(start, keeps_own, end);
+    add({end, price_tables_of(*next_.prices)});
+    for (auto const& period : in_force_.prices().earlier) {
+      add({period.last_day, carried(*period.tables), period.is_own});
+    }
+    out.earlier = without_repeats(out);
+    return out;
+  }
+
+ private:
+  void add_before(std::optional<service_day> start,
+                  bool keeps_own,
+                  std::optional<service_day> end) {
     for (auto const& period : in_force_.prices().earlier) {
       if (!start || period.last_day < *start) {
         add({period.last_day, carried(*period.tables), period.is_own});
         continue;
       }
       add({*start + -1, carried(*period.tables)});
-      if (period.is_own && keeps_own) add({period.last_day, rebased(period), true});
+      if (period.is_own && keeps_own) {
+        add({std::min(period.last_day, end.value_or(period.last_day)), rebased(period), true});
+      }
     }
     if (start) add({*start + -1, carried(in_force_.prices())});
+  }
+
+  std::vector<fare_period> without_repeats(tariff const& latest) {
     while (!made_.empty() && !made_.back().is_own &&
-           have_same_price_tables(*made_.back().tables, *next_.prices)) {
+           have_same_price_tables(*made_.back().tables, latest)) {
       made_.pop_back();
     }
     return std::move(made_);
   }
 
- private:
   void add(fare_period period) {
     if (period.last_day >= today_ && (made_.empty() || period.last_day > made_.back().last_day)) {
       made_.push_back(std::move(period));
@@ -84,7 +109,19 @@ class period_maker {
   std::vector<fare_period> made_;
 };
 
+bool has_supplied_prices(imported_bundle const& made) {
+  return std::ranges::any_of(made.supplied, [](std::string const& file) {
+    return file == "fares.csv" || file == "rates.csv" || file == "bands.csv" ||
+           file == "area_fares.csv";
+  });
+}
+
 }  // namespace
+
+bool has_later_prices(imported_bundle const& made) {
+  return made.later_edition_from && has_supplied_prices(made) &&
+         made.bundle.prices->earlier.empty();
+}
 
 void date_imported_prices(imported_bundle& made,
                           base_catalog const& in_force,
@@ -93,12 +130,15 @@ void date_imported_prices(imported_bundle& made,
   auto const& old = in_force.prices();
   auto const& next = made.bundle;
   auto const today = in_force.schedule().today(request.now);
-  auto const supplies_prices = std::ranges::any_of(made.supplied, [](std::string const& file) {
-    return file == "fares.csv" || file == "rates.csv" || file == "bands.csv" ||
-           file == "area_fares.csv";
-  });
+  auto const supplies_prices = has_supplied_prices(made);
   auto const has_real_prices =
       !old.assumed && has_prices(old) && in_force.schedule().money == next.schedule->money;
+  if (has_later_prices(made) && has_real_prices) {
+    made.bundle.prices =
+        std::make_shared<tariff const>(period_maker{next, in_force, renamed, today}.make_until(
+            made.first_day, made.later_edition_from.value() + -1, request.keeps_edits()));
+    return;
+  }
   if (!next.prices->earlier.empty() || (supplies_prices && !has_real_prices) ||
       (old.earlier.empty() && (!supplies_prices || made.first_day <= today))) {
     return;

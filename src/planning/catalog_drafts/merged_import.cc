@@ -10,10 +10,13 @@
 
 #include "catalog/fare/fare_periods.h"
 #include "catalog/timetable/night_services.h"
+#include "planning/catalog_drafts/dated_prices.h"
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/entity_json.h"
+#include "planning/catalog_drafts/hidden_fares.h"
 #include "planning/catalog_drafts/imported_periods.h"
 #include "planning/catalog_drafts/renamed_entities.h"
+#include "platform/text/amount_text.h"
 
 namespace chepiao {
 namespace {
@@ -102,13 +105,56 @@ class entity_merger {
       made_.report.note(
           {"", 0, "edits_kept", fmt::format("{} changes from drafts stay", edits_.size())});
     }
+    if (has_later_prices(made_)) {
+      keep_price_records(values);
+    } else {
+      note_hidden_fares(values);
+    }
     made_.bundle.source_values = source_values_text(recorded_);
   }
 
  private:
+  // The records are about the latest prices, and those stay.
+  void keep_price_records(source_values const& values) {
+    std::erase_if(recorded_, [](auto const& each) { return is_price_table(each.first.first); });
+    for (auto const& [name, value] : values) {
+      if (is_price_table(name.first)) {
+        recorded_[{name.first, renamed_(collection_named(name.first), name.second)}] = value;
+      }
+    }
+  }
+
+  void note_hidden_fares(source_values const& values) {
+    auto const& fares = collection_named("fares");
+    for (auto const& [name, value] : values) {
+      if (name.first != fares.is.name || !value.json.empty()) continue;
+      auto const key = renamed_(fares, name.second);
+      auto const record = recorded_.find({name.first, key});
+      auto const own = fares.read(in_force_, name.second);
+      auto const now =
+          own && record != recorded_.end() ? fare_hidden_by(made_.bundle, key) : std::nullopt;
+      if (now && now != fare_hidden_by(in_force_.bundle, name.second) &&
+          own->at("amount") != count(*now)) {
+        record->second.conflict_on = view_.today();
+        note_conflict(fares, key,
+                      "stays, although the source's price for that ride is now " +
+                          amount_text(*now, made_.bundle.schedule->money));
+      }
+    }
+  }
+
   // The record of a price also says whose it is until a scheduled change, so it stays until then.
   bool awaits_change(collection const& of) const {
     return is_price_table(of.is.name) && has_scheduled_change(in_force_.prices(), view_.today());
+  }
+
+  // The prices in force on the last day that the import corrects. A change that the operator made
+  // only to the later edition is not among them.
+  std::optional<base_catalog> corrected_prices(collection const& of) const {
+    auto const& all = in_force_.prices();
+    if (!is_price_table(of.is.name) || !has_later_prices(made_)) return std::nullopt;
+    return with_price_tables(in_force_.bundle,
+                             price_tables_of(all.on(made_.later_edition_from.value() + -1)));
   }
 
   bool is_supplied(collection const& of) const {
@@ -120,11 +166,13 @@ class entity_merger {
 
   void merge_collection(collection const& of, source_values const& values, bool deletes) {
     auto const has_other_currency = in_force_.schedule().money != view_.base().schedule().money;
+    auto const corrected = corrected_prices(of);
     for (auto each = values.lower_bound({std::string{of.is.name}, {}});
          each != values.end() && each->first.first == of.is.name; ++each) {
       auto const own = of.read(in_force_, each->first.second);
       auto const base = value_of_edit({each->second.json, {}});
       if (own.has_value() == deletes || (own == base && !awaits_change(of))) continue;
+      if (corrected && own != of.read(*corrected, each->first.second)) continue;
       auto const key = renamed_(of, each->first.second);
       if (own == base) {
         recorded_[{std::string{of.is.name}, key}] = {json_text_of(of.read(view_.base(), key))};
@@ -155,7 +203,7 @@ class entity_merger {
       }
       if (*edit) edits_[{std::string{of.is.name}, key}] = **edit;
     }
-    if (merged.has_conflict) {
+    if (merged.has_conflict && !(is_price_table(of.is.name) && has_later_prices(made_))) {
       note_conflict(of, key,
                     next ? "stays, although the source has " + json_text_of(next)
                          : "stays, although the source no longer has it");

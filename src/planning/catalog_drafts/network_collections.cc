@@ -6,6 +6,7 @@
 #include "catalog/bundle/presets.h"
 #include "catalog/feed/cell_values.h"
 #include "catalog/timetable/known_names.h"
+#include "catalog/timetable/station_places.h"
 #include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/collection.h"
 #include "planning/catalog_drafts/draft_view.h"
@@ -123,6 +124,20 @@ class station_collection final : public collection {
 
   void remove(catalog_editor& out, entity_key const& key) const override {
     out.station_with_code(key[0]).is_deleted = true;
+  }
+
+  void describe(draft_view const& view,
+                entity_key const& key,
+                boost::json::object& out) const override {
+    auto const& t = view.base().schedule();
+    auto const id = t.station_by_code(key[0]);
+    if (!id) return;
+    auto others = std::vector<std::string>{};
+    for (auto const member : places_of(t).members_of(*id)) {
+      if (member != *id) others.push_back(t.find(member)->code);
+    }
+    if (!others.empty()) out["place"] = texts_json(others);
+    if (auto const landmark = places_of(t).landmark_of(*id)) out["near"] = t.find(*landmark)->name;
   }
 
  private:

@@ -11,6 +11,7 @@
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/entity_json.h"
 #include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_drafts/hidden_fares.h"
 #include "planning/catalog_drafts/refusals.h"
 
 namespace chepiao {
@@ -143,6 +144,11 @@ class own_change_collection final : public collection {
         view.add_station_names(*change->of, out.at(side), names);
       }
       out["station_names"] = std::move(names);
+      if (auto const hidden = key[0] == "fares" && !change->source
+                                  ? fare_hidden_by(view.base().bundle, change->key)
+                                  : std::nullopt) {
+        out["source_amount"] = count(*hidden);
+      }
     }
   }
 };

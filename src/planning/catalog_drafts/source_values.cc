@@ -31,6 +31,7 @@ constexpr auto kRecordedCollections = std::to_array<recorded_collection>({
     {"rates", "rates.csv", true},
     {"areas", "area_fares.csv", true},
     {"area-fares", "area_fares.csv", true},
+    {"conditional-fares", "area_fares.csv", true},
     {"bands", "bands.csv", true},
     {"discounts", "passengers.csv"},
     {"passenger-types", "passengers.csv"},

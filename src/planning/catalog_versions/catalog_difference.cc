@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "catalog/timetable/english_name.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/service_mode.h"
 #include "catalog/timetable/timetable_wire.h"
 #include "planning/catalog_versions/bundle_files.h"
@@ -174,6 +175,17 @@ std::map<std::string, calendar> shared_calendars(timetable const& schedule) {
   return out;
 }
 
+// Of lines and carriers that both have.
+bool have_same_line_names(timetable const& a, timetable const& b) {
+  return std::ranges::all_of(a.routes, [&](auto const& each) {
+    auto const* const line = find_line(b, each.second.line);
+    auto const* const was = find_carrier(a, each.second.carrier);
+    auto const* const is = find_carrier(b, each.second.carrier);
+    return (line == nullptr || line->name() == each.second.name()) &&
+           (was == nullptr || is == nullptr || was->name == is->name);
+  });
+}
+
 field_list network_difference(timetable const& a, timetable const& b) {
   auto const class_of = [](place_class const& c) {
     return std::tie(c.code, c.name_zh, c.name_en, c.standing_percent);
@@ -189,6 +201,7 @@ field_list network_difference(timetable const& a, timetable const& b) {
                                                               same_calendar_definition(x.second,
                                                                                        y.second);
                                                      })},
+                    {"lines", have_same_line_names(a, b)},
                     {"transfers", encoded_transfers(a) == encoded_transfers(b)}});
 }
 

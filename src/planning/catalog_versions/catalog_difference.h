@@ -43,7 +43,7 @@ struct changed_items {
 
 // What differs between two catalogs that share their ids.
 struct catalog_difference {
-  // "name", "url", "currency", "zone", "classes", "calendars", "transfers"
+  // "name", "url", "currency", "zone", "classes", "calendars", "lines", "transfers"
   std::vector<std::string> network;
   changed_items stations;
   changed_items services;

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -60,6 +62,38 @@ void compare_pairs(catalog_bundle const& from, catalog_bundle const& to, changed
   }
 }
 
+// Area fares have no names, so each step from one amount to another is listed once.
+bool add_area_amounts(area_tables const& before, area_tables const& after, changed_items& out) {
+  auto const ride = [](area_fare const& f) {
+    return std::tie(f.from, f.to, f.place_class, f.passenger);
+  };
+  auto steps = std::set<std::pair<minor_units, minor_units>>{};
+  if (std::ranges::equal(before.fares, after.fares, {}, ride, ride)) {
+    for (auto i = std::size_t{0}; i < before.fares.size(); ++i) {
+      if (before.fares[i].amount != after.fares[i].amount) {
+        steps.emplace(before.fares[i].amount, after.fares[i].amount);
+      }
+    }
+  }
+  for (auto const& [was, is] : steps) {
+    out.add({.change = changed_item::kind::changed,
+             .name = "areas",
+             .fields = {"amount"},
+             .amount_before = was,
+             .amount_after = is});
+  }
+  return !steps.empty();
+}
+
+void add_new_periods(tariff const& before, tariff const& after, changed_items& out) {
+  for (auto const& each : after.earlier) {
+    if (std::ranges::count(before.earlier, each.last_day, &fare_period::last_day) == 0) {
+      out.add({.change = changed_item::kind::added,
+               .name = "prices from: " + to_text(each.last_day + 1)});
+    }
+  }
+}
+
 // The other tables by name, each as the encoding of a tariff that holds nothing else.
 std::map<std::string, std::vector<std::byte>> encoded_tables(catalog_bundle const& bundle) {
   auto const& prices = *bundle.prices;
@@ -102,7 +136,10 @@ changed_items fare_difference(catalog_bundle const& from, catalog_bundle const& 
   }
   auto const before = encoded_tables(from);
   auto const after = encoded_tables(to);
+  add_new_periods(*from.prices, *to.prices, out);
+  auto const has_area_amounts = add_area_amounts(from.prices->areas, to.prices->areas, out);
   for (auto const& [name, bytes] : after) {
+    if (name == "areas" && has_area_amounts) continue;
     if (auto const old = before.find(name); old == before.end() || old->second != bytes) {
       out.add({.change = old == before.end() ? added : changed, .name = name});
     }

@@ -35,8 +35,7 @@ bool has_already(request const& asked, std::string_view etag) {
 
 bool is_navigation(request const& asked) {
   auto const is_api = asked.path == "/api" || asked.path.starts_with("/api/");
-  return !is_api && asked.path.find('.') == std::string::npos &&
-         mentions(asked.header("accept"), "text/html");
+  return !is_api && mentions(asked.header("accept"), "text/html");
 }
 
 asset const* choose(std::span<asset const> files, request const& asked) {
@@ -50,9 +49,10 @@ asset const* choose(std::span<asset const> files, request const& asked) {
     return nullptr;
   }
   // An application other than the shop owns the paths under its name: /console.html, /console/...
+  // Its addresses have the ids of feeds in them, which may contain dots.
   auto const path = std::string_view{asked.path};
   auto const* const entry = find(files, std::string{path.substr(0, path.find('/', 1))} + ".html");
-  return entry != nullptr ? entry : find(files, "/index.html");
+  return entry != nullptr || path.contains('.') ? entry : find(files, "/index.html");
 }
 
 // A compressed answer is another one as far as caches are concerned.

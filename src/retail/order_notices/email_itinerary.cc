@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "catalog/timetable/lines.h"
+#include "catalog/timetable/station_places.h"
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "retail/order_notices/ticket_conditions.h"
@@ -114,11 +115,8 @@ void add_boarding_rows(draft const& d, leg_facts const& leg, email_block& card) 
   if (auto const* const carrier = carrier_of(d.schedule, leg.departure.service)) {
     card.rows.push_back({d.say("email.itinerary.carrier"), carrier->name});
   }
-  auto const* const stop = d.schedule.find(leg.from.station.id);
-  if (stop != nullptr && !(stop->address.empty() && stop->directions.empty())) {
-    auto const* const between = stop->address.empty() || stop->directions.empty() ? "" : " · ";
-    card.rows.push_back(
-        {d.say("email.itinerary.boarding_point"), stop->address + between + stop->directions});
+  if (auto place = boarding_point_text(d.schedule, leg.from.station.id); !place.empty()) {
+    card.rows.push_back({d.say("email.itinerary.boarding_point"), std::move(place)});
   }
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/service_mode.h"
+#include "catalog/timetable/station_places.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
@@ -229,6 +230,10 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
   if (!route.fee_free) {
     auto const forfeit = printed_money(t.offer->forfeit, order.money, language);
     std::ranges::move(restriction_notes(rules, t, forfeit, language), std::back_inserter(details));
+  }
+  // Last, since a long text is cut.
+  if (auto const place = boarding_point_text(schedule, leg.from.station.id); !place.empty()) {
+    details.push_back(say("ticket.boarding_point", {{"place", place}}));
   }
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
           .service = leg_title(schedule, leg),

@@ -86,7 +86,9 @@ TEST_F(service_matching, keeps_the_number_that_was_made_of_an_id) {
               ElementsAre("1 IC a-", "2 IC 2"));
   EXPECT_THAT(after({{"101", "", 480}}, {{"x-1", "", 480}}), ElementsAre("x-1 101"));
   EXPECT_THAT(after({{"101", "", 480}}, {{"901", "", 480}}), ElementsAre("901 101"));
-  EXPECT_THAT(after({{"101", "", 480}}, {{"901", "", 480, "ABC", "soon"}}), ElementsAre("901 901"));
+  // A period of its calendar is the same train, but one with new days may be another.
+  EXPECT_THAT(after({{"101", "", 480}}, {{"901", "", 480, "ABC", "soon"}}), ElementsAre("901 101"));
+  EXPECT_THAT(after({{"101", "", 480, "ABC", "soon"}}, {{"901", "", 480}}), ElementsAre("901 901"));
 }
 
 TEST_F(service_matching, merges_the_same_days_whatever_the_ids) {

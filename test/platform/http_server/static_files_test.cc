@@ -70,7 +70,8 @@ TEST_F(files, are_not_sent_twice) {
 }
 
 TEST_F(files, give_another_application_the_paths_under_its_name) {
-  for (auto const* path : {"/console", "/console/", "/console/orders/1"}) {
+  for (auto const* path :
+       {"/console", "/console/", "/console/orders/1", "/console/services/a.T0.1/edit"}) {
     EXPECT_EQ(get(path, kBrowser).body, "<console>") << path;
   }
   EXPECT_EQ(get("/consoles", kBrowser).body, "<html>");

@@ -10131,6 +10131,7 @@ export interface components {
             status: "runs" | "shortened" | "cancelled";
             stop: components["schemas"]["BoardStop"];
             terminus: components["schemas"]["BoardStop"];
+            title?: components["schemas"]["ServiceTitle"];
             /** @description Paid orders on the waitlist. */
             waiting_orders: number;
             waiting_passengers: number;
@@ -11782,7 +11783,20 @@ export interface components {
             type?: string;
         };
         /** @enum {string} */
-        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules" | "passenger-types" | "products" | "product-order" | "order-discounts" | "carriers" | "lines" | "fare-periods" | "own-changes";
+        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "conditional-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules" | "passenger-types" | "products" | "product-order" | "order-discounts" | "carriers" | "lines" | "fare-periods" | "own-changes";
+        /** @description `conditional-fares/{from},{to},{class},{type},{condition}[,{number}]`: an imported area fare that depends on lines, times or the areas passed. Only its amount can be changed. */
+        DraftConditionalFare: {
+            /** @description In minor units. */
+            amount: number;
+            class?: string | null;
+            /** @description Terms joined by `;`: `line:ID`, `via:AREA`, `departs:` or `arrives:` with hours and weekdays, and `other:line`, `other:from` or `other:to` for those that no other fare names. */
+            condition?: string | null;
+            from?: string | null;
+            /** @description Tells fares with the same conditions apart. */
+            number?: string | null;
+            to?: string | null;
+            type?: string | null;
+        };
         /** @description `departures/{departure_id}` or `departures/{service},{date}`. What is left out is as in the service. */
         DraftDeparture: {
             /** Format: date */
@@ -11900,7 +11914,7 @@ export interface components {
         /** @description `fare-settings` */
         DraftFareSettings: {
             assumed?: boolean;
-            /** @description The imported area fares that depend on routes or times. They apply, but are not listed. */
+            /** @description The imported area fares that depend on routes or times. `conditional-fares` lists them. */
             readonly conditional_fares?: number;
             /** @description That of `network`. */
             readonly currency?: string;
@@ -11977,6 +11991,8 @@ export interface components {
             readonly own?: Record<string, never> | null;
             /** @description Null if the source lacks it. */
             readonly source?: Record<string, never> | null;
+            /** @description For a fare that the source lacks, its area fare for the same ride. */
+            readonly source_amount?: number;
         };
         /** @description `passenger-types/{type}`, with the columns of passengers.csv. */
         DraftPassengerType: {
@@ -12205,8 +12221,12 @@ export interface components {
             longitude?: number | null;
             name: string;
             name_en?: string | null;
+            /** @description If it has a namesake elsewhere, the nearest station. */
+            readonly near?: string;
             other_names?: string[];
             pinyin?: string | null;
+            /** @description The codes of the other stations of its place. */
+            readonly place?: string[];
             zone?: string | null;
         };
         DraftStop: {
@@ -12237,7 +12257,7 @@ export interface components {
             to?: string;
         };
         /** @description The fields of an entity, by collection. Those of its key may be left out. */
-        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"] | components["schemas"]["DraftPassengerType"] | components["schemas"]["DraftProduct"] | components["schemas"]["DraftProductOrder"] | components["schemas"]["DraftOrderDiscounts"] | components["schemas"]["DraftCarrier"] | components["schemas"]["DraftLine"] | components["schemas"]["DraftFarePeriod"] | components["schemas"]["DraftOwnChange"];
+        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftConditionalFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"] | components["schemas"]["DraftPassengerType"] | components["schemas"]["DraftProduct"] | components["schemas"]["DraftProductOrder"] | components["schemas"]["DraftOrderDiscounts"] | components["schemas"]["DraftCarrier"] | components["schemas"]["DraftLine"] | components["schemas"]["DraftFarePeriod"] | components["schemas"]["DraftOwnChange"];
         DriverAssignment: {
             /** @description Usernames of the service's regular drivers. */
             every_day?: string[];
@@ -12263,6 +12283,7 @@ export interface components {
             refunds_due: components["schemas"]["OnBoardRefund"][];
             service: string;
             stops: components["schemas"]["DriverStop"][];
+            title?: components["schemas"]["ServiceTitle"];
             /** @description The caller's, newest first. */
             voidable_sales: components["schemas"]["VoidableSale"][];
         };
@@ -12534,6 +12555,8 @@ export interface components {
                 code: string;
                 name: string;
                 name_en: string | null;
+                /** @description The stations of its place where services call on their way back. */
+                return_codes: string[];
             }[];
         };
         FareOffer: {

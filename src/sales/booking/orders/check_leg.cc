@@ -78,7 +78,12 @@ result<leg_place> check_leg(book const& b,
   auto const now = at.now;
   auto const* const train = schedule.find(id.service);
   if (train == nullptr || !schedule.runs(id)) {
-    return refuse(refusal_code::unknown_departure, field("departure_id"));
+    auto const* const known = b.find(id);  // one that has run keeps its id through an import
+    auto const has_run =
+        known != nullptr &&
+        (!known->stock || (recorded_route(*known) != nullptr && has_finished(*known, now)));
+    return refuse(has_run ? refusal_code::departed : refusal_code::unknown_departure,
+                  field("departure_id"));
   }
   if (!carries(*train, stops)) return refuse(refusal_code::not_served, field("from"));
   auto const* opened = b.find(id);

@@ -75,8 +75,10 @@ api_result<contract::SingleDeparture> copy_single_departure(
   auto const later = TRY(departure_shift(schedule, *original, departs, now, kExtraAheadMax));
   auto extra = copy_of_departure(schedule, *original, later);
   if (auto const number = plain_code(display_name(body.number.value_or(""))); !number.empty()) {
+    // The console suggests the original's number with a letter, which is still a trip id.
+    extra.number_assumed =
+        extra.number_assumed && number.starts_with(plain_code(display_name(extra.number)));
     extra.number = number;
-    extra.number_assumed = false;
   }
   if (body.formation) {
     auto const coaches = schedule.formation_called(*body.formation);

@@ -11,6 +11,7 @@
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
 #include "server/common/product_json.h"
+#include "server/common/service_labels.h"
 #include "server/common/wire_names.h"
 #include "server/console/orders/order_json.h"
 #include "server/endpoint/station_json.h"
@@ -164,6 +165,7 @@ contract::BoardDeparture board_departure_json(timetable const& schedule,
   return {.departure_id = to_text(d.id),
           .date = d.id.day,
           .service = train_title(d.route.run.numbers),
+          .title = service_labels_of(schedule, d.id.service).title,
           .mode = name_of(mode_of(schedule, d.id.service)),
           .kind = d.route.run.kind,
           .origin = board_stop_json(d, d.is_cancelled() ? stop_index{} : d.runs_from),

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "back_office/departure_board/departure_rows.h"
 #include "back_office/drivers/driver_assignments.h"
 #include "back_office/drivers/refusals.h"
 #include "platform/base/await_result.h"
@@ -23,11 +24,22 @@ bool is_in_check_in_window(timetable const& schedule,
                   kCheckInCloses;
 }
 
+bool has_run_under_earlier_timetable(request_context const& c, std::string_view text) {
+  auto const id = parse_departure_id(text);
+  return id && !c.schedule.runs(*id) && c.reporting.read([&](sql::connection& db) {
+    auto const record = find_departure_record(db, *id);
+    return record &&
+           (record->is_closed || (!record->route.run.stops.empty() &&
+                                  phase_of(*record, c.time.now()) == departure_phase::finished));
+  });
+}
+
 }  // namespace
 
 result<known_departure> assigned_departure(request_context const& c,
                                            std::string_view id,
                                            std::optional<instant> done_at) {
+  if (has_run_under_earlier_timetable(c, id)) return refuse(refusal_code::departed, "id");
   auto const departure = TRY(departure_of(c.schedule, id, "id"));
   if (done_at && is_in_check_in_window(c.schedule, departure, *done_at) &&
       was_assigned_at(c.records, *departure.run, departure.id.day, c.caller, *done_at)) {

@@ -16,7 +16,8 @@ namespace chepiao::api::console {
 constexpr auto kDriverDaysAhead = 7;
 
 // Every request of a driver goes through this. `done_at` is for what they did offline, which counts
-// if check-in was open and they were still assigned. Refusals: unknown_departure, not_assigned.
+// if check-in was open and they were still assigned. Refusals: unknown_departure, departed,
+// not_assigned.
 result<known_departure> assigned_departure(request_context const&,
                                            std::string_view id,
                                            std::optional<instant> done_at = {});

@@ -18,6 +18,7 @@
 #include "platform/base/await_result.h"
 #include "platform/base/order_reference.h"
 #include "sales/command/check_in_window.h"
+#include "server/common/service_labels.h"
 #include "server/console/counter/counter_sale.h"
 #include "server/console/departures/board_json.h"
 #include "server/console/departures/boarding.h"
@@ -194,6 +195,7 @@ result<contract::DriverDeparture> get_driver_departure(request_context const& c,
   auto out =
       contract::DriverDeparture{.departure_id = to_text(departure.id),
                                 .service = train_title(route.run.numbers),
+                                .title = service_labels_of(c.schedule, departure.id.service).title,
                                 .closes_at = c.local(check_in_end(route, view.status)),
                                 .stops = driver_stops_json(route, view),
                                 .passengers = driver_passengers_json(c, departure.id, view, orders),

@@ -1,5 +1,9 @@
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
+#include <map>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -8,6 +12,7 @@
 #include "catalog/fare/fare_periods.h"
 #include "catalog/timetable/known_names.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/station_places.h"
 #include "contract/draft_editors.h"
 #include "planning/catalog_drafts/draft_service.h"
 #include "planning/catalog_drafts/field_reader.h"
@@ -62,17 +67,50 @@ draft_result<place_class_id> matrix_class(timetable const& schedule,
   return *id;
 }
 
+// For each stop, the codes of the stations of its place where services call on their way back.
+std::map<stop_index, std::set<std::string>> return_codes(matrix_line const& line) {
+  auto const& places = places_of(line.schedule);
+  auto stops = std::map<station_id, stop_index>{};
+  for (auto const stop : line.stops) {
+    stops.emplace(places.head_of(line.run.calls[position(stop)].at), stop);
+  }
+  auto out = std::map<stop_index, std::set<std::string>>{};
+  for (auto const& run : line.schedule.services) {
+    auto last = std::optional<std::pair<stop_index, station_id>>{};
+    for (auto const& each : run.calls) {
+      auto const stop = stops.find(places.head_of(each.at));
+      if (stop == stops.end()) continue;
+      if (last && stop->second < last->first) {
+        out[last->first].insert(line.schedule.find(last->second)->code);
+        out[stop->second].insert(line.schedule.find(each.at)->code);
+      }
+      last = {stop->second, each.at};
+    }
+  }
+  for (auto const stop : line.stops) {
+    out.try_emplace(stop, std::set{line.station_at(stop).code});
+  }
+  return out;
+}
+
 // Both directions, so that an editor can set the return fares too.
 boost::json::array pair_fares_json(draft_view const& view,
-                                   matrix_line const& line,
+                                   std::span<contract::FareMatrixStationsItem const> stations,
+                                   std::string const& class_code,
                                    std::string const& kind) {
+  auto codes = std::vector<std::string>{};
+  for (auto const& each : stations) {
+    codes.push_back(each.code);
+    std::ranges::copy_if(
+        each.return_codes, std::back_inserter(codes), [&](std::string const& code) {
+          return std::ranges::count(stations, code, &contract::FareMatrixStationsItem::code) == 0;
+        });
+  }
   auto const& fares = collection_named("fares");
   auto out = boost::json::array{};
-  for (auto const from : line.stops) {
-    for (auto const to : line.stops) {
-      auto const key =
-          entity_key{line.station_at(from).code, line.station_at(to).code, line.class_code(), kind};
-      if (view.find(fares, key)) {
+  for (auto const& from : codes) {
+    for (auto const& to : codes) {
+      if (auto const key = entity_key{from, to, class_code, kind}; view.find(fares, key)) {
         out.emplace_back(view.show(fares, key).value());
       }
     }
@@ -120,9 +158,12 @@ draft_result<contract::FareMatrix> get_fare_matrix(request_context const& c) {
   auto const class_id = TRY(matrix_class(schedule, *run, query));
   auto const kind = TRY(query.text("kind"));
   auto line = matrix_line{schedule, *run, class_id, first_calls(*run)};
-  auto stations = contract::list_of(line.stops, [&](stop_index stop) {
+  auto const returns = return_codes(line);
+  auto const stations = contract::list_of(line.stops, [&](stop_index stop) {
     auto const& at = line.station_at(stop);
-    return contract::FareMatrixStationsItem{at.code, at.name, contract::unless_empty(at.name_en)};
+    auto const& back = returns.at(stop);
+    return contract::FareMatrixStationsItem{
+        at.code, at.name, contract::unless_empty(at.name_en), {back.begin(), back.end()}};
   });
   line.stops.resize(std::min(line.stops.size(), kMatrixStationsMax));
   auto const code_of = [&](class_seats const& each) {
@@ -133,9 +174,10 @@ draft_result<contract::FareMatrix> get_fare_matrix(request_context const& c) {
       .service_kind = contract::unless_empty(run->kind),
       .class_ = line.class_code(),
       .classes = contract::list_of(schedule.formation_of(*run).classes, code_of),
-      .stations = std::move(stations),
+      .stations = stations,
       .priced_stations = line.stops.size(),
-      .fares = pair_fares_json(view, line, kind),
+      .fares = pair_fares_json(view, std::span{stations}.first(line.stops.size()),
+                               line.class_code(), kind),
       .prices = base_prices_json(*built.content.prices, line, c.time.now())};
 }
 

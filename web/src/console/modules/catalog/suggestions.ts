@@ -1,3 +1,4 @@
+import { i18n } from '@/i18n'
 import { draftsApi } from './api'
 import { plainText } from './stops/cells'
 import type { Entity } from './types'
@@ -16,10 +17,10 @@ function best<Item>(items: Item[], text: string, namesOf: (item: Item) => (strin
 
 export async function suggestStations(text: string) {
   const { items } = await useWorkingDraft().list('stations', { q: text, limit: 200 })
-  return best(items, text, (station) => [station.name, station.code, station.name_en, station.pinyin, station.initials]).map(({ code = '', name, city }) => ({
+  return best(items, text, (station) => [station.name, station.code, station.name_en, station.pinyin, station.initials]).map(({ code = '', name, city, near, directions }) => ({
     value: code,
     text: name,
-    note: [city !== name && city, code].filter(Boolean).join(' · '),
+    note: [city !== name && city, near && i18n.global.t('c.catalog.station.near', { name: near }), directions, code].filter(Boolean).join(' · '),
   }))
 }
 

@@ -39,6 +39,7 @@ export interface Values {
   discounts: Schemas['DraftDiscount']
   areas: Schemas['DraftArea']
   'area-fares': Schemas['DraftAreaFare']
+  'conditional-fares': Schemas['DraftConditionalFare']
   bands: Schemas['DraftBands']
   festivals: Schemas['DraftFestival']
   'fare-rules': Schemas['DraftFareRules']

@@ -27,7 +27,7 @@ export default {
     carriers: '承运人', lines: '线路', 'fare-periods': '调价安排', 'own-changes': '自行修改',
     network: '运营方', stations: '车站', 'transfer-times': '换乘时间', 'sale-times': '起售时间', classes: '席别', 'coach-layouts': '座位图',
     formations: '车型', 'formation-rules': '车型规则', calendars: '开行日历', services: '班次计划', departures: '单日调整', 'fare-settings': '票价设置',
-    fares: '票价', rates: '里程费率', discounts: '优惠', areas: '票价区', 'area-fares': '分区票价', bands: '里程分段票价', 'fare-rules': '调价规则',
+    fares: '票价', rates: '里程费率', discounts: '优惠', areas: '票价区', 'area-fares': '分区票价', 'conditional-fares': '附条件的票价', bands: '里程分段票价', 'fare-rules': '调价规则',
     festivals: '节假日', 'rule-sets': '退改规则', quotas: '票额', 'invoice-terms': '发票设置', 'selling-settings': '售票设置',
     'passenger-types': '票种', products: '产品', 'product-order': '产品顺序', 'order-discounts': '往返和团体优惠',
   },
@@ -65,6 +65,7 @@ export default {
   modes: { automatic: '自动判断', bus: '汽车', rail: '铁路', ferry: '轮渡' },
   station: {
     directionsHint: '告诉旅客如何找到该站，显示在车票和邮件中',
+    renamePlace: '同时重命名同一地点的其他站点（{codes}）', renamePlaceHint: '名称不同的站点会被视为不同地点，搜索时只能找到其中一处的班次。', place: '与 {codes} 为同一地点', near: '靠近{name}',
     add: '添加车站', searchHint: '名称、拼音、代码或城市', services: '查看经停班次', none: '还没有车站', noneText: '可以在这里逐个添加，也可以在录入班次停站时一并创建。',
     codeHint: '如 BJP；创建后不能修改', cityHint: '搜索城市时包含其全部车站', pinyinHint: '供旅客搜索，如 beijingnan', otherNamesHint: '每行一个',
     defaultHint: '留空则使用默认值',
@@ -201,6 +202,7 @@ export default {
     takeText: '草稿生效后，此项恢复为导入数据的值；导入数据中没有的将被删除。',
     notice: '导入的数据改动了 {count} 项您也修改过的内容，目前仍以您的为准。',
     review: '查看',
+    sourcePrice: '数据源中该行程的票价为 {price}。',
   },
   feed: {
     agencies: '要导入的运营公司（GTFS）',
@@ -247,7 +249,7 @@ export default {
       formations: '座位图和车型', quotas: '票额', forecasts: '需求预测', transfer_times: '换乘时间', sale_times: '起售时间', preset: '预设', invoice_terms: '发票设置',
       settings: '售票设置', code: '代码', name: '名称', other_names: '拼音或别名', city: '城市', location: '位置', key: '唯一标识', numbers: '班次号',
       kind: '类型或线路', stops: '停站', times: '时刻', distances: '里程', days: '日期', formation: '车型', mode: '交通方式', coaches: '单元', seats: '座位',
-      applies_to: '适用范围', refund: '退票', change: '改签', festival: '节假日', rate: '里程费率', bands: '里程分段票价', areas: '分区票价',
+      applies_to: '适用范围', refund: '退票', change: '改签', festival: '节假日', rate: '里程费率', bands: '里程分段票价', areas: '分区票价', prices_from: '新票价起始日', lines: '线路或承运人名称',
       multipliers: '票价浮动', passenger_types: '内置票种的优惠', passenger_rules: '旅客优惠规则', executed_prices: '执行票价', rounding: '取整',
       description: '说明', category: '类别', on_sale: '是否在售', default: '是否默认', capacity: '名额', discounts: '是否可享优惠', validity: '次数或有效期',
       channels: '销售渠道', order: '排列顺序', ages: '年龄', proof: '须携带的证明', companion: '陪同要求', trips: '每年限乘次数',
@@ -277,7 +279,7 @@ export default {
   risks: {
     title: '需要核对的变动',
     text: '文件有误或不完整时也会出现这类变动，请只接受确有此意的变动。',
-    kinds: { fares: '票价缺失', days: '售票日期减少', capacity: '座位减少或只是推定', stations: '车站位置移动超过 1 公里', tickets: '车票时刻变动超过 2 小时' },
+    kinds: { fares: '票价缺失或变动达十倍', days: '售票日期减少', capacity: '座位减少或只是推定', stations: '车站位置移动超过 1 公里', tickets: '车票时刻变动超过 2 小时' },
     accept: '接受这些变动',
     accepted: '已随“全部替换”一并接受。',
     acceptFirst: '请逐项接受需要核对的变动，或更正文件后重新上传。',

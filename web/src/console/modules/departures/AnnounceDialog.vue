@@ -13,6 +13,7 @@ import { toast } from '@/console/composables/toast'
 import { useForm } from '@/console/composables/useForm'
 import FormDialog from '@/console/ui/FormDialog.vue'
 import FormField from '@/console/ui/FormField.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import UiSelect from '@/ui/UiSelect.vue'
 import { type Chart, departuresApi } from './api'
 import { stopOptions } from './stops'
@@ -42,7 +43,7 @@ watch(() => form.values.stop, (index) => (form.values.platform = chart.stops[Num
 
 <template>
   <FormDialog
-    :heading="`${$t(`c.departures.announce.${what}`)} · ${chart.departure.service}`"
+    :heading="`${$t(`c.departures.announce.${what}`)} · ${serviceTitle(chart.departure)}`"
     :action="$t('c.departures.announce.publish')"
     :pending="form.pending"
     :problem="form.problem"

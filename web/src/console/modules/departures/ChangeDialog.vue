@@ -6,6 +6,7 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { toast } from '@/console/composables/toast'
 import { useResource } from '@/console/composables/useResource'
 import FormDialog from '@/console/ui/FormDialog.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -50,7 +51,7 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
 
 <template>
   <FormDialog
-    :heading="`${$t(`c.departures.change.${kind}.title`)} · ${chart.departure.service}`"
+    :heading="`${$t(`c.departures.change.${kind}.title`)} · ${serviceTitle(chart.departure)}`"
     :action="$t(`c.departures.change.${kind}.confirm`)"
     :disabled="!isReady"
     :pending="pending"

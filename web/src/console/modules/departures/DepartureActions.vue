@@ -6,6 +6,7 @@ import { confirmAction } from '@/console/composables/confirm'
 import { toast } from '@/console/composables/toast'
 import ActionMenu from '@/console/ui/ActionMenu.vue'
 import LinkButton from '@/console/ui/LinkButton.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import type { Announcement } from './AnnounceDialog.vue'
@@ -29,7 +30,7 @@ const may = (operation: string) => chart.operable && access.may(operation)
 async function switchSales(how: 'close' | 'open') {
   const action = t(`c.departures.sales.${how}`)
   const run = () => departuresApi.switchSales(chart.departure.departure_id, how)
-  if (!(await confirmAction({ heading: `${action} · ${chart.departure.service}`, text: t(`c.departures.sales.${how}Text`), action, run }))) return
+  if (!(await confirmAction({ heading: `${action} · ${serviceTitle(chart.departure)}`, text: t(`c.departures.sales.${how}Text`), action, run }))) return
   toast(t(how === 'close' ? 'c.departures.sales.closed' : 'c.departures.sales.opened'))
   emit('changed')
 }

@@ -8,6 +8,7 @@ import CheckField from '@/console/ui/CheckField.vue'
 import type { Column } from '@/console/ui/column'
 import ConsolePage from '@/console/ui/ConsolePage.vue'
 import DataTable from '@/console/ui/DataTable.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -34,7 +35,7 @@ const upcoming = computed({ get: () => list.filters.upcoming === 'true', set: (o
 
 const route = ({ origin, terminus }: BoardDeparture) => `${placeName(origin.station)} → ${placeName(terminus.station)}`
 const columns = computed((): Column<BoardDeparture>[] => [
-  { id: 'train', header: t('c.departures.board.train'), text: (row) => row.service, sortable: true },
+  { id: 'train', header: t('c.departures.board.train'), text: serviceTitle, sortable: true },
   { id: 'time', header: t('c.departures.board.time'), sortable: true },
   { id: 'route', header: t('c.departures.board.route'), text: route, secondary: true },
   { id: 'platform', header: t('c.departures.platform'), text: (row) => row.stop.platform, secondary: true },

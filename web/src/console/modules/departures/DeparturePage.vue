@@ -7,6 +7,7 @@ import { useUrlState } from '@/console/composables/useUrlState'
 import AsyncContent from '@/console/ui/AsyncContent.vue'
 import ConsolePage from '@/console/ui/ConsolePage.vue'
 import TabView from '@/console/ui/TabView.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayShift, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -50,7 +51,7 @@ const summary = computed(() => {
 
 <template>
   <ConsolePage
-    :heading="departure && `${departure.service} · ${dayText(departure.date, 'long')}`"
+    :heading="departure && `${serviceTitle(departure)} · ${dayText(departure.date, 'long')}`"
     :description="summary"
     :back="{ to: { path: '/departures', query: { date: departure?.date } }, text: $t('c.departures.title') }"
   >

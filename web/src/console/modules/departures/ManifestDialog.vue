@@ -3,6 +3,7 @@ import { useForm } from '@/console/composables/useForm'
 import CheckField from '@/console/ui/CheckField.vue'
 import { download } from '@/console/ui/download'
 import FormDialog from '@/console/ui/FormDialog.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { locale } from '@/i18n'
 import { useAccessStore } from '@/stores/access'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -26,7 +27,7 @@ const form = useForm({ format: 'pdf', lang: locale.value as string, names: false
 
 <template>
   <FormDialog
-    :heading="`${$t('c.departures.manifest.title')} · ${departure.service}`"
+    :heading="`${$t('c.departures.manifest.title')} · ${serviceTitle(departure)}`"
     :action="$t('c.departures.manifest.download')"
     :pending="form.pending"
     :problem="form.problem"

@@ -5,6 +5,7 @@ import { api } from '@/api/endpoints'
 import type { Leg } from '@/api/types'
 import { useResource } from '@/console/composables/useResource'
 import FormField from '@/console/ui/FormField.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { isSold } from '@/features/journey/legOffers'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
@@ -45,7 +46,7 @@ function toggle(leg: Leg) {
     <p class="text-sm text-muted">{{ $t('c.departures.change.replacementHint', { count: most }) }}</p>
     <ol v-if="chosen.length" class="list-decimal space-y-1 ps-6">
       <li v-for="leg in chosen" :key="leg.departure_id">
-        <span class="font-medium">{{ leg.service }}</span>
+        <span class="font-medium">{{ serviceTitle(leg) }}</span>
         {{ dayText(dayOf(leg.departs_at)) }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}
       </li>
     </ol>
@@ -62,7 +63,7 @@ function toggle(leg: Leg) {
         @click="toggle(leg)"
       >
         <span v-if="places.has(leg.departure_id)" class="me-1.5 font-semibold">{{ places.get(leg.departure_id) }}.</span>
-        {{ leg.service }}<span class="ms-1.5 text-muted">{{ clockTime(leg.departs_at) }}</span>
+        {{ serviceTitle(leg) }}<span class="ms-1.5 text-muted">{{ clockTime(leg.departs_at) }}</span>
       </UiChip>
     </div>
   </fieldset>

@@ -3,6 +3,7 @@
 import { computed, watch } from 'vue'
 import { ChevronRight } from 'lucide-vue-next'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useResource } from '../../composables/useResource'
@@ -29,7 +30,7 @@ const departures = useResource(driverApi.departures, { watch: () => offline.isOn
 const stored = computed(() => offline.lists.filter(({ run }) => run).map(({ departure }) => departure))
 const rows = computed(
   () =>
-    departures.data?.map((live) => ({ id: live.departure_id, service: live.service, from: live.origin.station, to: live.terminus.station, departsAt: stopTime(live.origin), live })) ??
+    departures.data?.map((live) => ({ id: live.departure_id, service: serviceTitle(live), from: live.origin.station, to: live.terminus.station, departsAt: stopTime(live.origin), live })) ??
     stored.value.map((each) => ({ ...each, live: undefined })).sort((a, b) => Date.parse(a.departsAt) - Date.parse(b.departsAt)),
 )
 const days = computed(() => [...new Set(rows.value.map(({ departsAt }) => dayOf(departsAt)))])

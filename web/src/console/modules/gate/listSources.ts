@@ -1,4 +1,5 @@
 // The two sources of boarding lists: a gate's has no names, and a driver's has.
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { api } from '@/api/endpoints'
 import { gateApi } from './api'
 import type { BoardingList, DepartureSummary } from './gateStorage'
@@ -23,6 +24,6 @@ export async function driverList(id: string): Promise<ListContent> {
   const run = await gateApi.driverDeparture(id)
   const served = run.stops.filter((stop) => stop.served)
   const [first, last] = [served[0] ?? run.stops[0]!, served.at(-1) ?? run.stops.at(-1)!]
-  const departure = { id, service: run.service, from: first.station, to: last.station, departsAt: first.scheduled_at, closesAt: Date.parse(run.closes_at) }
+  const departure = { id, service: serviceTitle(run), from: first.station, to: last.station, departsAt: first.scheduled_at, closesAt: Date.parse(run.closes_at) }
   return { departure, tickets: run.passengers.map(({ ticket }) => ticket), run }
 }

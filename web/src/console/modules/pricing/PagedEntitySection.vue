@@ -11,7 +11,8 @@ import { useEntityList } from '../catalog/useEntityList'
 import { useWorkingDraft } from '../catalog/workingDraft'
 import RowActions from './RowActions.vue'
 
-const props = defineProps<{ collection: C; label: string; placeholder: string; addText: string; columns: Column<Entity<C>>[]; nameOf: (entity: Entity<C>) => string }>()
+// Without `addText`, its entities can be neither added nor deleted.
+const props = defineProps<{ collection: C; label: string; placeholder: string; addText?: string; columns: Column<Entity<C>>[]; nameOf: (entity: Entity<C>) => string }>()
 defineSlots<{ default(props: { entity: Entity<C> | undefined; close: () => void }): unknown }>()
 
 const { t } = useI18n()
@@ -26,11 +27,11 @@ const close = () => void (open.value = undefined)
   <div class="space-y-3">
     <div class="flex flex-wrap items-end justify-between gap-3">
       <EntityFilters v-model:search="list.filters.q" v-model:edited="list.filters.edited" :list="list" :placeholder="placeholder" class="grow" />
-      <UiButton v-if="draft.editable" @click="open = {}">{{ addText }}</UiButton>
+      <UiButton v-if="draft.editable && addText" @click="open = {}">{{ addText }}</UiButton>
     </div>
     <DataTable :label="label" :columns="allColumns" :list="list" :row-key="(row) => row.key">
       <template #actions="{ row }">
-        <RowActions :name="nameOf(row)" :edited="row.edit" :remove="() => draft.remove(collection, row.key, row.etag)" @edit="open = { entity: row }" />
+        <RowActions :name="nameOf(row)" :edited="row.edit" :remove="addText ? () => draft.remove(collection, row.key, row.etag) : undefined" @edit="open = { entity: row }" />
       </template>
     </DataTable>
     <slot v-if="open" :entity="open.entity" :close="close" />

@@ -147,7 +147,6 @@ export default {
     from: 'First day of travel',
     percent: 'Raise all prices by (%)',
     percentHint: 'Leave empty to set the new prices yourself',
-    conditional: '{count} imported fares depend on a line or a time, and are not raised. Only their feed changes them.',
     editing: 'The prices below apply from {day}. Earlier days keep their prices.',
     shown: 'The prices below apply from {day}. If you edit one that is the same before that day, it changes at once.',
     by: { operator: 'You scheduled new prices from {day}.', source: 'The imported timetable brings new prices from {day}.' },
@@ -204,7 +203,9 @@ export default {
     addFare: 'Add an area fare',
     from: 'From area',
     to: 'To area',
-    conditional: 'Imported fares that depend on a route or a time ({count}) also apply, and the price tester uses them. They cannot be edited here; upload a new feed to change them.',
+    conditional: 'Imported fares that depend on a line or a time',
+    condition: 'Applies to',
+    terms: { via: 'via {value}', departs: 'leaving {value}', arrives: 'arriving {value}', other: { line: 'other lines', from: 'from other areas', to: 'to other areas' } },
   },
   types: {
     title: 'Passenger types',
@@ -497,7 +498,7 @@ export default {
     summary: '{amount}: {who}',
   },
   option: {
-    tab: { line: 'By line', pairs: 'Station fares', areas: 'Areas', distance: 'By distance', passengers: 'Passenger types', adjustments: 'Adjustments' },
+    tab: { line: 'By line', pairs: 'Station fares', areas: 'Areas', conditional: 'Feed fares', distance: 'By distance', passengers: 'Passenger types', adjustments: 'Adjustments' },
     labels: { letter: 'Row and letter (12A)', number: 'In sequence (1, 2, 3)' },
     berths: { L: 'One', LU: 'Lower and upper', LMU: 'Lower, middle and upper' },
     sides: { one: 'One', two: 'Two' },

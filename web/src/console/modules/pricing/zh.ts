@@ -145,7 +145,6 @@ export default {
     from: '起始乘车日期',
     percent: '全部票价上调（%）',
     percentHint: '留空则由您逐项填写新票价',
-    conditional: '有 {count} 条导入的票价与线路或时间有关，不会随之上调，只能通过导入数据修改。',
     editing: '以下票价自 {day} 起适用，此前的日期仍按原票价。',
     shown: '以下票价自 {day} 起适用。若修改的票价在该日前后相同，修改立即适用。',
     by: { operator: '您已安排自 {day} 起调价。', source: '导入的时刻表自 {day} 起带来新票价。' },
@@ -191,7 +190,9 @@ export default {
     addFare: '添加分区票价',
     from: '出发分区',
     to: '到达分区',
-    conditional: '另有 {count} 条导入的票价取决于线路或时段。它们照常生效，也计入试算，但不能在此编辑；如需修改，请重新上传数据。',
+    conditional: '取决于线路或时段的导入票价',
+    condition: '适用于',
+    terms: { via: '途经 {value}', departs: '{value} 出发', arrives: '{value} 到达', other: { line: '其他线路', from: '从其他票价区出发', to: '到其他票价区' } },
   },
   types: {
     title: '票种',
@@ -470,7 +471,7 @@ export default {
     summary: '{amount}：{who}',
   },
   option: {
-    tab: { line: '按线路', pairs: '站间票价', areas: '分区', distance: '按里程', passengers: '票种', adjustments: '调价' },
+    tab: { line: '按线路', pairs: '站间票价', areas: '分区', conditional: '导入票价', distance: '按里程', passengers: '票种', adjustments: '调价' },
     labels: { letter: '排号加字母（12A）', number: '顺序编号（1、2、3）' },
     berths: { L: '单层', LU: '上、下铺', LMU: '上、中、下铺' },
     sides: { one: '一侧', two: '两侧' },

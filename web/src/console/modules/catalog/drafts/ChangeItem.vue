@@ -31,7 +31,9 @@ const lines = computed(() => {
   return changeLines(localized, wordingOf(localized, settings.data))
 })
 const title = computed(() => {
-  const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = change.after ?? change.before ?? {}
+  const entity = change.after ?? change.before ?? {}
+  const subject = change.collection === 'own-changes' ? ((entity['own'] ?? entity['source'] ?? {}) as typeof entity) : entity
+  const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = subject
   if (Array.isArray(numbers)) return numbers.join('/')
   const parts = keyParts(change.key)
   if (typeof name === 'string') return (change.collection === 'stations' && stationNames.value[parts[0] ?? '']) || name

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import UiButton from '@/ui/UiButton.vue'
 import { confirmAction } from '../../../composables/confirm'
 import { toast } from '../../../composables/toast'
+import { useFormat } from '../../../composables/useFormat'
 import AsyncContent from '../../../ui/AsyncContent.vue'
 import ConsolePage from '../../../ui/ConsolePage.vue'
 import EmptyState from '../../../ui/EmptyState.vue'
@@ -18,6 +19,7 @@ type OwnChange = Entity<'own-changes'>
 const shownMax = 200
 
 const { t } = useI18n()
+const format = useFormat()
 const draft = useWorkingDraft()
 const page = useCatalogLoad((signal) => draft.list('own-changes', { sort: '-conflict_on', limit: shownMax }, signal))
 const conflicts = useCatalogLoad((signal) => draft.list('own-changes', { where: 'conflict:true', limit: shownMax }, signal))
@@ -45,6 +47,7 @@ async function settle(name: 'keep' | 'take', title: string, run: () => Promise<u
         <h2 class="mb-2 font-semibold">{{ $t(`c.catalog.own.${name}`) }}</h2>
         <ul class="divide-y divide-line rounded-[10px] border bg-card" :class="name === 'conflicts' ? 'border-stripe' : 'border-line'">
           <ChangeItem v-for="item in items" :key="item.key" v-slot="{ title }" :change="asChange(item)" class="max-sm:flex-col">
+            <p v-if="item.source_amount !== undefined" class="py-1.5 text-sm text-muted">{{ $t('c.catalog.own.sourcePrice', { price: format.money(item.source_amount) }) }}</p>
             <div v-if="draft.editable" class="flex flex-wrap gap-2 py-1">
               <UiButton v-if="item.conflict" @click="settle('keep', title, () => draft.save('own-changes', item.key, { conflict: false }, item.etag))">{{ $t('c.catalog.own.keep') }}</UiButton>
               <UiButton @click="settle('take', title, () => draft.remove('own-changes', item.key, item.etag))">{{ $t('c.catalog.own.take') }}</UiButton>

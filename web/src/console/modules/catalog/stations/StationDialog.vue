@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // Adds a station, or edits the one with `code`.
-import { watch } from 'vue'
+import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { toast } from '../../../composables/toast'
 import { useForm } from '../../../composables/useForm'
 import { useResource } from '../../../composables/useResource'
 import AsyncContent from '../../../ui/AsyncContent.vue'
+import CheckField from '../../../ui/CheckField.vue'
 import FormField from '../../../ui/FormField.vue'
 import EditDialog from '../EditDialog.vue'
 import { parseTime } from '../stops/cells'
@@ -38,6 +39,7 @@ const form = useForm(stationValues(), {
 })
 watch(() => stored.data, (now) => now && form.reset(stationValues(now)))
 
+const namesakes = computed(() => (form.values.name === stored.data?.station.name ? '' : stored.data?.namesakes.map((other) => other.code).join(', ')))
 const label = (name: string) => t(`c.catalog.fields.${name}`)
 </script>
 
@@ -56,6 +58,7 @@ const label = (name: string) => t(`c.catalog.fields.${name}`)
       <fieldset :disabled="disabled" class="grid min-w-0 gap-3 sm:grid-cols-2">
         <FormField v-model="form.values.name" :label="label('name')" :error="form.errors.name" />
         <FormField v-model="form.values.code" :label="label('code')" :error="form.errors.code" :hint="$t('c.catalog.station.codeHint')" :disabled="code !== undefined" autocomplete="off" />
+        <CheckField v-if="namesakes" v-model="form.values.renamesPlace" class="col-span-full" :label="$t('c.catalog.station.renamePlace', { codes: namesakes })" :hint="$t('c.catalog.station.renamePlaceHint')" />
         <FormField v-model="form.values.name_en" :label="label('name_en')" :error="form.errors.name_en" />
         <FormField v-model="form.values.city" :label="label('city')" :error="form.errors.city" :hint="$t('c.catalog.station.cityHint')" />
         <FormField v-model="form.values.address" :label="label('address')" :error="form.errors.address" />

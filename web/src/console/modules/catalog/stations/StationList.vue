@@ -51,6 +51,8 @@ const actionsOf = (station: Station) => [
       <template #pinyin="{ row }">
         <button type="button" class="me-2 min-h-6 text-start font-medium text-rail wrap-anywhere hover:underline" @click="opened = { code: row.code }">{{ row.name }}</button>
         <EditTag :edit="row.edit" />
+        <p v-if="row.near" class="text-sm text-muted">{{ $t('c.catalog.station.near', { name: row.near }) }}</p>
+        <p v-if="row.place" class="text-sm text-muted">{{ $t('c.catalog.station.place', { codes: row.place.join(', ') }) }}</p>
       </template>
       <template #actions="{ row }"><ActionMenu compact :label="$t('c.catalog.actionsFor', { name: row.name })" :actions="actionsOf(row)" /></template>
     </DataTable>

@@ -9,6 +9,8 @@ export interface StoredStation {
   station: Entity<'stations'>
   sale: Entity<'sale-times'> | undefined
   transfer: Entity<'transfer-times'> | undefined
+  // The other stops of its place that have its name.
+  namesakes: Entity<'stations'>[]
 }
 
 export async function loadStation(code: string, signal?: AbortSignal): Promise<StoredStation> {
@@ -18,7 +20,8 @@ export async function loadStation(code: string, signal?: AbortSignal): Promise<S
     draft.find('sale-times', keyOf(code), signal),
     draft.find('transfer-times', keyOf(code, code), signal),
   ])
-  return { station, sale, transfer }
+  const others = await Promise.all((station.place ?? []).map((other) => draft.find('stations', keyOf(other), signal)))
+  return { station, sale, transfer, namesakes: others.filter((other): other is Entity<'stations'> => other?.name === station.name) }
 }
 
 export function stationValues({ station, sale, transfer }: Partial<StoredStation> = {}) {
@@ -38,6 +41,7 @@ export function stationValues({ station, sale, transfer }: Partial<StoredStation
     longitude: text(station?.longitude),
     time: text(sale?.time),
     minutes: text(transfer?.minutes),
+    renamesPlace: true,
   }
 }
 
@@ -47,7 +51,7 @@ export type StationValues = ReturnType<typeof stationValues>
 export const numberIn = (typed: string) => (typed.trim() === '' ? null : Number(plainText(typed).replace(/[,。]/, '.').replace('−', '-').replace('°', '')))
 
 export function stationEdits(values: StationValues, stored: StoredStation | undefined): Edit[] {
-  const { code: typedCode, time, minutes, ...fields } = values
+  const { code: typedCode, time, minutes, renamesPlace, ...fields } = values
   const code = stored?.station.code ?? plainText(typedCode)
   const before = stationValues(stored)
   // Search terms that were made from the old name are made again from the new one.
@@ -60,6 +64,10 @@ export function stationEdits(values: StationValues, stored: StoredStation | unde
     longitude: numberIn(fields.longitude),
   }
   const edits: Edit[] = [{ collection: 'stations', key: keyOf(code), value, etag: stored?.station.etag }]
+  if (renamesPlace && fields.name !== before.name) {
+    const { name, name_en, pinyin, initials } = value
+    for (const other of stored?.namesakes ?? []) edits.push({ collection: 'stations', key: other.key, value: { ...other, name, name_en, pinyin, initials }, etag: other.etag })
+  }
   if (time.trim() !== before.time) {
     const typed = parseTime(time)
     edits.push({ collection: 'sale-times', key: keyOf(code), value: typed ? { time: timeText(typed.seconds) } : null, etag: stored?.sale?.etag })

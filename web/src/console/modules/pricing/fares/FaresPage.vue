@@ -13,6 +13,7 @@ import PricingPage from '../PricingPage.vue'
 import { providePricing } from '../context'
 import { useOptions } from '../useOptions'
 import AreaFares from './AreaFares.vue'
+import ConditionalFares from './ConditionalFares.vue'
 import DistanceFares from './DistanceFares.vue'
 import LineFares from './LineFares.vue'
 import PairFares from './PairFares.vue'
@@ -31,7 +32,8 @@ const draft = useWorkingDraft()
 const isScheduling = ref(false)
 const line = useTemplateRef<InstanceType<typeof LineFares>>('line')
 
-const tabs = computed(() => options('tab', ['line', 'pairs', 'areas', 'distance', 'passengers', 'adjustments']).filter(({ value }) => value !== 'line' || access.may('getFareMatrix')))
+const isShown = (name: string): boolean => (name === 'line' ? access.may('getFareMatrix') : name !== 'conditional' || Boolean(pricing.fareSettings?.conditional_fares))
+const tabs = computed(() => options('tab', ['line', 'pairs', 'areas', 'conditional', 'distance', 'passengers', 'adjustments']).filter(({ value }) => isShown(value)))
 const tab = computed(() => (tabs.value.find(({ value }) => value === route.query['tab']) ?? tabs.value[0])?.value ?? 'pairs')
 
 // The filters and the cursor of one tab mean nothing in another, so they are dropped.
@@ -54,6 +56,7 @@ async function open(next: string) {
       <template #line><LineFares ref="line" /></template>
       <template #pairs><PairFares /></template>
       <template #areas><AreaFares /></template>
+      <template #conditional><ConditionalFares /></template>
       <template #distance><DistanceFares /></template>
       <template #passengers><PassengerFares /></template>
       <template #adjustments><PriceAdjustments /></template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // Lets the draft's prices start on a day, and can raise or lower all of them at once.
 import { reactive } from 'vue'
-import UiNotice from '@/ui/UiNotice.vue'
 import { useWorkingDraft } from '../../catalog/workingDraft'
 import { usePricing } from '../context'
 import DraftDialog from '../form/DraftDialog.vue'
@@ -19,10 +18,10 @@ async function save() {
   const from = value.from ?? ''
   if (!(await draft.find('fare-periods', from))?.edit) await draft.save('fare-periods', from, {})
   if (!value.permille) return
-  const [fares, areaFares, rates, bands] = await Promise.all([draft.all('fares'), draft.all('area-fares'), draft.all('rates'), draft.all('bands')])
+  const [fares, areaFares, conditional, rates, bands] = await Promise.all([draft.all('fares'), draft.all('area-fares'), draft.all('conditional-fares'), draft.all('rates'), draft.all('bands')])
   // A price that the draft has set already stays, so a second attempt raises none twice.
   const unedited = <Row extends { edit: unknown }>(rows: Row[]): Row[] => rows.filter(({ edit }) => !edit)
-  const edits = raisedPrices({ fares: unedited(fares), 'area-fares': unedited(areaFares), rates: unedited(rates), bands: unedited(bands) }, value.permille, value.step ?? 1)
+  const edits = raisedPrices({ fares: unedited(fares), 'area-fares': unedited(areaFares), 'conditional-fares': unedited(conditional), rates: unedited(rates), bands: unedited(bands) }, value.permille, value.step ?? 1)
   for (let first = 0; first < edits.length; first += editsPerRequest) await draft.apply(edits.slice(first, first + editsPerRequest))
 }
 </script>
@@ -35,6 +34,5 @@ async function save() {
       <NumberInput v-model="value.permille" path="permille" :label="$t('c.pricing.dated.percent')" :hint="$t('c.pricing.dated.percentHint')" :decimals="1" :max="2000" />
       <NumberInput v-model="value.step" path="step" :label="pricing.inCurrency($t('c.pricing.limits.step'))" :decimals="pricing.exponent" :min="1" :max="1_000_000" />
     </div>
-    <UiNotice v-if="value.permille && pricing.fareSettings?.conditional_fares" tone="warn">{{ $t('c.pricing.dated.conditional', { count: pricing.fareSettings.conditional_fares }) }}</UiNotice>
   </DraftDialog>
 </template>

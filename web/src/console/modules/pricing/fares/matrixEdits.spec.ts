@@ -24,3 +24,10 @@ it('does not offer to overwrite a return fare that differs', () => {
   expect(isSymmetric(matrixOf(fare('A', 'B', 500), fare('B', 'A', 500), fare('A', 'C', 900)))).toBe(true)
   expect(isSymmetric(matrixOf(fare('A', 'B', 500), fare('B', 'A', 450)))).toBe(false)
 })
+
+it('prices the way back between the stops across the road', () => {
+  const stations = ['A', 'B'].map((name) => ({ code: `${name}1`, name, name_en: null, return_codes: [`${name}2`] }))
+  const edits = matrixEdits({ ...matrixOf(), stations }, [{ from: 'A1', to: 'B1', text: '5' }], { kind: '', exponent: 2, withReturn: true })
+  expect(edits.map(({ key }) => key)).toEqual(['A1,B1,seat', 'B2,A2,seat'])
+  expect(isSymmetric({ ...matrixOf(fare('A1', 'B1', 500), fare('B2', 'A2', 450)), stations })).toBe(false)
+})

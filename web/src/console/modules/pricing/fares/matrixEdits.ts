@@ -21,10 +21,16 @@ export function typedAmount(text: string, exponent: number): number | null | und
   return amount !== undefined && amount >= 1 && amount <= amountMax ? amount : undefined
 }
 
+// The way back may call across the road.
+function returnPairs({ stations }: FareMatrix, from: string, to: string): [string, string][] {
+  const codesOf = (code: string): string[] => stations.find((station) => station.code === code)?.return_codes ?? [code]
+  return codesOf(to).flatMap((origin) => codesOf(from).map((destination): [string, string] => [origin, destination]))
+}
+
 // Whether setting both directions at once would overwrite no return fare that differs on purpose.
-export function isSymmetric({ fares }: FareMatrix): boolean {
-  const all = byPair(fares)
-  return fares.every(({ from, to, amount }) => (all.get(pairKey(to, from))?.amount ?? amount) === amount)
+export function isSymmetric(matrix: FareMatrix): boolean {
+  const all = byPair(matrix.fares)
+  return matrix.fares.every(({ from, to, amount }) => returnPairs(matrix, from, to).every((back) => (all.get(pairKey(...back))?.amount ?? amount) === amount))
 }
 
 // The edits for the cells whose text is a price or empty. A fare that stays as it is gets none.
@@ -32,7 +38,7 @@ export function matrixEdits(matrix: FareMatrix, typed: TypedFare[], options: { k
   const stored = byPair(matrix.fares)
   return typed.flatMap(({ from, to, text }) => {
     const amount = typedAmount(text, options.exponent)
-    const pairs: [string, string][] = options.withReturn ? [[from, to], [to, from]] : [[from, to]]
+    const pairs: [string, string][] = options.withReturn ? [[from, to], ...returnPairs(matrix, from, to)] : [[from, to]]
     return pairs.flatMap(([origin, destination]): Edit[] => {
       const old = stored.get(pairKey(origin, destination))
       if (amount === undefined || amount === (old?.amount ?? null)) return []
