@@ -764,6 +764,10 @@ schemas:
     properties:
       from: {type: string, format: date}
       set_by: {type: string, enum: [operator, source], readOnly: true}
+      permille:
+        type: integer
+        description: The edits are to the latest prices. Where a price between that day and those is another, it rises by this share instead.
+      rounding_step: {type: integer, description: Of such a rise.}
 
   DraftOwnChange:
     type: object
@@ -771,7 +775,7 @@ schemas:
       keeps the operator's value, and deleting it returns to the source's."
     properties:
       collection: {$ref: DraftCollection}
-      entity: {type: string, description: Its key.}
+      entity: {type: [string, "null"], description: Its key. A document has none.}
       source: {type: [object, "null"], readOnly: true, description: Null if the source lacks it.}
       own: {type: [object, "null"], readOnly: true, description: Null if the operator deleted it.}
       source_amount: {type: integer, readOnly: true, description: "For a fare that the source lacks, its area fare for the same ride."}

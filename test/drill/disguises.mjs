@@ -60,7 +60,8 @@ export const disguises = {
     const calls = groupedBy(tables.stop_times, 'trip_id')
     for (const trip of tables.trips.filter((row) => calls.has(row.trip_id) && spanning.has(row.service_id) && !named.has(row.trip_id) && random.between(0, 1) === 0)) {
       const [first, second] = splitService(tables, trip.service_id, split)
-      const id = `${trip.trip_id}>`
+      let id = `${trip.trip_id}>`
+      while (calls.has(id)) id += `${split}>` // a published feed has the ids of an earlier split
       tables.trips.push({ ...trip, trip_id: id, service_id: second })
       tables.stop_times.push(...calls.get(trip.trip_id).map((call) => ({ ...call, trip_id: id })))
       trip.service_id = first
@@ -70,10 +71,12 @@ export const disguises = {
 
   // Stops of one name share their new parent.
   'new parents': (random, tables) => {
+    const called = new Set(tables.stop_times.map((row) => row.stop_id))
     const loose = tables.stops.filter((row) => !row.parent_station && row.location_type !== '1')
     for (const [name, stops] of groupedBy(loose, 'stop_name')) {
       if (random.between(0, 3) === 0) continue
-      const parent = { ...stops[0], stop_id: `place-${stops[0].stop_id}`, stop_name: name, location_type: '1', zone_id: '' }
+      const served = stops.find((row) => called.has(row.stop_id)) ?? stops[0]
+      const parent = { ...served, stop_id: `place-${served.stop_id}`, stop_name: name, location_type: '1', zone_id: '' }
       tables.stops.push(parent)
       for (const stop of stops) stop.parent_station = parent.stop_id
     }

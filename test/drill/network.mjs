@@ -109,6 +109,35 @@ async function checkCorrection(o) {
   }
 }
 
+async function checkSeasons(o) {
+  const winter = (amount) => valley(lineFare, priced(amount), (tables) => (tables.calendar[0].end_date = compact(day(9))))
+  const spring = valley(lineFare, renamed, priced('30.00'), (tables) => (tables.calendar[0].start_date = compact(day(10))))
+  const prices = () => Promise.all([4, 8, 11, 14].map((days) => price(o, day(days))))
+  const names = () => Promise.all([9, 10].map(async (days) => (await o.legs('A', 'C', day(days)))[0].line.name))
+  o.import('gtfs', spring)
+  o.same('a line is renamed from the season that renames it', await names(), ['V1', 'Valley Flyer'])
+  const fare = `conditional-fares/${(await o.inForce('conditional-fares'))[0].key}`
+  await o.edit({ [`fare-periods/${day(13)}`]: {}, [fare]: { amount: 3300 } })
+  o.same('a correction leaves a rise of the next season alone', [o.import('gtfs', winter('20.00')).code, await prices()], [0, [2000, 2000, 3000, 3300]])
+  o.same('and the name of its line', await names(), ['V1', 'Valley Flyer'])
+  o.same('its own prices are for its own days', [o.import('gtfs', winter('21.00')).code, await prices()], [0, [2100, 2100, 3000, 3300]])
+  const { in_force: version } = await o.get('admin/catalog/versions')
+  const { difference } = await o.get(`admin/catalog/versions/${version}/difference`)
+  o.same('and are listed as a change', difference.fares.items.map((item) => [item.name, item.amount_before, item.amount_after]), [[`areas: V1 ≤ ${day(9)}`, 2000, 2100]])
+  await o.edit({ [`fare-periods/${day(13)}`]: null })
+  o.same('a cancelled rise leaves the prices of the feed', [await prices(), await o.inForce('own-changes')], [[2100, 2100, 3000, 3000], []])
+
+  const rise = { [`fare-periods/${day(6)}`]: { permille: 100 }, [fare]: { amount: 3300 } }
+  await o.edit(rise)
+  o.same('a rise before the next season raises the prices of both', await prices(), [2100, 2310, 3300, 3300])
+  await o.edit({ [`fare-periods/${day(6)}`]: null })
+  o.same('and is cancelled in both', await prices(), [2100, 2100, 3000, 3000])
+  await o.edit(rise)
+  const [{ key }] = await o.inForce('own-changes')
+  await o.edit({ [`own-changes/${key}`]: null })
+  o.same('giving it up for the next season does not start that one early', await prices(), [2100, 2310, 3000, 3000])
+}
+
 async function checkOwnServices(o) {
   const key = 'gtfs:vl:t1'
   const stops = (await o.get(`${drafts}/in-force/services/${key}`)).stops
@@ -328,6 +357,7 @@ export async function drill(check) {
     [checkAgreedRise, valley()],
     [checkLineFares, valley(lineFare)],
     [checkCorrection, valley()],
+    [checkSeasons, valley(lineFare)],
     [checkOwnServices, valley()],
     [checkOwnDays, valley(noSundays)],
     [checkMappings, [...valley(), ['passengers.csv', 'type,percent\nchild,30\n']]],

@@ -14,6 +14,7 @@
 #include "catalog/timetable/call_times.h"
 #include "catalog/timetable/departure_map.h"
 #include "catalog/timetable/lasting_keys.h"
+#include "catalog/timetable/lines.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
@@ -145,6 +146,15 @@ calendar days_left_by(service_heir const& heir, timetable const& imported, calen
   return normalized(std::move(out));
 }
 
+// A line that another edition renames keeps its name on the days of this one.
+std::string other_line_name(service const& old,
+                            timetable const& previous,
+                            timetable const& imported) {
+  auto const* const name = line_name_of(previous, old.id);
+  auto const* const line = find_line(imported, old.line);
+  return name != nullptr && line != nullptr && *name != line->name() ? *name : std::string{};
+}
+
 // Keeps the days that `days_of` gives for each service of the source. Returns how many have any.
 std::size_t keep_days(timetable& imported,
                       timetable const& previous,
@@ -162,14 +172,18 @@ std::size_t keep_days(timetable& imported,
     if (keys.empty()) {
       keys = trip_keys_of(imported);
     }
+    auto carried = old;
+    carried.line_name = other_line_name(old, previous, imported);
     auto const is_key_free = old.key == next.key || !keys.contains(old.key);
-    auto both = !next.calls.empty() && is_key_free && is_same_trip(old, previous, next, imported)
+    auto both = !next.calls.empty() && is_key_free && carried.line_name == next.line_name &&
+                        is_same_trip(old, previous, next, imported)
                     ? union_of(imported.calendars[next.days], days)
                     : std::nullopt;
     if (both) {
       next.days = index_of_days(imported, *both);
       add_former_keys(next, old, keys);
-    } else if (auto const id = carry_service(imported, previous, old, std::move(days));
+    } else if (auto const id =
+                   carry_service(imported, previous, std::move(carried), std::move(days));
                id != old.id) {
       heirs.emplace(old.id, service_heir{.id = id});
     }

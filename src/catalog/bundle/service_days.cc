@@ -82,6 +82,7 @@ void copy_train_identity(service const& from, service& to) {
   to.mode = from.mode;
   to.route = from.route;
   to.line = from.line;
+  to.line_name = from.line_name;
   to.carrier = from.carrier;
   to.zone = from.zone;
   to.direction = from.direction;

@@ -1,7 +1,5 @@
 #include "catalog/fare/fare_periods.h"
 
-#include <algorithm>
-
 #include <utility>
 
 #include "catalog/fare/tariff_wire.h"
@@ -31,18 +29,6 @@ std::optional<service_day> latest_prices_from(tariff const& prices, service_day 
   return prices.earlier.empty() || prices.earlier.back().last_day < today
              ? std::nullopt
              : std::optional{prices.earlier.back().last_day + 1};
-}
-
-bool has_scheduled_change(tariff const& prices, service_day today) {
-  return std::ranges::any_of(prices.earlier, [today](fare_period const& each) {
-    return each.is_own && each.last_day >= today;
-  });
-}
-
-void drop_past_periods(tariff& prices, service_day today) {
-  std::erase_if(prices.earlier, [today](fare_period const& each) {
-    return today - each.last_day > day_set::kDaysBack;
-  });
 }
 
 }  // namespace chepiao

@@ -19,10 +19,4 @@ bool have_same_price_tables(tariff const&, tariff const&);
 // The first day of the latest prices, if earlier ones still apply today.
 std::optional<service_day> latest_prices_from(tariff const&, service_day today);
 
-// Whether a change of prices that the operator has scheduled is still to come.
-bool has_scheduled_change(tariff const&, service_day today);
-
-// Those that no departure can need any more.
-void drop_past_periods(tariff&, service_day today);
-
 }  // namespace chepiao

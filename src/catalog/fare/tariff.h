@@ -71,6 +71,7 @@ struct fare_period {
   service_day last_day;                  // a service day
   std::shared_ptr<tariff const> tables;  // only its price tables count
   bool is_own = false;  // the operator scheduled its end; otherwise a source's next season did
+  std::string source_values{};  // as in catalog_bundle, for its price tables
 };
 
 // The price from one station to another is that of the pair, else of the areas, else of the band

@@ -78,6 +78,7 @@ fare::v1::Tariff to_message(tariff const& t) {
     out.set_last_day(period.last_day.days);
     *out.mutable_tables() = to_message(*period.tables);
     out.set_is_own(period.is_own);
+    out.set_source_values(period.source_values);
   }
   return message;
 }
@@ -112,7 +113,8 @@ tariff from_message(fare::v1::Tariff const& message) {
   for (auto const& period : message.earlier()) {
     t.earlier.push_back({.last_day = {period.last_day()},
                          .tables = std::make_shared<tariff const>(from_message(period.tables())),
-                         .is_own = period.is_own()});
+                         .is_own = period.is_own(),
+                         .source_values = period.source_values()});
   }
   t.build_index();
   return t;

@@ -279,24 +279,32 @@ void timetable_builder::hand_over_days(std::span<merged_run> runs,
     return;
   }
   map_departures(services, *previous_, today, heirs_);
-  auto predecessors = std::map<service_id, service const*>{};
-  for (auto const& [old, heir] : heirs_) {
-    predecessors.emplace(heir.id, previous_->find(old));
+  auto predecessors = std::map<service_id, std::vector<service_heirs::value_type const*>>{};
+  for (auto const& each : heirs_) {
+    predecessors[each.second.id].push_back(&each);
   }
   for (auto i = std::size_t{0}; i < runs.size(); ++i) {
     auto& run = services[i].run;
     auto const found = predecessors.find(run.id);
-    if (runs[i].old != nullptr || found == predecessors.end()) {
+    if (found == predecessors.end()) {
       continue;
     }
-    auto const& old = *found->second;
-    runs[i].old = &old;
-    if (keeps_setup_ && !run.mode) {
-      run.mode = old.mode;
+    if (runs[i].old == nullptr) {
+      runs[i].old = previous_->find(found->second.front()->first);
+      run.mode = keeps_setup_ && !run.mode ? runs[i].old->mode : run.mode;
     }
-    auto const aligned = aligned_with(services[i], old, *previous_, today);
+    auto const& old = *runs[i].old;
+    // The days that it takes over from other periods of the same train are not new.
+    auto rest = services[i];
+    for (auto const* const each : found->second) {
+      if (auto days = each->second.days; days && each->first != old.id) {
+        days->first = days->first + each->second.days_later;
+        rest.days = without_days(rest.days, *days);
+      }
+    }
+    auto const aligned = aligned_with(rest, old, *previous_, today);
     if (!old.is_extra && !old.is_own &&
-        keeps_number(aligned ? aligned->next : services[i], old, previous_->calendars[old.days],
+        keeps_number(aligned ? aligned->next : rest, old, previous_->calendars[old.days],
                      confirmed_numbers_.contains(old.id), today)) {
       run.numbers = old.numbers;
       run.number_assumed = old.number_assumed;

@@ -52,9 +52,16 @@ carrier_info const* carrier_of(timetable const& schedule, service_id id) {
   return run == nullptr ? nullptr : find_carrier(schedule, run->carrier);
 }
 
-std::string passenger_title(timetable const& schedule, service_id id, std::string const& number) {
+std::string const* line_name_of(timetable const& schedule, service_id id) {
   auto const* const line = line_of(schedule, id);
-  return line != nullptr && entry_of(schedule, id)->number_assumed ? line->name() : number;
+  if (line == nullptr) return nullptr;
+  auto const& own = entry_of(schedule, id)->line_name;
+  return own.empty() ? &line->name() : &own;
+}
+
+std::string passenger_title(timetable const& schedule, service_id id, std::string const& number) {
+  auto const* const name = line_name_of(schedule, id);
+  return name != nullptr && entry_of(schedule, id)->number_assumed ? *name : number;
 }
 
 bool fits_kind(std::string_view condition, service const& run) {

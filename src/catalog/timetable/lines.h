@@ -17,6 +17,7 @@ inline constexpr auto kCarrierPrefix = std::string_view{"carrier:"};
 // Null if there is none. All of these work for a withdrawn service too.
 route_info const* find_line(timetable const&, std::string_view line_id);
 route_info const* line_of(timetable const&, service_id);
+std::string const* line_name_of(timetable const&, service_id);  // as its edition calls it
 carrier_info const* find_carrier(timetable const&, std::string_view carrier_id);
 carrier_info const* carrier_of(timetable const&, service_id);
 

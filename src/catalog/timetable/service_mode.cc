@@ -105,6 +105,7 @@ service withdrawn_service(timetable const& schedule, service const& run) {
   out.mode = run.calls.empty() ? run.mode : mode_of(schedule, run);
   out.number_assumed = run.number_assumed;
   out.line = run.line;
+  out.line_name = run.line_name;
   out.carrier = run.carrier;
   copy_lasting_keys(run, out);
   return out;

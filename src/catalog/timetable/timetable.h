@@ -152,6 +152,8 @@ struct service {
   // never passes to another line or carrier, so that past sales keep theirs.
   std::string line{};
   std::string carrier{};
+  std::string
+      line_name{};  // only if its edition has another name for the line than the last import
   std::string lasting_key{};  // read these two with lasting_key_of()
   std::vector<borrowed_days> borrowed{};
   bool is_own = false;            // the operator made it in a draft; imports keep it

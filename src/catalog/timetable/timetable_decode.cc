@@ -158,6 +158,7 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   }
   out.is_own = from.is_own();
   out.is_disputed = from.is_disputed();
+  out.line_name = from.line_name();
   out.keeps_clock_time = from.keeps_clock_time();
   return out;
 }

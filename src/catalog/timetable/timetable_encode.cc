@@ -126,6 +126,7 @@ void put(service const& s, schedule::v1::Service& out) {
   }
   out.set_is_own(s.is_own);
   out.set_is_disputed(s.is_disputed);
+  out.set_line_name(s.line_name);
   out.set_keeps_clock_time(s.keeps_clock_time);
   for (auto const& [key, numbers] : s.stop_numbers) {
     auto& to = *out.add_stop_numbers();

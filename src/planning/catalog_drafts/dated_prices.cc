@@ -1,175 +1,178 @@
 #include "planning/catalog_drafts/dated_prices.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <map>
 #include <utility>
-#include <vector>
 
-#include "catalog/fare/fare_periods.h"
-#include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/entity_json.h"
-#include "planning/catalog_drafts/field_reader.h"
-#include "planning/catalog_drafts/refusals.h"
+#include "planning/catalog_drafts/price_timeline.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kFarePeriods = std::string_view{"fare-periods"};
-constexpr auto kFarePeriodsMax = std::size_t{12};
+using price_changes = std::map<draft_edits::key_type, entity_value>;
 
-bool edits_collection(draft_edits const& edits, auto const& fits) {
-  return std::ranges::any_of(edits, [&](auto const& each) { return fits(each.first.first); });
+bool is_about_prices(draft_edits::key_type const& name) {
+  return is_price_table(name.first == "own-changes" ? name.second.front() : name.first);
 }
 
-// An entity for each day on which other prices begin.
-class fare_period_collection final : public collection {
+entity_value value_in(base_catalog const& prices, draft_edits::key_type const& name) {
+  auto out = collection_named(name.first).read(prices, name.second);
+  if (out) {  // of an own change, only the two values count
+    out->erase("conflict");
+    out->erase("conflict_on");
+  }
+  return out;
+}
+
+// As the console raises the latest prices.
+void raise_amounts(boost::json::value& of, std::int64_t permille, std::int64_t step) {
+  if (auto* const amount = of.if_int64(); amount != nullptr && *amount > 0) {
+    *amount =
+        std::max((*amount * (1000 + permille) + 500 * step) / (1000 * step), std::int64_t{1}) *
+        step;
+  } else if (auto* const rows = of.if_array()) {
+    for (auto& row : *rows) raise_amounts(row, permille, step);
+  } else if (auto* const fields = of.if_object()) {
+    for (auto& field : *fields) {
+      if (!field.key().starts_with("km_")) {
+        raise_amounts(field.value(), permille, field.key() == "minor_per_1000_km" ? 1 : step);
+      }
+    }
+  }
+}
+
+class period_editor {
  public:
-  fare_period_collection() : collection{{.name = kFarePeriods, .key_fields = {"from"}}} {}
+  period_editor(catalog_bundle edited, draft_view const& draft)
+      : edited_{std::move(edited)}, draft_{draft}, timeline_{draft.base().bundle} {}
 
-  void each(base_catalog const& base, visitor const& visit) const override {
-    for (auto const& period : base.prices().earlier) {
-      visit({to_text(period.last_day + 1)}, {});
-    }
-  }
-
-  entity_value read(base_catalog const& base, entity_key const& key) const override {
-    auto const index = index_of(base.prices(), key);
-    auto const& all = base.prices().earlier;
-    return index < all.size() ? json_of(all[index].is_own) : entity_value{};
-  }
-
-  draft_result<boost::json::object> check(draft_view const& view,
-                                          entity_key const& key,
-                                          field_reader const& in) const override {
-    TRY(in.only({"set_by"}));
-    if (auto const known = read(view.base(), key)) return *known;
-    auto const from = parse_service_day(key[0]);
-    auto const after =
-        latest_prices_from(view.base().prices(), view.today()).value_or(view.today());
-    if (!from || *from <= after) {
-      return reject_field("from", "from must be a date after " + to_text(after),
-                          "from 应为 " + to_text(after) + " 之后的日期");
-    }
-    auto const is_other = [&](auto const& edit) {
-      return edit.first.first == kFarePeriods && edit.first.second != key;
-    };
-    if (std::ranges::any_of(view.edits(), is_other) ||
-        std::ranges::count_if(view.base().prices().earlier, [&](auto const& each) {
-          return each.last_day >= view.today();
-        }) >= static_cast<std::ptrdiff_t>(kFarePeriodsMax)) {
-      return reject_field("from", "a draft schedules one change of prices, and at most 12 can wait",
-                          "一份草稿只能安排一次调价，最多可有 12 次调价等待生效");
-    }
-    return json_of(true);
-  }
-
-  draft_result<void> check_removal(draft_view const& view, entity_key const& key) const override {
-    auto const is_other = [&](auto const& edit) {
-      return is_price_table(edit.first.first) ||
-             (edit.first.first == kFarePeriods && edit.first.second != key);
-    };
-    if (parse_service_day(key[0]) <= view.today() || std::ranges::any_of(view.edits(), is_other)) {
-      return reject(refusal_code::entity_in_use,
-                    "A change of prices can be cancelled only before it begins, and in a draft "
-                    "that changes no other prices",
-                    "调价只能在生效前取消，且该草稿不能同时修改其他票价");
+  draft_result<void> edit_same_prices() {
+    timeline_.set(timeline_.latest(), edited_);
+    for (auto i = std::size_t{0}; i < timeline_.latest(); ++i) {
+      auto const period = base_catalog{timeline_.catalog_in(i, draft_.base().bundle)};
+      auto changes = price_changes{};
+      for (auto const& [name, edit] : draft_.edits()) {
+        if (is_about_prices(name) && value_in(period, name) == value_in(draft_.base(), name)) {
+          changes.emplace(name, value_of_edit(edit));
+        }
+      }
+      TRY(apply(i, changes));
     }
     return {};
   }
 
-  draft_result<void> put(catalog_editor& out,
-                         entity_key const& key,
-                         boost::json::object const&) const override {
-    out.prices().earlier.push_back({.last_day = parse_service_day(key[0]).value() + -1,
-                                    .tables = price_tables_of(out.base().prices()),
-                                    .is_own = true});
+  draft_result<void> schedule(service_day from, std::int64_t permille, std::int64_t step) {
+    auto const first = timeline_.split(from);
+    timeline_.periods[first - 1].is_own = true;
+    timeline_.set(timeline_.latest(), edited_);
+    for (auto i = first; i < timeline_.latest(); ++i) {
+      auto const period = base_catalog{timeline_.catalog_in(i, draft_.base().bundle)};
+      auto changes = price_changes{};
+      for (auto const& [name, edit] : draft_.edits()) {
+        if (!is_about_prices(name)) continue;
+        auto value = value_of_edit(edit);
+        if (auto const old = value_in(period, name);
+            permille != 0 && old && value && old != value_in(draft_.base(), name)) {
+          auto raised = boost::json::value(*old);
+          raise_amounts(raised, permille, step);
+          value = raised.as_object();
+        }
+        changes.emplace(name, std::move(value));
+      }
+      TRY(apply(i, changes));
+    }
     return {};
   }
 
-  // The prices before it go on instead.
-  void remove(catalog_editor& out, entity_key const& key) const override {
-    auto& prices = out.prices();
-    auto const index = index_of(prices, key);
-    auto const tables = prices.earlier[index].tables;
-    prices.earlier.erase(prices.earlier.begin() + static_cast<std::ptrdiff_t>(index));
-    if (index < prices.earlier.size()) {
-      prices.earlier[index].tables = tables;
-    } else {
-      set_price_tables(prices, *tables);
+  // What changed on that day returns to the operator's price before it, or else to the source's.
+  draft_result<void> cancel(service_day from) {
+    timeline_.set(timeline_.latest(), edited_);
+    auto const first = timeline_.split(from);
+    auto const before = base_catalog{timeline_.catalog_in(first - 1, edited_)};
+    auto const after = base_catalog{timeline_.catalog_in(first, edited_)};
+    timeline_.periods[first - 1].is_own = false;
+    if (timeline_.periods[first - 1].source_values.empty() &&
+        timeline_.periods[first].source_values.empty()) {
+      timeline_.set(first, before.bundle);  // the period came with imported tables
+      return {};
     }
+    auto names = before.source();
+    names.insert(after.source().begin(), after.source().end());
+    std::erase_if(names, [&](auto const& each) {
+      return !is_price_table(each.first.first) ||
+             value_in(before, each.first) == value_in(after, each.first);
+    });
+    for (auto i = first; i <= timeline_.latest(); ++i) {
+      auto const period = base_catalog{timeline_.catalog_in(i, edited_)};
+      auto changes = price_changes{};
+      std::erase_if(names, [&](auto const& each) {
+        return timeline_.periods[i - 1].is_own &&
+               value_in(period, each.first) != value_in(after, each.first);
+      });
+      for (auto const& [name, unused] : names) {
+        if (before.source().contains(name)) {
+          changes.emplace(name, value_in(before, name));
+        } else if (auto const record = period.source().find(name);
+                   record != period.source().end()) {
+          changes.emplace(name, value_of_edit({record->second.json, {}}));
+        }
+      }
+      TRY(apply(i, changes));
+    }
+    return {};
+  }
+
+  catalog_bundle result() const {
+    return timeline_.stored_in(edited_, draft_.today() + -day_set::kDaysBack);
   }
 
  private:
-  static std::size_t index_of(tariff const& prices, entity_key const& key) {
-    auto const found = std::ranges::find_if(prices.earlier, [&](fare_period const& each) {
-      return to_text(each.last_day + 1) == key[0];
-    });
-    return static_cast<std::size_t>(found - prices.earlier.begin());
+  // A change that the period's tables cannot take, since they lack its area, is left out.
+  draft_result<void> apply(std::size_t index, price_changes const& changes) {
+    auto edits = draft_edits{};
+    auto const view = draft_view{timeline_.catalog_in(index, edited_), edits, draft_.today()};
+    for (auto const& of : all_collections()) {
+      for (auto const& [name, value] : changes) {
+        if (name.first != of->is.name || (name.first == "areas" && !value)) continue;
+        if (auto const edit = view.batch_edit(*of, name.second, value); edit && *edit) {
+          edits[name] = **edit;
+        }
+      }
+    }
+    if (!edits.empty()) timeline_.set(index, TRY(view.build()));
+    return {};
   }
 
-  static boost::json::object json_of(bool is_own) {
-    return {{"set_by", is_own ? "operator" : "source"}};
-  }
+  catalog_bundle edited_;
+  draft_view const& draft_;
+  price_timeline timeline_;
 };
 
 }  // namespace
 
-void add_fare_period_collection(collection_list& all) {
-  all.push_back(std::make_unique<fare_period_collection>());
-}
-
-base_catalog with_price_tables(catalog_bundle bundle, std::shared_ptr<tariff const> tables) {
-  bundle.prices = std::move(tables);
-  return base_catalog{std::move(bundle)};
-}
-
-std::shared_ptr<tariff const> changed_tables(base_catalog const& base,
-                                             std::span<price_change const> changes) {
-  auto editor = catalog_editor{base};
-  auto const has_area = [&](std::string const& name) {
-    return name.empty() ||
-           std::ranges::count(editor.prices().areas.areas, name, &fare_area::name) > 0;
-  };
-  for (auto const& of : all_collections()) {
-    for (auto const& [changed, key, value] : changes) {
-      if (changed != of.get() ||
-          (of->is.name == "area-fares" && (!has_area(key[0]) || !has_area(key[1])))) {
-        continue;
-      }
-      if (value) {
-        of->put(editor, key, *value).value();  // the latest prices have taken it
-      } else if (of->is.name != "areas" && of->read(base, key)) {
-        of->remove(editor, key);
-      }
-    }
+draft_result<catalog_bundle> with_dated_prices(catalog_bundle edited, draft_view const& draft) {
+  auto const& edits = draft.edits();
+  auto const date = std::ranges::find_if(
+      edits, [](auto const& each) { return each.first.first == kFarePeriods; });
+  auto const edits_prices =
+      std::ranges::any_of(edits, [](auto const& each) { return is_about_prices(each.first); });
+  if (date == edits.end() && (!edits_prices || edited.prices->earlier.empty())) {
+    return edited;
   }
-  return price_tables_of(*editor.finish().value().prices);
-}
-
-void edit_earlier_prices(catalog_bundle& edited,
-                         base_catalog const& base,
-                         draft_edits const& edits,
-                         service_day today) {
-  auto const is_period = [](std::string_view name) { return name == kFarePeriods; };
-  auto const has_date = edits_collection(edits, is_period);
-  if (edited.prices->earlier.empty() || (!has_date && !edits_collection(edits, is_price_table))) {
-    return;
+  auto editor = period_editor{std::move(edited), draft};
+  if (date == edits.end()) {
+    TRY(editor.edit_same_prices());
+    return editor.result();
   }
-  auto prices = *edited.prices;
-  drop_past_periods(prices, today);
-  for (auto& period : has_date ? std::span<fare_period>{} : prices.earlier) {
-    auto const before = with_price_tables(base.bundle, period.tables);
-    auto changes = std::vector<price_change>{};
-    for (auto const& [name, edit] : edits) {
-      auto const& of = collection_named(name.first);
-      if (is_price_table(name.first) &&
-          of.read(before, name.second) == of.read(base, name.second)) {
-        changes.push_back({&of, name.second, value_of_edit(edit)});
-      }
-    }
-    period.tables = changed_tables(with_price_tables(edited, period.tables), changes);
-  }
-  edited.prices = std::make_shared<tariff const>(std::move(prices));
+  auto const from = parse_service_day(date->first.second.front()).value();
+  auto const change = value_of_edit(date->second);
+  TRY(change ? editor.schedule(from, change->at("permille").as_int64(),
+                               change->at("rounding_step").as_int64())
+             : editor.cancel(from));
+  return editor.result();
 }
 
 }  // namespace chepiao

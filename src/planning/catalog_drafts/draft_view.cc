@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include "catalog/fare/fare_periods.h"
 #include "catalog/feed/import_report.h"
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/known_names.h"
@@ -87,11 +86,16 @@ std::string entity_tag(entity_value const& value) {
   return tag_of_json(json_text_of(value));
 }
 
-draft_view::draft_view(catalog_bundle base, draft_edits const& edits, instant now)
+draft_view::draft_view(catalog_bundle base, draft_edits const& edits, service_day today)
     : preset_{starting_preset(base, edits)},
       base_{preset_ != nullptr ? with_preset(std::move(base), *preset_) : std::move(base)},
       edits_{edits},
-      today_{base_.schedule().today(now)} {}
+      today_{today} {}
+
+draft_view::draft_view(catalog_bundle base, draft_edits const& edits, instant now)
+    : draft_view{std::move(base), edits, service_day{}} {
+  today_ = base_.schedule().today(now);
+}
 
 draft_edit const* draft_view::edit_of(collection const& of, entity_key const& key) const {
   auto const found = edits_.find({std::string{of.is.name}, key});
@@ -409,16 +413,14 @@ draft_result<void> draft_view::check_edits() const {
   return check_unused(removed);
 }
 
-// The first edit of an entity finds it as the source has it. Until a scheduled change, a price may
-// differ from the source's even if its latest value does not.
+// The first edit of an entity finds it as the source has it.
 void draft_view::record_source_values(catalog_editor& editor) const {
   for (auto const& [name, edit] : edits_) {
     if (source_file_of(name.first).empty()) continue;
     auto const before = json_text_of(collection_named(name.first).read(base_, name.second));
     auto const entry = editor.source().try_emplace(name, source_value{before}).first;
     entry->second.conflict_on.reset();
-    if (entry->second.json == edit.value &&
-        !(is_price_table(name.first) && has_scheduled_change(editor.prices(), today_))) {
+    if (entry->second.json == edit.value) {
       editor.source().erase(entry);
     }
   }
@@ -444,9 +446,7 @@ draft_result<catalog_bundle> draft_view::build() const {
       }
     }
     record_source_values(editor);
-    auto out = TRY(editor.finish());
-    edit_earlier_prices(out, base_, edits_, today_);
-    return out;
+    return with_dated_prices(TRY(editor.finish()), *this);
   } catch (unusable_feed const& wrong) {
     // A rule over several entities, such as "one set must be for all sales".
     auto const* const field = wrong.code() == "bad_rules"      ? "rule-sets"

@@ -25,6 +25,7 @@ class draft_view {
   using entity_name = std::pair<std::string, entity_key>;
 
   draft_view(catalog_bundle base, draft_edits const& edits, instant now);
+  draft_view(catalog_bundle base, draft_edits const& edits, service_day today);
 
   base_catalog const& base() const { return base_; }
   draft_edits const& edits() const { return edits_; }

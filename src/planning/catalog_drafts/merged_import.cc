@@ -1,64 +1,23 @@
 #include "planning/catalog_drafts/merged_import.h"
 
 #include <algorithm>
-#include <ranges>
-#include <set>
+#include <memory>
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "catalog/bundle_import/kept_fares.h"
 #include "catalog/fare/fare_periods.h"
+#include "catalog/fare/native_tariff.h"
 #include "catalog/timetable/night_services.h"
-#include "planning/catalog_drafts/dated_prices.h"
-#include "planning/catalog_drafts/draft_view.h"
+#include "planning/catalog_drafts/base_catalog.h"
+#include "planning/catalog_drafts/collection.h"
 #include "planning/catalog_drafts/entity_json.h"
-#include "planning/catalog_drafts/hidden_fares.h"
-#include "planning/catalog_drafts/imported_periods.h"
+#include "planning/catalog_drafts/merged_entities.h"
+#include "planning/catalog_drafts/price_timeline.h"
 #include "planning/catalog_drafts/renamed_entities.h"
-#include "platform/text/amount_text.h"
 
 namespace chepiao {
 namespace {
-
-struct merged_entity {
-  entity_value value;
-  entity_value source;  // what the next merge takes as the source's
-  bool has_conflict = false;
-};
-
-boost::json::value field_of(boost::json::object const& entity, std::string_view name) {
-  auto const* const found = entity.if_contains(name);
-  return found != nullptr ? *found : boost::json::value{};
-}
-
-// Field by field. Unless `is_supplied`, the import may merely have kept the operator's values.
-merged_entity merge_entity(entity_value const& base,
-                           entity_value const& own,
-                           entity_value const& next,
-                           bool is_supplied) {
-  if (next == own) {
-    return {own, is_supplied ? next : base};
-  }
-  if (!base || !own || !next) {
-    return {own, next, own && next != base};
-  }
-  auto out = merged_entity{next, next};
-  auto names = std::set<std::string>{};
-  for (auto const* const side : {&*base, &*own}) {
-    for (auto const& member : *side) names.emplace(member.key());
-  }
-  for (auto const& name : names) {
-    auto const was = field_of(*base, name);
-    auto const mine = field_of(*own, name);
-    auto const theirs = field_of(*next, name);
-    if (mine == was) continue;
-    out.has_conflict = out.has_conflict || (theirs != was && theirs != mine);
-    (*out.value)[name] = mine;
-    if (theirs == mine && !is_supplied) (*out.source)[name] = was;
-  }
-  return out;
-}
 
 // Earlier releases recorded nothing. But a feed's fares replaced all other prices, so those that
 // stand beside them came later.
@@ -77,156 +36,126 @@ void add_unrecorded_prices(base_catalog const& base, source_values& values) {
   }
 }
 
-class entity_merger {
+bool is_price_file(std::string const& name) {
+  return std::ranges::any_of(all_collections(), [&](auto const& of) {
+    return is_price_table(of->is.name) && source_file_of(of->is.name) == name;
+  });
+}
+
+class import_merger {
  public:
-  entity_merger(import_request const& request,
-                base_catalog const& in_force,
-                renamed_entities const& renamed,
+  import_merger(import_request const& request,
+                catalog_bundle const& in_force,
                 imported_bundle& made)
       : request_{request},
         in_force_{in_force},
-        renamed_{renamed},
         made_{made},
-        view_{made.bundle, edits_, request.now} {}
+        today_{in_force.schedule->today(request.now)} {}
 
-  void merge(source_values const& values) {
-    // What is used is made first, and deleted last.
-    for (auto const& of : all_collections()) merge_collection(*of, values, false);
-    for (auto const& of : all_collections() | std::views::reverse)
-      merge_collection(*of, values, true);
-    if (!edits_.empty()) {
-      auto built = view_.build();
-      if (!built) {
-        throw unusable_feed{
-            "edit_conflict",
-            "the source does not fit what was changed in drafts: " + built.error().cause_en};
-      }
-      made_.bundle = *std::move(built);
-      made_.report.note(
-          {"", 0, "edits_kept", fmt::format("{} changes from drafts stay", edits_.size())});
+  void merge() {
+    auto const& old = *in_force_.prices;
+    auto const has_new_prices = std::ranges::any_of(made_.supplied, is_price_file);
+    auto const keeps_periods = made_.bundle.prices->earlier.empty() &&
+                               in_force_.schedule->money == made_.bundle.schedule->money &&
+                               (!has_new_prices || (!old.assumed && has_prices(old)));
+    auto const is_dated = has_new_prices && (made_.first_day > today_ || made_.later_edition_from);
+    if (keeps_periods && (is_dated || !old.earlier.empty())) {
+      merge_periods(has_new_prices);
+      return;
     }
-    if (has_later_prices(made_)) {
-      keep_price_records(values);
-    } else {
-      note_hidden_fares(values);
-    }
-    made_.bundle.source_values = source_values_text(recorded_);
+    made_.bundle = merged_entities(made_.bundle, merge_of(in_force_, true), made_.report);
   }
 
  private:
-  // The records are about the latest prices, and those stay.
-  void keep_price_records(source_values const& values) {
-    std::erase_if(recorded_, [](auto const& each) { return is_price_table(each.first.first); });
-    for (auto const& [name, value] : values) {
-      if (is_price_table(name.first)) {
-        recorded_[{name.first, renamed_(collection_named(name.first), name.second)}] = value;
+  // The source's prices are for the days of its timetable. Each period in them is merged by itself.
+  void merge_periods(bool has_new_prices) {
+    auto before = price_timeline{in_force_};
+    std::erase_if(before.periods, [&](fare_period const& each) { return each.last_day < today_; });
+    auto const first =
+        has_new_prices && made_.first_day > today_ ? before.split(made_.first_day) : 0;
+    auto const later = has_new_prices ? made_.later_edition_from : std::nullopt;
+    auto const end = later && *later > today_ ? before.split(*later) : before.periods.size();
+    auto const source = made_.bundle.prices;
+    auto after = before;
+    // The latest goes first, with all that prices may refer to.
+    for (auto i = before.periods.size(); i-- > 0;) {
+      auto const is_covered = has_new_prices && first <= i && i < end;
+      after.periods[i].tables =
+          tables_after(*before.periods[i].tables, is_covered ? source.get() : nullptr);
+      auto const next = after.catalog_in(i, made_.bundle);
+      auto with = merge_of(before.catalog_in(i, in_force_), is_covered);
+      if (i < before.latest()) {
+        with.last_day = before.periods[i].last_day;
+        std::erase_if(with.records,
+                      [](auto const& each) { return !is_price_table(each.first.first); });
+        if (before.periods[i].is_own && is_covered && request_.keeps_edits()) {
+          hold_until_scheduled(with, before.catalog_in(i + 1, in_force_), next);
+        }
+      }
+      auto merged = merged_entities(next, with, made_.report);
+      after.set(i, merged);
+      after.periods[i].is_own = before.periods[i].is_own && request_.keeps_edits();
+      if (i == before.latest()) made_.bundle = std::move(merged);
+    }
+    made_.bundle = after.stored_in(made_.bundle, today_);
+    if (first > 0 &&
+        !have_same_price_tables(*after.periods[first - 1].tables, *after.periods[first].tables)) {
+      made_.report.note(
+          {"", 0, "fares_dated", "the new prices apply from " + to_text(made_.first_day)});
+    }
+  }
+
+  // A period's tables in the new timetable, but for those that the source has for it.
+  std::shared_ptr<tariff const> tables_after(tariff tables, tariff const* source) const {
+    follow_routes(tables, *in_force_.schedule, *made_.bundle.schedule);
+    auto const take = [&](auto table, std::string_view file) {
+      if (source != nullptr && made_.supplied.contains(file)) tables.*table = source->*table;
+    };
+    take(&tariff::pairs, "fares.csv");
+    take(&tariff::rates, "rates.csv");
+    take(&tariff::bands, "bands.csv");
+    take(&tariff::areas, "area_fares.csv");
+    return price_tables_of(tables);
+  }
+
+  // A feed cannot date its fares. One that brings the price of a scheduled change must not start it
+  // early.
+  static void hold_until_scheduled(entity_merge& with,
+                                   catalog_bundle scheduled,
+                                   catalog_bundle imported) {
+    auto const renamed = renamed_entities{scheduled, imported};
+    auto const planned = base_catalog{std::move(scheduled)};
+    auto const next = base_catalog{std::move(imported)};
+    for (auto const& [name, record] : planned.source()) {
+      auto const& of = collection_named(name.first);
+      if (auto const value = of.read(planned, name.second);
+          is_price_table(name.first) && value == of.read(next, renamed(of, name.second))) {
+        with.records.try_emplace(name, source_value{json_text_of(value)});
       }
     }
   }
 
-  void note_hidden_fares(source_values const& values) {
-    auto const& fares = collection_named("fares");
-    for (auto const& [name, value] : values) {
-      if (name.first != fares.is.name || !value.json.empty()) continue;
-      auto const key = renamed_(fares, name.second);
-      auto const record = recorded_.find({name.first, key});
-      auto const own = fares.read(in_force_, name.second);
-      auto const now =
-          own && record != recorded_.end() ? fare_hidden_by(made_.bundle, key) : std::nullopt;
-      if (now && now != fare_hidden_by(in_force_.bundle, name.second) &&
-          own->at("amount") != count(*now)) {
-        record->second.conflict_on = view_.today();
-        note_conflict(fares, key,
-                      "stays, although the source's price for that ride is now " +
-                          amount_text(*now, made_.bundle.schedule->money));
-      }
+  entity_merge merge_of(catalog_bundle in_force, bool has_source_prices) const {
+    auto out = entity_merge{
+        .in_force = std::move(in_force), .records = {}, .supplied = {}, .today = today_};
+    if (request_.keeps_edits()) {
+      auto const base = base_catalog{out.in_force};
+      out.records = base.source();
+      if (request_.format == feed_format::gtfs) add_unrecorded_prices(base, out.records);
     }
-  }
-
-  // The record of a price also says whose it is until a scheduled change, so it stays until then.
-  bool awaits_change(collection const& of) const {
-    return is_price_table(of.is.name) && has_scheduled_change(in_force_.prices(), view_.today());
-  }
-
-  // The prices in force on the last day that the import corrects. A change that the operator made
-  // only to the later edition is not among them.
-  std::optional<base_catalog> corrected_prices(collection const& of) const {
-    auto const& all = in_force_.prices();
-    if (!is_price_table(of.is.name) || !has_later_prices(made_)) return std::nullopt;
-    return with_price_tables(in_force_.bundle,
-                             price_tables_of(all.on(made_.later_edition_from.value() + -1)));
-  }
-
-  bool is_supplied(collection const& of) const {
-    auto const file = source_file_of(of.is.name);
-    return made_.is_same_source &&
-           (made_.supplied.contains(file) || (request_.format == feed_format::native &&
-                                              (file == "stations.csv" || file == "routes.csv")));
-  }
-
-  void merge_collection(collection const& of, source_values const& values, bool deletes) {
-    auto const has_other_currency = in_force_.schedule().money != view_.base().schedule().money;
-    auto const corrected = corrected_prices(of);
-    for (auto each = values.lower_bound({std::string{of.is.name}, {}});
-         each != values.end() && each->first.first == of.is.name; ++each) {
-      auto const own = of.read(in_force_, each->first.second);
-      auto const base = value_of_edit({each->second.json, {}});
-      if (own.has_value() == deletes || (own == base && !awaits_change(of))) continue;
-      if (corrected && own != of.read(*corrected, each->first.second)) continue;
-      auto const key = renamed_(of, each->first.second);
-      if (own == base) {
-        recorded_[{std::string{of.is.name}, key}] = {json_text_of(of.read(view_.base(), key))};
-      } else if (has_other_currency && is_price_table(of.is.name) && of.is.name != "areas") {
-        note_conflict(of, key, "is dropped, since the currency changes");
-      } else {
-        merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second.conflict_on);
-      }
+    if (made_.is_same_source) {
+      out.supplied = made_.supplied;
+      if (request_.format == feed_format::native)
+        out.supplied.insert({"stations.csv", "routes.csv"});
+      if (!has_source_prices) std::erase_if(out.supplied, is_price_file);
     }
-  }
-
-  void merge_one(collection const& of,
-                 entity_key const& key,
-                 entity_value const& base,
-                 entity_value const& own,
-                 std::optional<service_day> conflict_on) {
-    auto const next = of.read(view_.base(), key);
-    auto merged = merge_entity(base, own, next, is_supplied(of) && !awaits_change(of));
-    if (merged.value != next) {
-      auto edit = view_.edit(of, key, merged.value);
-      if (!edit && merged.value && own != merged.value) {
-        // Fields that depend on each other were changed on both sides.
-        merged = {own, next, true};
-        edit = view_.edit(of, key, own);
-      }
-      if (!edit) {
-        return note_conflict(of, key, "cannot stay: " + edit.error().cause_en);
-      }
-      if (*edit) edits_[{std::string{of.is.name}, key}] = **edit;
-    }
-    if (merged.has_conflict && !(is_price_table(of.is.name) && has_later_prices(made_))) {
-      note_conflict(of, key,
-                    next ? "stays, although the source has " + json_text_of(next)
-                         : "stays, although the source no longer has it");
-    }
-    if (merged.source != merged.value) {
-      recorded_[{std::string{of.is.name}, key}] = {
-          json_text_of(merged.source), merged.has_conflict ? view_.today() : conflict_on};
-    }
-  }
-
-  void note_conflict(collection const& of, entity_key const& key, std::string const& outcome) {
-    made_.report.note({"", 0, "edit_conflict",
-                       fmt::format("your change to {}{}{} {}", of.is.name, key.empty() ? "" : "/",
-                                   key_text(key), outcome)});
+    return out;
   }
 
   import_request const& request_;
-  base_catalog const& in_force_;
-  renamed_entities const& renamed_;
+  catalog_bundle const& in_force_;
   imported_bundle& made_;
-  draft_edits edits_;
-  draft_view view_;
-  source_values recorded_;
+  service_day today_;
 };
 
 }  // namespace
@@ -235,20 +164,9 @@ imported_bundle merged_import(import_request const& request,
                               catalog_bundle const* base,
                               import_progress const& progress) {
   auto made = import_bundle(request, base, progress);
-  if (base == nullptr || request.replaces_all) {
-    return made;
+  if (base != nullptr && !request.replaces_all) {
+    import_merger{request, *base, made}.merge();
   }
-  auto const in_force = base_catalog{*base};
-  auto const renamed = renamed_entities{*base, made.bundle};
-  auto values = source_values{};
-  if (request.keeps_edits()) {
-    values = in_force.source();
-    if (request.format == feed_format::gtfs) add_unrecorded_prices(in_force, values);
-  }
-  if (!values.empty()) {
-    entity_merger{request, in_force, renamed, made}.merge(values);
-  }
-  date_imported_prices(made, in_force, renamed, request);
   return made;
 }
 

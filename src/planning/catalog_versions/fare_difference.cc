@@ -3,13 +3,16 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "catalog/fare/fare_periods.h"
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/position.h"
 #include "planning/catalog_versions/bundle_files.h"
@@ -62,25 +65,37 @@ void compare_pairs(catalog_bundle const& from, catalog_bundle const& to, changed
   }
 }
 
-// Area fares have no names, so each step from one amount to another is listed once.
-bool add_area_amounts(area_tables const& before, area_tables const& after, changed_items& out) {
+// "areas", with the lines that a fare is limited to.
+std::string area_fare_name(catalog_bundle const& catalog, area_fare const& fare) {
+  auto lines = std::set<std::string>{};
+  for (auto const& [id, route] : catalog.schedule->routes) {
+    if (fare.network >= 0 &&
+        std::ranges::binary_search(
+            catalog.prices->areas.networks[static_cast<std::size_t>(fare.network)], id)) {
+      lines.insert(route.name());
+    }
+  }
+  return lines.empty() ? "areas" : fmt::format("areas: {}", fmt::join(lines, ", "));
+}
+
+// Area fares have no keys, so each step from one amount to another is listed once.
+bool add_area_amounts(catalog_bundle const& from, catalog_bundle const& to, changed_items& out) {
+  auto const& before = from.prices->areas.fares;
+  auto const& after = to.prices->areas.fares;
   auto const ride = [](area_fare const& f) {
     return std::tie(f.from, f.to, f.place_class, f.passenger);
   };
-  auto steps = std::set<std::pair<minor_units, minor_units>>{};
-  if (std::ranges::equal(before.fares, after.fares, {}, ride, ride)) {
-    for (auto i = std::size_t{0}; i < before.fares.size(); ++i) {
-      if (before.fares[i].amount != after.fares[i].amount) {
-        steps.emplace(before.fares[i].amount, after.fares[i].amount);
-      }
+  auto const compared = std::ranges::equal(before, after, {}, ride, ride) ? after.size() : 0;
+  auto steps = std::set<std::tuple<std::int32_t, minor_units, minor_units>>{};
+  for (auto i = std::size_t{0}; i < compared; ++i) {
+    if (before[i].amount != after[i].amount &&
+        steps.emplace(after[i].network, before[i].amount, after[i].amount).second) {
+      out.add({.change = changed_item::kind::changed,
+               .name = area_fare_name(to, after[i]),
+               .fields = {"amount"},
+               .amount_before = before[i].amount,
+               .amount_after = after[i].amount});
     }
-  }
-  for (auto const& [was, is] : steps) {
-    out.add({.change = changed_item::kind::changed,
-             .name = "areas",
-             .fields = {"amount"},
-             .amount_before = was,
-             .amount_after = is});
   }
   return !steps.empty();
 }
@@ -126,18 +141,11 @@ std::map<std::string, std::vector<std::byte>> encoded_tables(catalog_bundle cons
   return out;
 }
 
-}  // namespace
-
-changed_items fare_difference(catalog_bundle const& from, catalog_bundle const& to) {
+void compare_tables(catalog_bundle const& from, catalog_bundle const& to, changed_items& out) {
   using enum changed_item::kind;
-  auto out = changed_items{};
-  if (from.prices == to.prices) {
-    return out;
-  }
   auto const before = encoded_tables(from);
   auto const after = encoded_tables(to);
-  add_new_periods(*from.prices, *to.prices, out);
-  auto const has_area_amounts = add_area_amounts(from.prices->areas, to.prices->areas, out);
+  auto const has_area_amounts = add_area_amounts(from, to, out);
   for (auto const& [name, bytes] : after) {
     if (name == "areas" && has_area_amounts) continue;
     if (auto const old = before.find(name); old == before.end() || old->second != bytes) {
@@ -150,6 +158,43 @@ changed_items fare_difference(catalog_bundle const& from, catalog_bundle const& 
     }
   }
   compare_pairs(from, to, out);
+}
+
+catalog_bundle with_prices_on(catalog_bundle catalog, service_day day) {
+  catalog.prices = price_tables_of(catalog.prices->on(day));
+  return catalog;
+}
+
+// The items of a period before the latest end in "≤ 2027-01-17".
+void compare_periods(catalog_bundle const& from, catalog_bundle const& to, changed_items& out) {
+  auto const& before = from.prices->earlier;
+  auto const& after = to.prices->earlier;
+  auto ends = std::set<service_day>{};
+  for (auto const& each : after) ends.insert(each.last_day);
+  for (auto const& each : before) {  // those before the first have passed
+    if (!after.empty() && each.last_day > after.front().last_day) ends.insert(each.last_day);
+  }
+  for (auto const day : ends) {
+    auto const listed = out.listed.size();
+    compare_tables(with_prices_on(from, day), with_prices_on(to, day), out);
+    for (auto& item : std::span{out.listed}.subspan(listed)) {
+      auto const mark = fmt::format(
+          "{} ≤ {}", item.key.empty() && !item.name.contains(':') ? ":" : "", to_text(day));
+      item.name += mark;
+      if (!item.name_en.empty()) item.name_en += mark;
+    }
+  }
+}
+
+}  // namespace
+
+changed_items fare_difference(catalog_bundle const& from, catalog_bundle const& to) {
+  auto out = changed_items{};
+  if (from.prices != to.prices) {
+    compare_periods(from, to, out);
+    add_new_periods(*from.prices, *to.prices, out);
+    compare_tables(from, to, out);
+  }
   return out;
 }
 

@@ -19,7 +19,7 @@ struct service_labels {
 inline service_labels service_labels_of(timetable const& schedule, service_id id) {
   auto out = service_labels{};
   if (auto const* const line = line_of(schedule, id)) {
-    out.line = {.id = line->line, .name = line->name()};
+    out.line = {.id = line->line, .name = *line_name_of(schedule, id)};
     if (auto title = passenger_title(schedule, id, std::string{}); !title.empty()) {
       out.title = std::move(title);
     }

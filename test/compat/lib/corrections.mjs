@@ -49,6 +49,7 @@ const withLateFees = (body, path) => ({ ...body, returnable_fees: [{ order_id: p
 
 export function correctedBody({ path, user, body: asRecorded }, recorded, manifest) {
   if (asRecorded?.fees_for_voucher) return withLateFees(asRecorded, path)
+  if (path === 'settings' && asRecorded.legs_max) return { ...asRecorded, legs_max: 5 } // outdated: a journey may have four changes
   if (manifest.release) return asRecorded // the others concern the first two releases, whose manifests have no name
   const body = withCancelledLeg(asRecorded)
   if (path.startsWith('admin/reports/segment-load?from=2026-12-17&')) return withEmptyDepartures(body)

@@ -11849,6 +11849,10 @@ export interface components {
         DraftFarePeriod: {
             /** Format: date */
             from?: string;
+            /** @description The edits are to the latest prices. Where a price between that day and those is another, it rises by this share instead. */
+            permille?: number;
+            /** @description Of such a rise. */
+            rounding_step?: number;
             /** @enum {string} */
             readonly set_by?: "operator" | "source";
         };
@@ -11985,8 +11989,8 @@ export interface components {
             conflict?: boolean;
             /** Format: date */
             readonly conflict_on?: string | null;
-            /** @description Its key. */
-            entity?: string;
+            /** @description Its key. A document has none. */
+            entity?: string | null;
             /** @description Null if the operator deleted it. */
             readonly own?: Record<string, never> | null;
             /** @description Null if the source lacks it. */

@@ -6,6 +6,7 @@ import type { Booking, ExtraOffer, Schemas, Ticket } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { orderIdOf } from '@/features/itinerary/bookingTickets'
 import { actionsOf } from '@/features/itinerary/openTickets'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { placeName } from '@/i18n/placeName'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -38,7 +39,7 @@ const edited = computed(() => legs.value?.find((leg) => leg.ticket.ticket_id ===
 const concernsOthers = computed(() => open.length > 1 && edited.value !== undefined && changedExtras(edited.value, counts.value).some(isCarried))
 const plan = computed(() => edited.value && planExtras(edited.value, counts.value, isWholeJourney.value ? legs.value! : [edited.value], all.length))
 
-const legText = ({ service, from, to }: Ticket): string => `${service} · ${placeName(from)} → ${placeName(to)}`
+const legText = (ticket: Ticket): string => `${serviceTitle(ticket)} · ${placeName(ticket.from)} → ${placeName(ticket.to)}`
 const gaps = computed(() => [
   ...(plan.value?.lacking.map((each) => pt('extras.noRoom', { name: nameOf(each.extra), leg: legText(each.ticket) })) ?? []),
   ...(concernsOthers.value && isWholeJourney.value ? elsewhere.map((each) => pt('extras.otherOrder', { leg: legText(each) })) : []),

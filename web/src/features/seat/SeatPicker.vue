@@ -5,6 +5,7 @@ import { computed, nextTick, provide, ref, useId, useTemplateRef, watch } from '
 import { api } from '@/api/endpoints'
 import type { Leg, Seat, SeatChoice } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { nameOf } from '@/i18n/serverTexts'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -109,7 +110,7 @@ defineExpose({ pending })
         <component :is="hasBerths(coach) ? BerthGrid : SeatGrid" :coach="coach" :picked="pickedHere" @toggle="toggle" />
         <p :id="hintId" class="mt-2 text-center text-sm text-muted pointer-coarse:sr-only">{{ $t('seat.keys') }}</p>
       </div>
-      <SeatTakenAlert v-if="lost.length" :lost="lost" :offered="offered" :class-code="classCode" :service="leg.service" @accept="accept" @decline="decline" />
+      <SeatTakenAlert v-if="lost.length" :lost="lost" :offered="offered" :class-code="classCode" :service="serviceTitle(leg)" @accept="accept" @decline="decline" />
     </template>
   </div>
 </template>

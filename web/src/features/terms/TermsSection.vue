@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The operator's refund and change terms, for each train and fare of a booking.
 import { computed, useId } from 'vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import { dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -17,10 +18,10 @@ const rideOf = ({ departure_id, from, to }: DatedLeg): string => `${departure_id
 const trains = computed(() => new Map(legs.map((leg) => [`${rideOf(leg)} ${leg.product}`, leg])))
 
 function title(leg: DatedLeg): string {
-  const { service, from, to, departs_at, product, productName } = leg
+  const { from, to, departs_at, product, productName } = leg
   const isMixed = legs.some((other) => rideOf(other) === rideOf(leg) && other.product !== product)
   const fare = isMixed && (productName ? nameOf(productName) : pt('fare.standard'))
-  return [service, departs_at && dayText(dayOf(departs_at)), `${placeName(from)} → ${placeName(to)}`, fare].filter(Boolean).join(' · ')
+  return [serviceTitle(leg), departs_at && dayText(dayOf(departs_at)), `${placeName(from)} → ${placeName(to)}`, fare].filter(Boolean).join(' · ')
 }
 </script>
 

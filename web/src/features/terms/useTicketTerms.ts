@@ -7,6 +7,7 @@ import { useLoad } from '@/composables/useLoad'
 export interface TermsLeg {
   departure_id: string
   service: string
+  title?: string
   from: StationRef
   to: StationRef
   // Exact ticket prices in minor units. Without them the fees are shown as percentages.

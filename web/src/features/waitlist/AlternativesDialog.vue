@@ -56,7 +56,7 @@ function book(journey: Journey, offer: ClassOffer): void {
     <UiLoading v-else-if="pending" :label="$t('common.loading')" :rows="2" />
     <p v-else-if="!trains.length" role="status" class="py-6 text-muted">{{ $t('waitlist.noTrains') }}</p>
     <div v-else class="divide-y divide-line">
-      <div v-for="{ journey, leg, offers } in trains" :key="leg.departure_id" role="group" :aria-label="leg.service" class="py-3">
+      <div v-for="{ journey, leg, offers } in trains" :key="leg.departure_id" role="group" :aria-label="serviceTitle(leg)" class="py-3">
         <p class="flex flex-wrap items-baseline gap-x-3">
           <span class="text-lg font-semibold">{{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }}</span>
           <span class="font-medium">{{ serviceTitle(leg) }}</span>

@@ -257,7 +257,7 @@ export default {
     none: 'No own changes',
     noneText: 'What you change or add in a draft is listed here once it is in force.',
     more: '{count} more are not shown.',
-    sourcePrice: 'The source’s price for this ride is {price}.',
+    sourcePrice: 'Without it, this ride costs {price}.',
     keep: 'Keep mine',
     keepHeading: 'Keep your value for {title}?',
     keepText: 'It is no longer listed as a conflict once the draft is activated.',

@@ -202,7 +202,7 @@ export default {
     takeText: '草稿生效后，此项恢复为导入数据的值；导入数据中没有的将被删除。',
     notice: '导入的数据改动了 {count} 项您也修改过的内容，目前仍以您的为准。',
     review: '查看',
-    sourcePrice: '数据源中该行程的票价为 {price}。',
+    sourcePrice: '若无此票价，该行程的票价为 {price}。',
   },
   feed: {
     agencies: '要导入的运营公司（GTFS）',

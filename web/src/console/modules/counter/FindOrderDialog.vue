@@ -4,6 +4,7 @@ import { nextTick, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import type { Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -49,7 +50,7 @@ function move(step: number) {
         <RouterLink :to="pathOf(order)" class="flex flex-wrap items-center gap-x-4 px-3 py-2 -outline-offset-3 hover:bg-paper focus:bg-rail-soft" @click="$emit('close')">
           <span class="font-mono font-medium">{{ order.booking_reference }}</span>
           <span v-for="ticket in order.tickets.slice(0, 1)" :key="ticket.ticket_id" class="min-w-0 flex-1 basis-60">
-            {{ ticket.passenger.name }} · {{ ticket.service }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}
+            {{ ticket.passenger.name }} · {{ serviceTitle(ticket) }} · {{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}
             <template v-if="ticket.departs_at"> · {{ dayText(dayOf(ticket.departs_at)) }} {{ clockTime(ticket.departs_at) }}</template>
           </span>
           <span v-if="order.card" class="min-w-0 flex-1 basis-60">{{ cardSummary(order.card) }}</span>

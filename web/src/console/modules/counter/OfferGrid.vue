@@ -3,6 +3,7 @@
 // train number jumps to it.
 import { nextTick, useId, useTemplateRef } from 'vue'
 import { useClassName } from '@/composables/useClassName'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import LegState from '@/features/journey/LegState.vue'
 import { clockTime, dayShift, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -30,7 +31,7 @@ const sameClassIn = (train: TrainOffers | undefined) =>
 
 function jumpTo(event: KeyboardEvent) {
   typed = { text: (event.timeStamp - typed.at < typingPauseMs ? typed.text : '') + event.key.toUpperCase(), at: event.timeStamp }
-  const having = (fits: (number: string) => boolean) => props.trains.find(({ legs }) => legs.flatMap((leg) => [leg.service, ...leg.numbers]).some((number) => fits(number.toUpperCase())))
+  const having = (fits: (number: string) => boolean) => props.trains.find(({ legs }) => legs.flatMap((leg) => [serviceTitle(leg), leg.service, ...leg.numbers]).some((number) => fits(number.toUpperCase())))
   void choose(sameClassIn(having((number) => number === typed.text) ?? having((number) => number.startsWith(typed.text))))
 }
 
@@ -57,7 +58,7 @@ defineExpose({ focus })
     <div v-for="{ legs, offers } in trains" :key="offers[0]?.id" class="flex flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-1.5 has-checked:bg-paper">
       <div v-for="leg in legs" :key="leg.departure_id" class="w-56 min-w-0">
         <p class="flex items-baseline gap-3">
-          <span class="min-w-14 font-semibold wrap-anywhere">{{ leg.service }}</span>
+          <span class="min-w-14 font-semibold wrap-anywhere">{{ serviceTitle(leg) }}</span>
           <span class="whitespace-nowrap tabular-nums">
             {{ clockTime(leg.departs_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.departs_at)">+{{ dayShift(legs[0]!.departs_at, leg.departs_at) }}</sup>
             – {{ clockTime(leg.arrives_at) }}<sup v-if="dayShift(legs[0]!.departs_at, leg.arrives_at)">+{{ dayShift(legs[0]!.departs_at, leg.arrives_at) }}</sup>
@@ -73,7 +74,7 @@ defineExpose({ focus })
           class="relative w-36 cursor-pointer rounded-lg border border-line-strong bg-white px-2.5 py-1 has-checked:border-rail has-checked:bg-rail-soft has-checked:ring-1 has-checked:ring-rail has-focus:outline-2 has-focus:outline-offset-2 has-focus:outline-rail"
         >
           <input type="radio" class="absolute inset-0 size-full cursor-pointer opacity-0" :name="group" :checked="offer.id === chosen?.id" @change="chosen = offer" />
-          <span v-for="leg in legs" :key="leg.departure_id" class="sr-only">{{ leg.service }} {{ clockTime(leg.departs_at) }}</span>
+          <span v-for="leg in legs" :key="leg.departure_id" class="sr-only">{{ serviceTitle(leg) }} {{ clockTime(leg.departs_at) }}</span>
           <span class="block truncate text-sm">{{ className(offer.place) }}</span>
           <span class="flex items-baseline justify-between gap-2">
             <span class="font-semibold">{{ offer.place.price && money(offer.place.price) }}</span>

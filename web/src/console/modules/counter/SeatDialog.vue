@@ -2,6 +2,7 @@
 // The seat maps of a sale. The focus moves on when a ride has a seat for everybody. Render it with v-if.
 import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { SeatChoice } from '@/api/types'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import SeatPicker from '@/features/seat/SeatPicker.vue'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
@@ -45,7 +46,7 @@ function clear() {
     <p v-if="hasFee" class="mb-3 text-muted">{{ $t('c.counter.seats.fee') }}</p>
     <div ref="root" class="space-y-4" @keydown="ignoreHeldEnter">
       <section v-for="(ride, index) in rides" :key="ride.id">
-        <h3 class="mb-2 font-semibold">{{ ride.leg.service }} · {{ placeName(ride.leg.from) }} → {{ placeName(ride.leg.to) }}</h3>
+        <h3 class="mb-2 font-semibold">{{ serviceTitle(ride.leg) }} · {{ placeName(ride.leg.from) }} → {{ placeName(ride.leg.to) }}</h3>
         <SeatPicker ref="pickers" :model-value="seats[ride.id] ?? []" :leg="ride.leg" :class-code="ride.place.class" :wanted="wanted" version="" @update:model-value="pick(ride, index, $event)" />
       </section>
       <div class="flex flex-wrap justify-end gap-2">

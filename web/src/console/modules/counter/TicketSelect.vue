@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // One of a booking's tickets, by its id. A single ticket is only named.
 import type { Ticket } from '@/api/types'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { usePlaceText } from '@/features/ticket/placeText'
 import UiSelect from '@/ui/UiSelect.vue'
 
@@ -8,7 +9,7 @@ defineProps<{ tickets: readonly Ticket[] }>()
 const ticketId = defineModel<string>({ required: true })
 
 const placeText = usePlaceText()
-const optionOf = (each: Ticket) => ({ value: each.ticket_id, text: `${each.passenger.name} · ${each.service} · ${placeText(each)}` })
+const optionOf = (each: Ticket) => ({ value: each.ticket_id, text: `${each.passenger.name} · ${serviceTitle(each)} · ${placeText(each)}` })
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { useFormat } from '../../composables/useFormat'
 import type { Column } from '../../ui/column'
@@ -21,7 +22,7 @@ function departsText({ origin: { departs_at: at = '' } }: BoardDeparture) {
 }
 const isDisrupted = (row: BoardDeparture) => row.status !== 'runs' || row.delay_minutes > 0 || row.sales_closed || Boolean(row.skipped_stops)
 const columns = computed<Column<BoardDeparture>[]>(() => [
-  { id: 'service', header: t('c.dashboard.departures.train') },
+  { id: 'service', header: t('c.dashboard.departures.train'), text: serviceTitle },
   { id: 'departs', header: t('c.dashboard.departures.departs') },
   { id: 'route', header: t('c.dashboard.departures.route'), text: routeText, secondary: true },
   { id: 'load', header: t('c.dashboard.departures.load'), numeric: true },

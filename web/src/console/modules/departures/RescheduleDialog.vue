@@ -12,6 +12,7 @@ import { useForm } from '@/console/composables/useForm'
 import { useResource } from '@/console/composables/useResource'
 import FormDialog from '@/console/ui/FormDialog.vue'
 import FormField from '@/console/ui/FormField.vue'
+import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -60,7 +61,7 @@ const isPast = computed(() => Boolean(leaves.value) && Date.parse(leaves.value ?
 
 <template>
   <FormDialog
-    :heading="`${$t(`c.departures.reschedule.${what}.title`)} · ${service}`"
+    :heading="`${$t(`c.departures.reschedule.${what}.title`)} · ${serviceTitle(chart.departure)}`"
     :action="$t(`c.departures.reschedule.${what}.confirm`)"
     :pending="form.pending"
     :problem="form.problem"

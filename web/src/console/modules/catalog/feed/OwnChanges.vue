@@ -30,8 +30,8 @@ const groups = computed(() =>
   ].filter(({ items }) => items.length),
 )
 
-const asChange = ({ collection, entity = '', source, own, station_names = {} }: OwnChange) =>
-  ({ collection, key: entity, edit: !source ? 'added' : own ? 'changed' : 'removed', conflict: false, before: source, after: own, station_names }) as DraftChange
+const asChange = ({ collection, entity, source, own, station_names = {} }: OwnChange) =>
+  ({ collection, key: entity ?? '', edit: !source ? 'added' : own ? 'changed' : 'removed', conflict: false, before: source, after: own, station_names }) as DraftChange
 
 async function settle(name: 'keep' | 'take', title: string, run: () => Promise<unknown>) {
   if (await confirmAction({ heading: t(`c.catalog.own.${name}Heading`, { title }), text: t(`c.catalog.own.${name}Text`), action: t(`c.catalog.own.${name}`), run })) toast(t('c.catalog.saved'))

@@ -16,7 +16,7 @@ const value = reactive<{ from?: string; permille?: number; step?: number }>({ st
 
 async function save() {
   const from = value.from ?? ''
-  if (!(await draft.find('fare-periods', from))?.edit) await draft.save('fare-periods', from, {})
+  await draft.save('fare-periods', from, { permille: value.permille, rounding_step: value.step }, (await draft.find('fare-periods', from))?.etag)
   if (!value.permille) return
   const [fares, areaFares, conditional, rates, bands] = await Promise.all([draft.all('fares'), draft.all('area-fares'), draft.all('conditional-fares'), draft.all('rates'), draft.all('bands')])
   // A price that the draft has set already stays, so a second attempt raises none twice.

@@ -14,6 +14,7 @@ const draft = useWorkingDraft()
 const pricing = usePricing()
 const periods = useCatalogLoad((signal) => draft.all('fare-periods', {}, signal))
 const coming = computed(() => (periods.data ?? []).filter(({ key }) => key > pricing.today))
+const edited = computed(() => coming.value.find(({ edit }) => edit))
 
 const cancel = ({ key, etag, edit }: Entity<'fare-periods'>) =>
   confirmAction({
@@ -27,7 +28,8 @@ const cancel = ({ key, etag, edit }: Entity<'fare-periods'>) =>
 
 <template>
   <UiNotice v-if="coming.length">
-    <p>{{ $t(coming.at(-1)?.edit ? 'c.pricing.dated.editing' : 'c.pricing.dated.shown', { day: dayText(coming.at(-1)?.key ?? '') }) }}</p>
+    <p>{{ $t(edited ? 'c.pricing.dated.editing' : 'c.pricing.dated.shown', { day: dayText((edited ?? coming.at(-1))?.key ?? '') }) }}</p>
+    <p v-if="edited && edited !== coming.at(-1)" class="mt-1">{{ $t('c.pricing.dated.latest', { day: dayText(coming.at(-1)?.key ?? '') }) }}</p>
     <p v-for="period in coming" :key="period.key" class="mt-1">
       {{ $t(`c.pricing.dated.by.${period.set_by}`, { day: dayText(period.key) }) }}
       <button v-if="draft.editable && period.set_by === 'operator'" type="button" class="ms-2 min-h-6 font-medium underline" @click="cancel(period)">{{ $t('c.pricing.dated.cancel') }}</button>
