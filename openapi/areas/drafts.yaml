@@ -771,11 +771,12 @@ schemas:
 
   DraftOwnChange:
     type: object
-    description: "`own-changes/{collection},{entity}`: something that an import leaves as the operator made it. Saving it with `conflict` false
+    description: "`own-changes/{collection},{entity}[,{until}]`: something that an import leaves as the operator made it. Saving it with `conflict` false
       keeps the operator's value, and deleting it returns to the source's."
     properties:
       collection: {$ref: DraftCollection}
       entity: {type: [string, "null"], description: Its key. A document has none.}
+      until: {type: [string, "null"], format: date, description: "For a price before the latest, its last day."}
       source: {type: [object, "null"], readOnly: true, description: Null if the source lacks it.}
       own: {type: [object, "null"], readOnly: true, description: Null if the operator deleted it.}
       source_amount: {type: integer, readOnly: true, description: "For a fare that the source lacks, its area fare for the same ride."}

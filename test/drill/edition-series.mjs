@@ -147,7 +147,7 @@ export async function checkSeries(random, sales, first) {
     const { tables, names } = disguised(random, feed)
     const done = operator.import('gtfs', filesOf(tables))
     const isKept = ({ ride, arrives }, i) => isDeepStrictEqual(ride, sold[i].ride) && arrives >= sold[i].arrives && arrives <= sold[i].arrives + edition * 60_000
-    const outcome = [done.code === 0 || done.said, await work.lost(), (await tickets(sales)).filter((each, i) => !isKept(each, i))]
+    const outcome = [done.code === 0 || done.said, await work.lost(), (await tickets(sales)).flatMap((each, i) => (isKept(each, i) ? [] : [{ sold: sold[i], now: each }]))]
     operator.same(`edition ${edition} (${names.join(', ')}) is taken, and loses no edit or ticket`, outcome, [true, [], []])
     const before = await exported(operator)
     const again = operator.import('gtfs', filesOf(tables))

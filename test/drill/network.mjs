@@ -133,9 +133,21 @@ async function checkSeasons(o) {
   await o.edit({ [`fare-periods/${day(6)}`]: null })
   o.same('and is cancelled in both', await prices(), [2100, 2100, 3000, 3000])
   await o.edit(rise)
-  const [{ key }] = await o.inForce('own-changes')
+  const { key } = (await o.inForce('own-changes')).find(({ until }) => !until)
   await o.edit({ [`own-changes/${key}`]: null })
   o.same('giving it up for the next season does not start that one early', await prices(), [2100, 2310, 3000, 3000])
+  o.import('gtfs', winter('19.00'))
+  const left = await o.inForce('own-changes')
+  o.same('a conflict in this season is listed with its last day', left.map(({ until, conflict, source, own }) => [until, conflict, source.amount, own.amount]), [[day(9), true, 1900, 2310]])
+  await o.edit({ [`own-changes/${left[0].key}`]: { conflict: false } })
+  o.same('and can be settled', [await conflicts(o), await prices()], [[], [1900, 2310, 3000, 3000]])
+  await o.edit({ [`own-changes/${left[0].key}`]: null })
+  o.same('for either side', [await o.inForce('own-changes'), await prices()], [[], [1900, 1900, 3000, 3000]])
+
+  await o.edit({ [`fare-periods/${day(13)}`]: {}, [fare]: { amount: 3300 } })
+  o.check('a rise that a later one builds on is not cancelled', await o.edit({ [`fare-periods/${day(6)}`]: null }).then(() => false, (error) => /entity_in_use/.test(error)))
+  await o.edit({ [`lines/${(await o.inForce('lines'))[0].key}`]: { name: 'Valley One' } })
+  o.same('an own name is for the season that was imported last', await names(), ['Valley One', 'Valley Flyer'])
 }
 
 async function checkOwnServices(o) {

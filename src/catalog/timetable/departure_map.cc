@@ -27,7 +27,13 @@ constexpr auto kSameNumberShiftMaxS = std::int32_t{6 * 3600};
 constexpr auto kCandidatesMax = std::size_t{16};  // for each call or number that is looked up
 
 // The strongest first.
-enum class departure_likeness : std::uint8_t { calls, number, renumbered_calls, near_calls };
+enum class departure_likeness : std::uint8_t {
+  calls,
+  almost_calls,
+  number,
+  renumbered_calls,
+  near_calls
+};
 
 struct common_calls {
   std::size_t all = 0;
@@ -64,6 +70,9 @@ std::optional<departure_likeness> likeness_between(service const& old,
   }
   // The operator's own departure gives way only to one that is unmistakably the same.
   auto const is_own = old.is_extra || old.is_own;
+  if (lacks_number && !is_own && have_almost_same_times(old.calls, run.calls)) {
+    return departure_likeness::almost_calls;
+  }
   if (has_number && common.all >= 2 &&
       2 * common.all >= std::max(old.calls.size(), run.calls.size()) &&
       common.shift_s <= (is_own ? kNearS : kSameNumberShiftMaxS)) {

@@ -33,6 +33,7 @@ constexpr auto kUnnumberedKeyShiftMaxS = std::int32_t{60 * 60};
 // What two services have in common, from the strongest evidence to the weakest.
 enum class likeness : std::uint8_t {
   calls,  // and no number contradicts it
+  almost_calls,
   key_and_number,
   number_and_stops,
   renumbered_calls,
@@ -145,6 +146,9 @@ std::optional<likeness> likeness_of(unmatched_service const& next,
   auto const same_calls = have_same_times(run.calls, old.calls);
   if (same_calls && (same_number || lacks_number)) {
     return likeness::calls;
+  }
+  if (lacks_number && have_almost_same_times(run.calls, old.calls)) {
+    return likeness::almost_calls;
   }
   if (same_key && same_number) {
     return likeness::key_and_number;
@@ -352,6 +356,13 @@ class service_matcher {
 };
 
 }  // namespace
+
+bool have_almost_same_times(std::span<call const> a, std::span<call const> b) {
+  constexpr auto kShiftMaxS = 3 * 60;
+  return std::ranges::equal(a, b, [](call const& x, call const& y) {
+    return x.at == y.at && std::abs(departure_s(x) - departure_s(y)) <= kShiftMaxS;
+  });
+}
 
 std::optional<aligned_service> aligned_with(unmatched_service const& next,
                                             service const& old,

@@ -28,6 +28,9 @@ std::optional<aligned_service> aligned_with(unmatched_service const&,
                                             timetable const& previous,
                                             service_day today);
 
+// The same stations within a few minutes, which says more than a number that is only a trip id.
+bool have_almost_same_times(std::span<call const>, std::span<call const>);
+
 struct service_match {
   std::optional<service_id> same;
   // Without `same`: one that ran it on some days, and whose other days another service has.

@@ -6,6 +6,7 @@
 #include "catalog/timetable/builtin_formations.toml.h"
 #include "catalog/timetable/formations_text.h"
 #include "catalog/timetable/side_table.h"
+#include "planning/catalog_drafts/price_timeline.h"
 #include "planning/catalog_drafts/toml_json.h"
 
 namespace chepiao {
@@ -145,6 +146,14 @@ base_catalog::table_rows const& base_catalog::sale_times() const {
         read_station_table(schedule(), bundle.sale_times, "sale_times", {"station", "time"});
   }
   return *sale_times_;
+}
+
+base_catalog const& base_catalog::in_period(std::size_t index) const {
+  auto& known = periods_[index];
+  if (!known) {
+    known = std::make_shared<base_catalog const>(price_timeline{bundle}.catalog_in(index, bundle));
+  }
+  return *known;
 }
 
 source_values const& base_catalog::source() const {

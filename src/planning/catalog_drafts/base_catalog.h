@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -35,6 +36,8 @@ class base_catalog {
   table_rows const& transfer_times() const;
   table_rows const& sale_times() const;
   source_values const& source() const;
+  // With the prices of an earlier period in place of the latest.
+  base_catalog const& in_period(std::size_t index) const;
 
   catalog_bundle const bundle;
 
@@ -46,6 +49,7 @@ class base_catalog {
   mutable std::optional<table_rows> transfer_times_;
   mutable std::optional<table_rows> sale_times_;
   mutable std::optional<source_values> source_;
+  mutable std::map<std::size_t, std::shared_ptr<base_catalog const>> periods_;
 };
 
 // A list of named tables in such a document: {"coach", "type"}.

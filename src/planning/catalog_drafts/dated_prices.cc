@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "planning/catalog_drafts/draft_view.h"
@@ -13,6 +14,12 @@ namespace chepiao {
 namespace {
 
 using price_changes = std::map<draft_edits::key_type, entity_value>;
+
+struct scheduled_change {
+  service_day from;
+  std::int64_t permille = 0;
+  std::int64_t rounding_step = 1;
+};
 
 bool is_about_prices(draft_edits::key_type const& name) {
   return is_price_table(name.first == "own-changes" ? name.second.front() : name.first);
@@ -44,43 +51,43 @@ void raise_amounts(boost::json::value& of, std::int64_t permille, std::int64_t s
   }
 }
 
+boost::json::object raised(boost::json::object const& price, scheduled_change const& change) {
+  auto out = boost::json::value(price);
+  raise_amounts(out, change.permille, change.rounding_step);
+  return out.as_object();
+}
+
 class period_editor {
  public:
   period_editor(catalog_bundle edited, draft_view const& draft)
       : edited_{std::move(edited)}, draft_{draft}, timeline_{draft.base().bundle} {}
 
-  draft_result<void> edit_same_prices() {
+  // Without `change`, no change is scheduled.
+  draft_result<void> edit(std::optional<scheduled_change> const& change) {
+    auto const first = change ? timeline_.split(change->from) : 0;
+    if (change) timeline_.periods[first - 1].is_own = true;
     timeline_.set(timeline_.latest(), edited_);
     for (auto i = std::size_t{0}; i < timeline_.latest(); ++i) {
       auto const period = base_catalog{timeline_.catalog_in(i, draft_.base().bundle)};
       auto changes = price_changes{};
       for (auto const& [name, edit] : draft_.edits()) {
-        if (is_about_prices(name) && value_in(period, name) == value_in(draft_.base(), name)) {
-          changes.emplace(name, value_of_edit(edit));
-        }
-      }
-      TRY(apply(i, changes));
-    }
-    return {};
-  }
-
-  draft_result<void> schedule(service_day from, std::int64_t permille, std::int64_t step) {
-    auto const first = timeline_.split(from);
-    timeline_.periods[first - 1].is_own = true;
-    timeline_.set(timeline_.latest(), edited_);
-    for (auto i = first; i < timeline_.latest(); ++i) {
-      auto const period = base_catalog{timeline_.catalog_in(i, draft_.base().bundle)};
-      auto changes = price_changes{};
-      for (auto const& [name, edit] : draft_.edits()) {
         if (!is_about_prices(name)) continue;
-        auto value = value_of_edit(edit);
-        if (auto const old = value_in(period, name);
-            permille != 0 && old && value && old != value_in(draft_.base(), name)) {
-          auto raised = boost::json::value(*old);
-          raise_amounts(raised, permille, step);
-          value = raised.as_object();
+        auto undated = name;
+        auto const is_own_change = name.first == "own-changes";
+        auto const until = is_own_change
+                               ? parse_service_day(std::exchange(undated.second.back(), ""))
+                               : std::nullopt;
+        auto const old = value_in(period, undated);
+        auto const is_same = old == value_in(draft_.base(), name);
+        if (change && !is_own_change
+                ? i < first
+                : !is_same || (until && timeline_.periods[i].last_day > *until)) {
+          continue;
         }
-        changes.emplace(name, std::move(value));
+        auto value = value_of_edit(edit);
+        changes.emplace(undated, !is_same && old && value && change && change->permille != 0
+                                     ? raised(*old, *change)
+                                     : std::move(value));
       }
       TRY(apply(i, changes));
     }
@@ -108,10 +115,6 @@ class period_editor {
     for (auto i = first; i <= timeline_.latest(); ++i) {
       auto const period = base_catalog{timeline_.catalog_in(i, edited_)};
       auto changes = price_changes{};
-      std::erase_if(names, [&](auto const& each) {
-        return timeline_.periods[i - 1].is_own &&
-               value_in(period, each.first) != value_in(after, each.first);
-      });
       for (auto const& [name, unused] : names) {
         if (before.source().contains(name)) {
           changes.emplace(name, value_in(before, name));
@@ -164,13 +167,13 @@ draft_result<catalog_bundle> with_dated_prices(catalog_bundle edited, draft_view
   }
   auto editor = period_editor{std::move(edited), draft};
   if (date == edits.end()) {
-    TRY(editor.edit_same_prices());
+    TRY(editor.edit(std::nullopt));
     return editor.result();
   }
   auto const from = parse_service_day(date->first.second.front()).value();
   auto const change = value_of_edit(date->second);
-  TRY(change ? editor.schedule(from, change->at("permille").as_int64(),
-                               change->at("rounding_step").as_int64())
+  TRY(change ? editor.edit(scheduled_change{from, change->at("permille").as_int64(),
+                                            change->at("rounding_step").as_int64()})
              : editor.cancel(from));
   return editor.result();
 }

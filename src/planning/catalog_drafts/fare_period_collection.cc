@@ -75,6 +75,14 @@ class fare_period_collection final : public collection {
           "that changes no other prices",
           "已安排的调价只能在生效前取消，且该草稿不能同时修改其他票价");
     }
+    // The amounts of a later change were made from this one's.
+    if (known && std::ranges::any_of(view.base().prices().earlier, [&](fare_period const& each) {
+          return each.is_own && each.last_day >= parse_service_day(key[0]);
+        })) {
+      return reject(refusal_code::entity_in_use,
+                    "A later change of prices builds on this one; cancel that first",
+                    "之后的调价以此次调价为基础，请先取消之后的调价");
+    }
     return {};
   }
 

@@ -123,7 +123,7 @@ class line_collection final : public collection {
     if (auto const name = text_in(value, "name"); name != route.name()) {
       route.short_name = name;
       for (auto& run : out.schedule().services) {
-        if (run.line == key[0]) run.line_name.clear();
+        if (run.line == key[0] && run.line_name == name) run.line_name.clear();
       }
     }
     route.carrier = text_in(value, "carrier");

@@ -1,5 +1,6 @@
 // The operator's changes to what a source supplies, as a collection. Saving one settles its
-// conflict for the operator's value, and deleting one returns to the source's.
+// conflict for the operator's value, and deleting one returns to the source's. One with `until` is
+// in an earlier period of prices, where with_dated_prices() carries out its edits.
 
 #include <memory>
 #include <optional>
@@ -20,17 +21,18 @@ namespace {
 struct own_change {
   collection const* of = nullptr;
   entity_key key;
+  base_catalog const* catalog = nullptr;  // with the prices of its period
   entity_value source{};
   std::optional<service_day> conflict_on{};
   source_service const* service = nullptr;
 };
 
-std::optional<own_change> own_change_at(base_catalog const& base, entity_key const& name) {
+std::optional<own_change> undated_change_at(base_catalog const& base, entity_key const& name) {
   auto const of = find_collection(name[0]);
   auto key = of ? parse_key(name[1], (*of)->is.key_fields.size()) : std::nullopt;
   key = of && (*of)->is_document() && name[1].empty() ? entity_key{} : key;
   if (!key) return std::nullopt;
-  auto out = own_change{*of, *key};
+  auto out = own_change{*of, *key, &base};
   if (name[0] == "services") {
     auto const* const run = base.service_with_key(key->front());
     auto const& edited = base.schedule().edited_services;
@@ -49,21 +51,52 @@ std::optional<own_change> own_change_at(base_catalog const& base, entity_key con
   return out.source == out.of->read(base, *key) ? std::nullopt : std::optional{out};
 }
 
-class own_change_collection final : public collection {
- public:
-  own_change_collection()
-      : collection{
-            {.name = "own-changes", .key_fields = {"collection", "entity"}, .optional_keys = 1}} {}
+std::optional<own_change> own_change_at(base_catalog const& base, entity_key const& name) {
+  if (name[2].empty()) return undated_change_at(base, name);
+  auto const& periods = base.prices().earlier;
+  for (auto i = std::size_t{0}; i < periods.size() && is_price_table(name[0]); ++i) {
+    if (to_text(periods[i].last_day) == name[2]) return undated_change_at(base.in_period(i), name);
+  }
+  return std::nullopt;
+}
 
-  void each(base_catalog const& base, visitor const& visit) const override {
-    for (auto const& [name, value] : base.source()) {
-      if (auto key = entity_key{name.first, key_text(name.second)}; own_change_at(base, key)) {
+// One that goes on in the next period is listed there.
+void visit_dated_changes(base_catalog const& base, collection::visitor const& visit) {
+  auto const& periods = base.prices().earlier;
+  for (auto i = std::size_t{0}; i < periods.size(); ++i) {
+    auto const& period = base.in_period(i);
+    auto const& next = i + 1 < periods.size() ? base.in_period(i + 1) : base;
+    for (auto const& [name, value] : period.source()) {
+      auto const& of = collection_named(name.first);
+      auto const later = next.source().find(name);
+      auto const goes_on = later != next.source().end() && later->second.json == value.json &&
+                           of.read(period, name.second) == of.read(next, name.second);
+      if (auto key = entity_key{name.first, key_text(name.second), to_text(periods[i].last_day)};
+          !goes_on && own_change_at(base, key)) {
         visit(std::move(key), {});
       }
     }
+  }
+}
+
+class own_change_collection final : public collection {
+ public:
+  own_change_collection()
+      : collection{{.name = "own-changes",
+                    .key_fields = {"collection", "entity", "until"},
+                    .optional_keys = 2}} {}
+
+  void each(base_catalog const& base, visitor const& visit) const override {
+    for (auto const& [name, value] : base.source()) {
+      if (auto key = entity_key{name.first, key_text(name.second), ""}; own_change_at(base, key)) {
+        visit(std::move(key), {});
+      }
+    }
+    visit_dated_changes(base, visit);
     for (auto const& run : base.schedule().services) {
       if (run.is_own || base.schedule().edited_services.contains(run.id)) {
-        visit({"services", key_text({run.key})}, run.numbers.empty() ? "" : run.numbers.front());
+        visit({"services", key_text({run.key}), ""},
+              run.numbers.empty() ? "" : run.numbers.front());
       }
     }
   }
@@ -77,7 +110,7 @@ class own_change_collection final : public collection {
     };
     return boost::json::object{
         {"source", shown(change->source)},
-        {"own", shown(change->of->read(base, change->key))},
+        {"own", shown(change->of->read(*change->catalog, change->key))},
         {"conflict", change->conflict_on.has_value()},
         {"conflict_on", text_or_null(change->conflict_on ? to_text(*change->conflict_on) : "")}};
   }
@@ -97,7 +130,7 @@ class own_change_collection final : public collection {
 
   draft_result<void> check_removal(draft_view const& view, entity_key const& key) const override {
     auto const change = own_change_at(view.base(), key);
-    if (!change) return {};
+    if (!change || !key[2].empty()) return {};
     if (view.edits().contains({key[0], change->key})) {
       return reject(refusal_code::entity_in_use,
                     "The draft changes this itself; discard that edit first",
@@ -113,13 +146,14 @@ class own_change_collection final : public collection {
     auto const change = own_change_at(out.base(), key).value();
     if (change.service != nullptr) {
       out.schedule().edited_services.at(change.service->run.id).conflict_on.reset();
-    } else if (key[0] != "services") {
+    } else if (key[0] != "services" && key[2].empty()) {
       out.source().at({key[0], change.key}).conflict_on.reset();
     }
     return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
+    if (!key[2].empty()) return;
     auto const change = own_change_at(out.base(), key).value();
     out.source().erase({key[0], change.key});
     if (!change.source) {
@@ -145,7 +179,7 @@ class own_change_collection final : public collection {
       }
       out["station_names"] = std::move(names);
       if (auto const hidden = key[0] == "fares" && !change->source
-                                  ? fare_hidden_by(view.base().bundle, change->key)
+                                  ? fare_hidden_by(change->catalog->bundle, change->key)
                                   : std::nullopt) {
         out["source_amount"] = count(*hidden);
       }

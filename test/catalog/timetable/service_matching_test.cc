@@ -70,6 +70,11 @@ TEST_F(service_matching, gives_a_reused_key_a_new_id_only_for_another_train) {
               ElementsAre("a~0 withdrawn", "a 9"));
 }
 
+TEST_F(service_matching, trusts_times_more_than_ids_that_look_like_numbers) {
+  EXPECT_THAT(after({{"101", "", 480}, {"103", "", 492}}, {{"103", "", 481}, {"101", "", 493}}),
+              ElementsAre("103 103", "101 101"));
+}
+
 TEST_F(service_matching, prefers_the_train_that_runs_on_the_coming_days) {
   EXPECT_THAT(after({{"a", "1", 480}}, {{"x", "1", 480, "ABC", "late"}, {"y", "1", 490}}),
               ElementsAre("y 1", "x 1"));

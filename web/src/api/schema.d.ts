@@ -11982,7 +11982,7 @@ export interface components {
             }[];
             return_percent?: number;
         };
-        /** @description `own-changes/{collection},{entity}`: something that an import leaves as the operator made it. Saving it with `conflict` false keeps the operator's value, and deleting it returns to the source's. */
+        /** @description `own-changes/{collection},{entity}[,{until}]`: something that an import leaves as the operator made it. Saving it with `conflict` false keeps the operator's value, and deleting it returns to the source's. */
         DraftOwnChange: {
             collection?: components["schemas"]["DraftCollection"];
             /** @description The source has changed it since. */
@@ -11997,6 +11997,11 @@ export interface components {
             readonly source?: Record<string, never> | null;
             /** @description For a fare that the source lacks, its area fare for the same ride. */
             readonly source_amount?: number;
+            /**
+             * Format: date
+             * @description For a price before the latest, its last day.
+             */
+            until?: string | null;
         };
         /** @description `passenger-types/{type}`, with the columns of passengers.csv. */
         DraftPassengerType: {

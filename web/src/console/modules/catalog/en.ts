@@ -40,7 +40,7 @@ export default {
     network: 'Operator', stations: 'Stations', 'transfer-times': 'Transfer times', 'sale-times': 'Sale times', classes: 'Classes',
     'coach-layouts': 'Seat maps', formations: 'Vehicles', 'formation-rules': 'Vehicle rules', calendars: 'Calendars',
     services: 'Services', departures: 'Single days', 'fare-settings': 'Fare settings', fares: 'Fares', rates: 'Distance rates',
-    discounts: 'Discounts', areas: 'Fare areas', 'area-fares': 'Area fares', 'conditional-fares': 'Fares with conditions', bands: 'Distance bands',
+    discounts: 'Discounts', areas: 'Fare areas', 'area-fares': 'Area fares', 'conditional-fares': 'Feed fares', bands: 'Distance bands',
     'fare-rules': 'Price adjustments', festivals: 'Festivals', 'rule-sets': 'After-sale rules', quotas: 'Quotas',
     'invoice-terms': 'Invoice terms', 'selling-settings': 'Selling settings', 'passenger-types': 'Passenger types',
     products: 'Products', 'product-order': 'Order of products', 'order-discounts': 'Return and group discounts',

@@ -27,7 +27,7 @@ export default {
     carriers: '承运人', lines: '线路', 'fare-periods': '调价安排', 'own-changes': '自行修改',
     network: '运营方', stations: '车站', 'transfer-times': '换乘时间', 'sale-times': '起售时间', classes: '席别', 'coach-layouts': '座位图',
     formations: '车型', 'formation-rules': '车型规则', calendars: '开行日历', services: '班次计划', departures: '单日调整', 'fare-settings': '票价设置',
-    fares: '票价', rates: '里程费率', discounts: '优惠', areas: '票价区', 'area-fares': '分区票价', 'conditional-fares': '附条件的票价', bands: '里程分段票价', 'fare-rules': '调价规则',
+    fares: '票价', rates: '里程费率', discounts: '优惠', areas: '票价区', 'area-fares': '分区票价', 'conditional-fares': '导入票价', bands: '里程分段票价', 'fare-rules': '调价规则',
     festivals: '节假日', 'rule-sets': '退改规则', quotas: '票额', 'invoice-terms': '发票设置', 'selling-settings': '售票设置',
     'passenger-types': '票种', products: '产品', 'product-order': '产品顺序', 'order-discounts': '往返和团体优惠',
   },

@@ -12,7 +12,7 @@ import type { DraftChange } from '../types'
 import { changeLines } from './changeLines'
 import { useChangeWording } from './changeWording'
 
-const { change } = defineProps<{ change: DraftChange }>()
+const { change, lineName = (id: string) => id } = defineProps<{ change: DraftChange; lineName?: (id: string) => string }>()
 
 const { t, te, locale } = useI18n()
 const wordingOf = useChangeWording()
@@ -37,7 +37,7 @@ const title = computed(() => {
   if (Array.isArray(numbers)) return numbers.join('/')
   const parts = keyParts(change.key)
   if (typeof name === 'string') return (change.collection === 'stations' && stationNames.value[parts[0] ?? '']) || name
-  return parts.map((part) => stationNames.value[part] ?? part).filter(Boolean).join(' · ')
+  return parts.map((part) => stationNames.value[part] ?? part.replace(/line:([^;,]+)/g, (_, id: string) => lineName(id))).filter(Boolean).join(' · ')
 })
 const collection = computed(() => (te(`c.catalog.collections.${change.collection}`) ? t(`c.catalog.collections.${change.collection}`) : change.collection))
 </script>

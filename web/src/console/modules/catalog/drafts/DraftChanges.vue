@@ -13,6 +13,7 @@ import LoadingRows from '../../../ui/LoadingRows.vue'
 import PageSection from '../../../ui/PageSection.vue'
 import { draftsApi } from '../api'
 import { editorLink } from '../links'
+import { useLineName } from '../lines/useLineName'
 import type { Draft, DraftChange } from '../types'
 import { useWorkingDraft } from '../workingDraft'
 import ChangeItem from './ChangeItem.vue'
@@ -21,6 +22,7 @@ const { draft } = defineProps<{ draft: Draft }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const { t } = useI18n()
+const lineName = useLineName()
 const router = useRouter()
 const access = useAccessStore()
 const working = useWorkingDraft()
@@ -59,7 +61,7 @@ const actionsOf = (change: DraftChange, name: string) => [
     <UiProblem v-if="list.problem" :problem="list.problem" :retry="list.reload" class="m-3" />
     <LoadingRows v-else-if="!list.rows" />
     <ul v-else class="divide-y divide-line">
-      <ChangeItem v-for="change in list.rows" :key="`${change.collection}/${change.key}`" v-slot="{ title }" :change="change">
+      <ChangeItem v-for="change in list.rows" :key="`${change.collection}/${change.key}`" v-slot="{ title }" :change="change" :line-name="lineName">
         <ActionMenu compact :label="$t('c.catalog.actionsFor', { name: title })" :actions="actionsOf(change, title)" />
       </ChangeItem>
     </ul>

@@ -4,8 +4,8 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Column } from '@/console/ui/column'
 import { weekdaysText } from '../../catalog/days/days'
+import { useLineName } from '../../catalog/lines/useLineName'
 import type { Entity } from '../../catalog/types'
-import { useCatalogLoad, useWorkingDraft } from '../../catalog/workingDraft'
 import PagedEntitySection from '../PagedEntitySection.vue'
 import { useAreaFareColumns } from './areaFareColumns'
 import ConditionalFareDialog from './ConditionalFareDialog.vue'
@@ -13,13 +13,12 @@ import ConditionalFareDialog from './ConditionalFareDialog.vue'
 type Fare = Entity<'conditional-fares'>
 
 const { t, te } = useI18n()
-const draft = useWorkingDraft()
 const areas = useAreaFareColumns()
-const lines = useCatalogLoad((signal) => draft.all('lines', {}, signal))
+const lineName = useLineName()
 
 function termText(term: string): string {
   const [, name = '', value = ''] = /^(\w+):(.*)$/.exec(term) ?? []
-  if (name === 'line') return lines.data?.find(({ id }) => id === value)?.name ?? value
+  if (name === 'line') return lineName(value)
   if (name === 'other') return t(`c.pricing.areas.terms.other.${value}`)
   if (!te(`c.pricing.areas.terms.${name}`)) return term
   return t(`c.pricing.areas.terms.${name}`, { value: name === 'via' ? value : value.replace(/\d+$/, (days) => weekdaysText([...days].map(Number))) })
