@@ -126,6 +126,10 @@ async function checkSeasons(o) {
   o.same('and are listed as a change', difference.fares.items.map((item) => [item.name, item.amount_before, item.amount_after]), [[`areas: V1 ≤ ${day(9)}`, 2000, 2100]])
   await o.edit({ [`fare-periods/${day(13)}`]: null })
   o.same('a cancelled rise leaves the prices of the feed', [await prices(), await o.inForce('own-changes')], [[2100, 2100, 3000, 3000], []])
+  await o.edit({ [`fare-periods/${day(10)}`]: { permille: 100 }, [fare]: { amount: 3300 } })
+  await o.edit({ [`own-changes/${(await o.inForce('own-changes'))[0].key}`]: null })
+  await o.edit({ [`fare-periods/${day(10)}`]: null })
+  o.same('also one on the first day of a season that was given up before', await prices(), [2100, 2100, 3000, 3000])
 
   const rise = { [`fare-periods/${day(6)}`]: { permille: 100 }, [fare]: { amount: 3300 } }
   await o.edit(rise)

@@ -256,7 +256,7 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
     period.rounding_step = t.rounding_step;
     tables.prefix = period_file_prefix(last_day);
     read_price_tables(tables, period);
-    t.earlier.push_back({last_day, price_tables_of(period), true});
+    t.earlier.push_back({.last_day = last_day, .tables = price_tables_of(period)});
   }
   t.build_index();
   return t;

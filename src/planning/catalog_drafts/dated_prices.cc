@@ -101,11 +101,6 @@ class period_editor {
     auto const before = base_catalog{timeline_.catalog_in(first - 1, edited_)};
     auto const after = base_catalog{timeline_.catalog_in(first, edited_)};
     timeline_.periods[first - 1].is_own = false;
-    if (timeline_.periods[first - 1].source_values.empty() &&
-        timeline_.periods[first].source_values.empty()) {
-      timeline_.set(first, before.bundle);  // the period came with imported tables
-      return {};
-    }
     auto names = before.source();
     names.insert(after.source().begin(), after.source().end());
     std::erase_if(names, [&](auto const& each) {
