@@ -154,6 +154,45 @@ async function checkSeasons(o) {
   o.same('an own name is for the season that was imported last', await names(), ['Valley One', 'Valley Flyer'])
 }
 
+// A cancelled rise leaves the prices as they would be without it.
+async function checkCancelledRises(o) {
+  const spring = (amount) => valley(lineFare, priced(amount), (tables) => (tables.calendar[0].start_date = compact(day(10))))
+  const prices = () => Promise.all([2, 5, 8, 11, 14].map((days) => price(o, day(days))))
+  const state = async () => [await prices(), await o.inForce('fare-periods'), await o.inForce('own-changes')]
+  o.import('gtfs', spring('30.00'))
+  const fare = `conditional-fares/${(await o.inForce('conditional-fares'))[0].key}`
+  const raise = async (days) => o.edit({ [`fare-periods/${day(days)}`]: { permille: 100 }, [fare]: { amount: Math.round((await price(o, day(14))) * 1.1) } })
+  const cancel = (days) => o.edit({ [`fare-periods/${day(days)}`]: null })
+
+  for (const [what, prepare] of [['an own price of the next season', () => o.edit({ [fare]: { amount: 2800 } })], ['an earlier rise', () => raise(4)]]) {
+    await prepare()
+    const before = await state()
+    for (const days of [7, 10, 13]) {
+      await raise(days)
+      await cancel(days)
+      o.same(`${what} outlasts a cancelled rise on day ${days}`, await state(), before)
+    }
+  }
+  await cancel(4)
+  await raise(13)
+  await raise(4)
+  await cancel(13)
+  o.same('also an earlier rise that was scheduled after it', await prices(), [2000, 2200, 2200, 3080, 3080])
+  o.import('gtfs', spring('31.00'))
+  await cancel(4)
+  o.same('an import in between changes nothing of that', [await prices(), (await conflicts(o)).length], [[2000, 2000, 2000, 2800, 2800], 1])
+
+  await o.edit({ [`fare-periods/${day(13)}`]: {}, [fare]: { amount: 3100 } })
+  o.import('gtfs', spring('31.00'))
+  await cancel(13)
+  o.same('nor does a rise to the price of the feed', await prices(), [2000, 2000, 2000, 2800, 2800])
+  await o.edit({ [`own-changes/${(await o.inForce('own-changes'))[0].key}`]: null })
+  await raise(7)
+  o.import('gtfs', spring('32.00'))
+  await cancel(7)
+  o.same('where the price was that of the feed, its correction applies', [await prices(), await o.inForce('own-changes')], [[2000, 2000, 2000, 3200, 3200], []])
+}
+
 async function checkOwnServices(o) {
   const key = 'gtfs:vl:t1'
   const stops = (await o.get(`${drafts}/in-force/services/${key}`)).stops
@@ -374,6 +413,7 @@ export async function drill(check) {
     [checkLineFares, valley(lineFare)],
     [checkCorrection, valley()],
     [checkSeasons, valley(lineFare)],
+    [checkCancelledRises, valley(lineFare)],
     [checkOwnServices, valley()],
     [checkOwnDays, valley(noSundays)],
     [checkMappings, [...valley(), ['passengers.csv', 'type,percent\nchild,30\n']]],

@@ -66,6 +66,7 @@ class period_editor {
   draft_result<void> edit(std::optional<scheduled_change> const& change) {
     auto const first = change ? timeline_.split(change->from) : 0;
     if (change) timeline_.periods[first - 1].is_own = true;
+    auto const before = timeline_;
     timeline_.set(timeline_.latest(), edited_);
     for (auto i = std::size_t{0}; i < timeline_.latest(); ++i) {
       auto const period = base_catalog{timeline_.catalog_in(i, draft_.base().bundle)};
@@ -84,50 +85,81 @@ class period_editor {
                 : !is_same || (until && timeline_.periods[i].last_day > *until)) {
           continue;
         }
-        auto value = value_of_edit(edit);
-        changes.emplace(undated, !is_same && old && value && change && change->permille != 0
-                                     ? raised(*old, *change)
-                                     : std::move(value));
+        changes.emplace(undated, change ? changed(old, name, *change) : value_of_edit(edit));
       }
       TRY(apply(i, changes));
+    }
+    for (auto i = first; change && i <= timeline_.latest(); ++i) {
+      record_replaced(i, base_catalog{before.catalog_in(i, draft_.base().bundle)}, *change);
     }
     return {};
   }
 
-  // What changed on that day returns to the operator's price before it, or else to the source's.
   draft_result<void> cancel(service_day from) {
     timeline_.set(timeline_.latest(), edited_);
     auto const first = timeline_.split(from);
-    auto const before = base_catalog{timeline_.catalog_in(first - 1, edited_)};
-    auto const after = base_catalog{timeline_.catalog_in(first, edited_)};
     timeline_.periods[first - 1].is_own = false;
-    auto names = before.source();
-    names.insert(after.source().begin(), after.source().end());
-    std::erase_if(names, [&](auto const& each) {
-      return !is_price_table(each.first.first) ||
-             value_in(before, each.first) == value_in(after, each.first);
-    });
     for (auto i = first; i <= timeline_.latest(); ++i) {
-      auto const period = base_catalog{timeline_.catalog_in(i, edited_)};
+      auto records = parse_source_values(timeline_.periods[i].source_values);
       auto changes = price_changes{};
-      for (auto const& [name, unused] : names) {
-        if (before.source().contains(name)) {
-          changes.emplace(name, value_in(before, name));
-        } else if (auto const record = period.source().find(name);
-                   record != period.source().end()) {
-          changes.emplace(name, value_of_edit({record->second.json, {}}));
+      for (auto& [name, record] : records) {
+        if (auto const replaced = record.replaced.extract(from)) {
+          changes.emplace(name, value_of_edit({replaced.mapped().value_or(record.json), {}}));
         }
       }
       TRY(apply(i, changes));
+      auto const period = base_catalog{timeline_.catalog_in(i, edited_)};
+      std::erase_if(records, [&](auto const& each) {
+        return each.second.replaced.empty() &&
+               json_text_of(value_in(period, each.first)) == each.second.json;
+      });
+      timeline_.periods[i].source_values = source_values_text(records);
     }
     return {};
   }
 
-  catalog_bundle result() const {
+  catalog_bundle result() {
+    timeline_.forget_replaced_prices(draft_.today());
     return timeline_.stored_in(edited_, draft_.today() + -day_set::kDaysBack);
   }
 
  private:
+  // What the draft's edit makes of a price. A rise applies to another season's price in proportion.
+  entity_value changed(entity_value const& old,
+                       draft_edits::key_type const& name,
+                       scheduled_change const& change) const {
+    auto value = value_of_edit(draft_.edits().at(name));
+    return old && value && change.permille != 0 && old != value_in(draft_.base(), name)
+               ? raised(*old, change)
+               : std::move(value);
+  }
+
+  // Changes with a later day may be scheduled already. Without them, the price is now this one's.
+  void record_replaced(std::size_t index,
+                       base_catalog const& before,
+                       scheduled_change const& change) {
+    auto const after = base_catalog{timeline_.catalog_in(index, edited_)};
+    auto records = parse_source_values(timeline_.periods[index].source_values);
+    for (auto const& [name, edit] : draft_.edits()) {
+      if (!is_price_table(name.first)) continue;
+      auto const old = json_text_of(value_in(before, name));
+      if (old == json_text_of(value_in(after, name))) continue;
+      auto const known = before.source().find(name);
+      auto record = known != before.source().end() ? known->second : source_value{old};
+      record.conflict_on.reset();
+      auto own = old != record.json ? std::optional{old} : std::nullopt;
+      auto later = record.replaced.upper_bound(change.from);
+      if (later != record.replaced.end()) own = later->second;
+      for (; later != record.replaced.end(); ++later) {
+        auto const price = value_of_edit({later->second.value_or(record.json), {}});
+        later->second = json_text_of(changed(price, name, change));
+      }
+      record.replaced.try_emplace(change.from, std::move(own));
+      records[name] = std::move(record);
+    }
+    timeline_.periods[index].source_values = source_values_text(records);
+  }
+
   // A change that the period's tables cannot take, since they lack its area, is left out.
   draft_result<void> apply(std::size_t index, price_changes const& changes) {
     auto edits = draft_edits{};

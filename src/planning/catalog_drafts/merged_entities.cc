@@ -109,12 +109,12 @@ class entity_merger {
          each != with_.records.end() && each->first.first == of.is.name; ++each) {
       auto const own = of.read(in_force_, each->first.second);
       auto const base = value_of_edit({each->second.json, {}});
-      if (own.has_value() == deletes || own == base) continue;
+      if (own.has_value() == deletes || (own == base && each->second.replaced.empty())) continue;
       auto const key = renamed_(of, each->first.second);
       if (has_other_currency && is_price_table(of.is.name) && of.is.name != "areas") {
         note_conflict(of, key, "is dropped, since the currency changes");
       } else {
-        merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second.conflict_on);
+        merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second);
       }
     }
   }
@@ -123,7 +123,7 @@ class entity_merger {
                  entity_key const& key,
                  entity_value const& base,
                  entity_value const& own,
-                 std::optional<service_day> conflict_on) {
+                 source_value record) {
     auto const next = of.read(view_.base(), key);
     auto merged =
         merge_entity(base, own, next, with_.supplied.contains(source_file_of(of.is.name)));
@@ -144,10 +144,17 @@ class entity_merger {
                     next ? "stays, although the source has " + json_text_of(next)
                          : "stays, although the source no longer has it");
     }
-    if (merged.source != merged.value) {
-      recorded_[{std::string{of.is.name}, key}] = {
-          json_text_of(merged.source), merged.has_conflict ? view_.today() : conflict_on};
+    if (merged.source == merged.value) {
+      if (record.replaced.empty()) return;
+      record.conflict_on.reset();
+    } else if (merged.has_conflict) {
+      record.conflict_on = view_.today();
     }
+    record.json = json_text_of(merged.source);
+    for (auto& [day, value] : record.replaced) {
+      if (value) value = json_text_of(renamed_(of, value_of_edit({*value, {}})));
+    }
+    recorded_[{std::string{of.is.name}, key}] = std::move(record);
   }
 
   void note_conflict(collection const& of, entity_key const& key, std::string const& outcome) {

@@ -97,6 +97,7 @@ class import_merger {
       after.periods[i].is_own = before.periods[i].is_own && request_.keeps_edits();
       if (i == before.latest()) made_.bundle = std::move(merged);
     }
+    after.forget_replaced_prices(today_);
     made_.bundle = after.stored_in(made_.bundle, today_);
     if (first > 0 &&
         !have_same_price_tables(*after.periods[first - 1].tables, *after.periods[first].tables)) {

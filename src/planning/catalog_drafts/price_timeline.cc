@@ -21,7 +21,8 @@ source_values records_of(std::string_view text, bool of_prices) {
 
 bool are_alike(fare_period const& a, fare_period const& b) {
   auto const is_same = [](auto const& x, auto const& y) {
-    return x.first == y.first && x.second.json == y.second.json;
+    return x.first == y.first && x.second.json == y.second.json &&
+           x.second.replaced == y.second.replaced;
   };
   return std::ranges::equal(parse_source_values(a.source_values),
                             parse_source_values(b.source_values), is_same) &&
@@ -47,6 +48,16 @@ std::size_t price_timeline::split(service_day first_day) {
 void price_timeline::set(std::size_t index, catalog_bundle const& catalog) {
   periods[index].tables = price_tables_of(*catalog.prices);
   periods[index].source_values = source_values_text(records_of(catalog.source_values, true));
+}
+
+void price_timeline::forget_replaced_prices(service_day today) {
+  for (auto& period : periods) {
+    auto records = parse_source_values(period.source_values);
+    for (auto& [name, record] : records) {
+      record.replaced.erase(record.replaced.begin(), record.replaced.upper_bound(today));
+    }
+    period.source_values = source_values_text(records);
+  }
 }
 
 catalog_bundle price_timeline::catalog_in(std::size_t index, catalog_bundle catalog) const {

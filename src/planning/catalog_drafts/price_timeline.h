@@ -19,6 +19,8 @@ class price_timeline {
   std::size_t split(service_day first_day);
   // Gives a period the prices and records of a catalog without dates.
   void set(std::size_t index, catalog_bundle const&);
+  // A change that has begun can no longer be cancelled.
+  void forget_replaced_prices(service_day today);
   // The catalog with the prices and records of one period, and no dates.
   catalog_bundle catalog_in(std::size_t index, catalog_bundle) const;
   // The catalog with these periods. Equal neighbours become one, and those that ended before `from`

@@ -59,8 +59,14 @@ source_values parse_source_values(std::string_view text) {
   auto const parsed = boost::json::parse(text.empty() ? "[]" : text);
   for (auto const& each : parsed.as_array()) {
     auto const& in = each.as_object();
-    out[{text_in(in, "collection"), texts_in(in, "key")}] = {
-        text_in(in, "value"), parse_service_day(text_in(in, "conflict_on"))};
+    auto& value = out[{text_in(in, "collection"), texts_in(in, "key")}];
+    value = {text_in(in, "value"), parse_service_day(text_in(in, "conflict_on"))};
+    if (auto const* const replaced = in.if_contains("replaced")) {
+      for (auto const& [day, own] : replaced->as_object()) {
+        value.replaced[parse_service_day(day).value()] =
+            own.is_null() ? std::nullopt : std::optional{std::string{own.as_string()}};
+      }
+    }
   }
   return out;
 }
@@ -68,11 +74,17 @@ source_values parse_source_values(std::string_view text) {
 std::string source_values_text(source_values const& values) {
   auto out = boost::json::array{};
   for (auto const& [name, value] : values) {
-    out.emplace_back(
+    auto record =
         boost::json::object{{"collection", name.first},
                             {"key", texts_json(name.second)},
                             {"value", value.json},
-                            {"conflict_on", value.conflict_on ? to_text(*value.conflict_on) : ""}});
+                            {"conflict_on", value.conflict_on ? to_text(*value.conflict_on) : ""}};
+    auto replaced = boost::json::object{};
+    for (auto const& [day, own] : value.replaced) {
+      replaced[to_text(day)] = own ? boost::json::value(*own) : boost::json::value{};
+    }
+    if (!replaced.empty()) record["replaced"] = std::move(replaced);
+    out.emplace_back(std::move(record));
   }
   return out.empty() ? std::string{} : boost::json::serialize(out);
 }

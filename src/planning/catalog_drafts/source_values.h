@@ -17,6 +17,9 @@ namespace chepiao {
 struct source_value {
   std::string json;                          // empty: the source lacks the entity
   std::optional<service_day> conflict_on{};  // when the source changed what the operator had
+  // For each scheduled change of this price, by its first day: the operator's value without it, or
+  // nothing if that is the source's.
+  std::map<service_day, std::optional<std::string>> replaced{};
 };
 
 // By collection and key.
