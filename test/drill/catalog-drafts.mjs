@@ -266,13 +266,14 @@ async function keptExceptions(check, office, feed) {
   const before = await days()
   const kept = async (source, notes) => {
     const done = run('import', 'native', source, '--data', office.server.data, '--json')
-    const { exceptions } = (await (await office.draft('查看')).get('/services')).body.items[0]
+    const { exceptions } = (await (await office.draft('查看')).get('/services')).body.items.find(({ numbers }) => numbers[0] === 'X1')
     return [done.code === 0 && done.out.split('"exception_kept"').length - 1 === notes && exceptions.length === 2 &&
       (await days()).join() === before.join(), `${before} ${await days()} ${done.out}${done.err}`]
   }
   check('one day is earlier and one removed', before[0].endsWith('23:00') && before[1] === 'none' && before[2].endsWith('23:52'), before.join())
   for (const name of ['services.csv', 'stops.csv']) writeFileSync(join(feed, name), readFileSync(join(feed, name), 'utf8').replace(/^X1,/gm, 'new,'))
-  check('both survive an import of the feed, also under a new key, and are reported', ...await kept(feed, 2))
+  // The third note is about the operator's own C1.
+  check('both survive an import of the feed, also under a new key, and are reported', ...await kept(feed, 3))
   const exported = join(office.folder, 'exported')
   run('catalog', 'export', exported, '--data', office.server.data)
   check('and an export and import', ...await kept(exported, 0))
@@ -308,7 +309,8 @@ async function uploads(check, office) {
   await keptExceptions(check, office, feed)
 
   writeFileSync(join(feed, 'fares.csv'), 'kind,from,to,class,amount\n,S0,S1,second,1000\n')
-  const later = run('import', 'native', feed, '--data', office.server.data, '--at', `${day(30)}T03:00:00+08:00`)
+  // Since the export was imported, C1 and the fare of 7.77 are the source's, and this edition lacks them.
+  const later = run('import', 'native', feed, '--data', office.server.data, '--at', `${day(30)}T03:00:00+08:00`, '--accept', 'fares', '--on-conflict', 'refund')
   const copy = join(office.folder, 'backup')
   run('backup', copy, '--data', office.server.data)
   await office.server.stop()

@@ -210,7 +210,8 @@ async function checkFetching(o, publisher) {
   o.same('the version in force has stayed', (await o.get('admin/catalog/versions')).in_force, version)
   const [draft] = await waiting()
   const activate = (accept) => o.call('POST', `${drafts}/${draft.id}/activation`, { revision: draft.revision, accept })
-  o.same('staff can accept it', [(await activate([])).body.code, (await activate(['days'])).status, await offer(o, '101', day(9))], ['import_unsafe', 200, undefined])
+  o.same('staff can accept it', [(await activate([])).body.code, (await activate(['days'])).status, await offer(o, '101', day(7))], ['import_unsafe', 200, undefined])
+  o.same('the edition that starts next week stays on sale', (await offer(o, '101', day(9))).slice(0, 5), '12:10')
 }
 
 async function checkFeedOperator(check, folder) {

@@ -124,6 +124,9 @@ void keep_exceptions(timetable& imported,
         continue;
       }
       auto const* const changed = running.find(day_service_key(old.key, day));
+      if (changed != nullptr && changed->id == heir.id) {
+        continue;  // the source has the changed day itself, as an export does
+      }
       if (changed != nullptr && imported.find(changed->id) == nullptr) {
         restore_changed_day(imported, previous, *changed, heir, day);
       }

@@ -1,7 +1,9 @@
 #include <chrono>
 #include <set>
+#include <utility>
 #include <vector>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "back_office/drivers/driver_assignments.h"
@@ -9,6 +11,8 @@
 #include "back_office/drivers/refused_check_ins.h"
 #include "back_office/records/back_office_db.h"
 #include "back_office/records/expired_records.h"
+#include "catalog/timetable/call_times.h"
+#include "platform/db/values.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
@@ -16,6 +20,16 @@
 
 namespace chepiao::driver_records_tests {
 namespace {
+
+// Earlier releases stored a service's timing, to find it again under another key.
+void store_timing(back_office_db& records, service const& run) {
+  auto const timing = fmt::format("{} {} {} {}", std::to_underlying(run.calls.front().at),
+                                  std::to_underlying(run.calls.back().at),
+                                  departure_s(run.calls.front()), run.numbers.front());
+  records.write([&](sql::connection& db) {
+    run_once(db, "UPDATE driver_assignments SET timing = ? WHERE service = ?", timing, run.key);
+  });
+}
 
 TEST(driver_assignments, follow_a_service_with_a_new_key_or_a_new_time) {
   auto const folder = test::temporary_folder{};
@@ -33,6 +47,13 @@ TEST(driver_assignments, follow_a_service_with_a_new_key_or_a_new_time) {
   };
 
   auto const key = run.key;
+  run.key = "imported-anew";
+  EXPECT_EQ(days_driven(), 0U) << "an import has found that it is another service";
+  run.lasting_key = key;
+  EXPECT_EQ(days_driven(), 3U);
+
+  run.key = std::exchange(run.lasting_key, {});
+  store_timing(records, run);
   run.key = "imported-anew";
   EXPECT_EQ(days_driven(), 3U);
   run.calls.front().departs_s += 60;
@@ -65,7 +86,7 @@ TEST(driver_assignments, keep_a_relief_bus_apart) {
   EXPECT_FALSE(was_assigned_at(records, runs[1], today, account_id{7}, now));
 }
 
-TEST(driver_assignments, follow_renumbered_weekday_and_weekend_trips) {
+TEST(driver_assignments, of_earlier_releases_follow_renumbered_weekday_and_weekend_trips) {
   auto const folder = test::temporary_folder{};
   auto records = back_office_db{folder.path()};
   auto world = test::small_world{};
@@ -84,6 +105,7 @@ TEST(driver_assignments, follow_renumbered_weekday_and_weekend_trips) {
   auto const dora = account_id{7};
   for (auto& run : runs) {
     assign_drivers(records, schedule, run, today, {std::vector{dora}, {}}, now);
+    store_timing(records, run);
     run.key.insert(0, "new-");
   }
   EXPECT_EQ(departures_of_driver(records, schedule, dora, today, today + 6).size(), 7U);
