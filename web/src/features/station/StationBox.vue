@@ -163,7 +163,7 @@ defineExpose({
           @pointermove="active = index"
           @click="pick(option)"
         >
-          <span class="font-medium">{{ placeName(option) }} <NamesakeHint :place="option" /></span>
+          <span class="font-medium">{{ placeName(option) }}<NamesakeHint :place="option" class="ms-1" /></span>
           <span class="text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>

@@ -47,6 +47,7 @@ export default {
   },
   fields: {
     directions: 'Directions', carrier: 'Carrier', line: 'Line', conflict: 'Conflict', conflict_on: 'Conflict since', set_by: 'Set by', own: 'Your value', source: 'The source’s value',
+    place: 'One place with', near: 'Near', condition: 'Condition', collection: 'Type', entity: 'Entry', source_amount: 'The source’s price',
     name: 'Name', code: 'Code', name_zh: 'Chinese name', name_en: 'English name', city: 'City', pinyin: 'Search spelling',
     initials: 'Initials', other_names: 'Other names', zone: 'Time zone', latitude: 'Latitude', longitude: 'Longitude',
     time: 'Sales open at', minutes: 'Minutes to change', key: 'Key', numbers: 'Number', kind: 'Kind', route: 'Route id',

@@ -33,6 +33,7 @@ export default {
   },
   fields: {
     directions: '乘车指引', carrier: '承运人', line: '线路', conflict: '有冲突', conflict_on: '冲突日期', set_by: '来源', own: '您的值', source: '导入数据的值',
+    place: '同一地点的车站', near: '邻近', condition: '条件', collection: '类别', entity: '条目', source_amount: '导入数据的票价',
     name: '名称', code: '代码', name_zh: '中文名称', name_en: '英文名称', city: '城市', pinyin: '拼音', initials: '简拼', other_names: '别名',
     zone: '时区', latitude: '纬度', longitude: '经度', time: '起售时间', minutes: '换乘时间（分钟）', key: '唯一标识', numbers: '班次号', kind: '类型',
     route: '线路代码', formation: '车型', calendar: '日历', days: '开行日期', weekdays: '每周开行日', from: '起', to: '至', until: '止',

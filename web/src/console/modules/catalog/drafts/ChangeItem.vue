@@ -35,9 +35,11 @@ const title = computed(() => {
   const subject = change.collection === 'own-changes' ? ((entity['own'] ?? entity['source'] ?? {}) as typeof entity) : entity
   const { numbers, name_zh, name_en, name = locale.value === 'en' ? (name_en ?? name_zh) : (name_zh ?? name_en) } = subject
   if (Array.isArray(numbers)) return numbers.join('/')
-  const parts = keyParts(change.key)
+  const key = keyParts(change.key)
+  const parts = change.collection === 'own-changes' ? keyParts(key[1] ?? '') : key
   if (typeof name === 'string') return (change.collection === 'stations' && stationNames.value[parts[0] ?? '']) || name
-  return parts.map((part) => stationNames.value[part] ?? part.replace(/line:([^;,]+)/g, (_, id: string) => lineName(id))).filter(Boolean).join(' · ')
+  const names = parts.map((part) => stationNames.value[part] ?? part.replace(/line:([^;,]+)/g, (_, id: string) => lineName(id))).filter(Boolean)
+  return names.join(' · ') || (change.collection === 'own-changes' ? t(`c.catalog.collections.${key[0] ?? ''}`) : '')
 })
 const collection = computed(() => (te(`c.catalog.collections.${change.collection}`) ? t(`c.catalog.collections.${change.collection}`) : change.collection))
 </script>

@@ -19,16 +19,16 @@ const editorLabels: Record<string, string> = {
 const options = (...groups: string[]) => groups.map((group) => `c.pricing.option.${group}.`)
 // The prefixes of the message keys of a field's coded values.
 const valueGroups: Record<string, string[]> = {
-  mode: ['c.catalog.modes.', ...options('rounding')], preset: ['c.setup.preset.names.'], type: ['passenger.types.'], passenger_types: ['passenger.types.'],
+  collection: ['c.catalog.collections.'], mode: ['c.catalog.modes.', ...options('rounding')], preset: ['c.setup.preset.names.'], type: ['passenger.types.'], passenger_types: ['passenger.types.'],
   labels: options('labels'), berths: options('berths'), berth: options('berth'), numbering: options('numbering'), on: options('amount'), base: options('amount', 'feeBase'),
   days_are: options('daysAre'), changed_tickets: options('allowed'), when: options('when'), to_day: options('toDay'), times: options('times'),
   after_departure: options('afterDeparture'), boarding_station: options('station'), destination: options('station'), cheaper: options('cheaper'),
   policy: options('policy'), channel: options('channel'), channels: options('channel'), category: options('category'),
 }
 
-const amounts = ['amount', 'minimum', 'difference_minimum', 'rounding_step', 'step', 'minor_per_1000_km']
+const amounts = ['amount', 'source_amount', 'minimum', 'difference_minimum', 'rounding_step', 'step', 'minor_per_1000_km']
 const leadTimes = ['at_least', 'last_moment', 'destination_at_least', 'stain_at_least']
-const stations = ['from', 'to', 'station', 'stations', 'ends', 'boards_at', 'part']
+const stations = ['from', 'to', 'station', 'stations', 'ends', 'boards_at', 'part', 'place']
 
 // `settings` describes the fields of the selling settings.
 export function useChangeWording() {
