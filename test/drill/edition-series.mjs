@@ -44,7 +44,7 @@ class OwnWork {
     await this.expect('the own fare and the directions', fareAndStop, [[4300, 'By the clock']])
 
     const { leg, leaving } = await this.nextRide()
-    const { etag: _, key, ...service } = await this.serviceOf(leg)
+    const { key, ...service } = await this.serviceOf(leg)
     const later = (minutes) => service.stops.map((stop) => ({ ...stop, arrive: moved(stop.arrive, minutes), depart: moved(stop.depart, minutes) }))
     await o.edit({ [`services/${key}`]: { stops: later(2) }, 'services/own': { ...service, numbers: ['OWN1'], stops: later(23) } })
     const counts = () => Promise.all([0, 2, 23].map(async (minutes) => (await leaving(minutesLater(leg.departs_at, minutes))).length))
@@ -55,8 +55,7 @@ class OwnWork {
     const path = `${drafts}/in-force/services`
     const { items } = await this.operator.get(`${path}?${new URLSearchParams({ where: `numbers:${leg.service}`, limit: 100 })}`)
     const id = leg.departure_id.split('-')[0]
-    const { id: _, ...service } = items.find((each) => String(each.id) === id) ?? items[0]
-    return service
+    return { ...(items.find((each) => String(each.id) === id) ?? items[0]), id: undefined }
   }
 
   async decide() {

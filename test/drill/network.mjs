@@ -195,8 +195,7 @@ async function checkCancelledRises(o) {
 
 async function checkOwnServices(o) {
   const key = 'gtfs:vl:t1'
-  const stops = (await o.get(`${drafts}/in-force/services/${key}`)).stops
-  const { etag: _, key: __, ...copy } = await o.get(`${drafts}/in-force/services/${key}`)
+  const { stops, ...copy } = await o.get(`${drafts}/in-force/services/${key}`)
   await o.edit({
     [`services/${key}`]: { stops: stops.map((stop, i) => (i === 0 ? { ...stop, arrive: '11:50', depart: '11:50' } : stop)) },
     'services/market': { ...copy, numbers: ['190'], stops: [{ station: 'A', depart: '07:00' }, { station: 'C', arrive: '08:30' }] },

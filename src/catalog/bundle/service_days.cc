@@ -20,7 +20,7 @@ bool is_shared(calendar const& days) {
   return !days.name.empty() && days.name.front() != kExceptionMark;
 }
 
-calendar const& shared_or_same(timetable const& schedule, calendar const& days) {
+calendar shared_or_same(timetable const& schedule, calendar const& days) {
   auto const index = is_shared(days) ? calendar_named(schedule, days.name) : std::nullopt;
   return index ? schedule.calendars[*index] : days;
 }

@@ -22,7 +22,7 @@ inline constexpr auto kExceptionMark = '@';
 std::optional<std::uint32_t> calendar_named(timetable const&, std::string_view name);
 bool is_shared(calendar const&);
 // The timetable's shared calendar with the name of `days`, if it has one.
-calendar const& shared_or_same(timetable const&, calendar const& days);
+calendar shared_or_same(timetable const&, calendar const& days);
 
 // The days of a running service, including those with an exception.
 calendar const& defined_days(timetable const&, service const&);

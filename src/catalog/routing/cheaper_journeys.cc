@@ -198,7 +198,7 @@ class cheaper_search {
     auto const stops = network_.stops_of(network_.runs[run]);
     auto from = std::optional<std::uint16_t>{};
     auto best = priced_journey{.way = {}, .price = kNoPrice};
-    for (auto i = std::uint16_t{0}; i < stops.size(); ++i) {
+    for (auto i = std::uint16_t{0}; i < static_cast<std::uint16_t>(stops.size()); ++i) {
       auto const& stop = stops[i];
       auto const is = ends_[stop.station];
       if (is == end::origin) {

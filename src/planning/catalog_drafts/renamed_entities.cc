@@ -30,9 +30,10 @@ renamed_entities::renamed_entities(catalog_bundle const& before, catalog_bundle 
   }
 }
 
-std::string renamed_entities::name_after(std::string_view collection, std::string name) const {
+std::string renamed_entities::name_after(std::string_view collection,
+                                         std::string const& name) const {
   auto const found = names_.find({collection, name});
-  return found == names_.end() ? std::move(name) : found->second;
+  return found == names_.end() ? name : found->second;
 }
 
 entity_key renamed_entities::operator()(collection const& of, entity_key key) const {

@@ -20,7 +20,7 @@ class renamed_entities {
   entity_value operator()(collection const&, entity_value) const;
 
  private:
-  std::string name_after(std::string_view collection, std::string name) const;
+  std::string name_after(std::string_view collection, std::string const& name) const;
 
   std::map<std::pair<std::string_view, std::string>, std::string> names_;  // by collection and name
 };
