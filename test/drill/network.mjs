@@ -1,8 +1,9 @@
 // Lines, carriers and places, and what becomes of the operator's work when the feed has a next edition.
+import { join } from 'node:path'
 import { day } from './client.mjs'
 import { drafts, FeedOperator, Publisher } from './feed-operator.mjs'
 import { clock, compact, filesOf, secondsOf, valleyLines, weekdays } from './gtfs-tables.mjs'
-import { newFolder, removeFolder } from './server.mjs'
+import { newFolder, removeFolder, run } from './server.mjs'
 
 export const title = 'network: lines, carriers and places last, and a feed never undoes the work of the operator'
 
@@ -191,6 +192,38 @@ async function checkCancelledRises(o) {
   o.import('gtfs', spring('32.00'))
   await cancel(7)
   o.same('where the price was that of the feed, its correction applies', [await prices(), await o.inForce('own-changes')], [[2000, 2000, 2000, 3200, 3200], []])
+  await raise(7)
+  await o.edit({ [fare]: { amount: 4000 } })
+  await cancel(7)
+  o.same('a price that was set since stays', await prices(), [2000, 2000, 2000, 4000, 4000])
+}
+
+// An export that comes back is the catalog itself, not another source.
+async function checkExports(o) {
+  const winter = (amount) => valley(lineFare, priced(amount), (tables) => (tables.calendar[0].end_date = compact(day(9))))
+  const spring = valley(lineFare, priced('30.00'), (tables) => (tables.calendar[0].start_date = compact(day(10))))
+  const prices = () => Promise.all([2, 8, 11].map((days) => price(o, day(days))))
+  const state = async () => [await prices(), await o.inForce('fare-periods'), await o.inForce('own-changes')]
+  const fare = `conditional-fares/${(await o.inForce('conditional-fares'))[0].key}`
+  o.import('gtfs', spring)
+  await o.edit({ [fare]: { amount: 2800 } })
+  await o.edit({ [`fare-periods/${day(7)}`]: { permille: 100 }, [fare]: { amount: 3080 } })
+  const before = await state()
+  const exported = join(o.folder, 'exported-seasons')
+  run('catalog', 'export', exported, '--data', o.server.data)
+  for (const again of ['', ', also the second time']) {
+    o.same(`own prices and scheduled rises outlast the import of an export${again}`, [o.import('native', exported).code, await state()], [0, before])
+  }
+  o.same('and the next feed', [o.import('gtfs', spring).code, await state()], [0, before])
+  o.same('this season can still be corrected', [o.import('gtfs', winter('21.00')).code, await prices()], [0, [2100, 2200, 3080]])
+  await o.edit({ [`fare-periods/${day(7)}`]: null })
+  o.same('and the rise be cancelled', await prices(), [2100, 2100, 2800])
+
+  await o.edit({ [`own-changes/${(await o.inForce('own-changes'))[0].key}`]: null })
+  await o.edit({ [`fare-periods/${day(12)}`]: {}, [fare]: { amount: 3300 } })
+  o.import('gtfs', valley(lineFare, priced('33.00'), (tables) => (tables.calendar[0].start_date = compact(day(10)))))
+  await o.edit({ [`fare-periods/${day(12)}`]: null })
+  o.same('also one that the source has taken over', await price(o, day(14)), 3000)
 }
 
 async function checkOwnServices(o) {
@@ -413,6 +446,7 @@ export async function drill(check) {
     [checkCorrection, valley()],
     [checkSeasons, valley(lineFare)],
     [checkCancelledRises, valley(lineFare)],
+    [checkExports, valley(lineFare)],
     [checkOwnServices, valley()],
     [checkOwnDays, valley(noSundays)],
     [checkMappings, [...valley(), ['passengers.csv', 'type,percent\nchild,30\n']]],

@@ -30,6 +30,7 @@
 #include "catalog/timetable/builtin_formations.toml.h"
 #include "catalog/timetable/formations.h"
 #include "catalog/timetable/formations_text.h"
+#include "catalog/timetable/night_services.h"
 #include "catalog/timetable/toml_names.h"
 #include "platform/text/ascii.h"
 
@@ -208,7 +209,7 @@ class bundle_importer {
       bundle.*side.text = read_side_file(side, feed.report);
     }
     bundle.preset = preset_text(preset);
-    bundle.source = record_of(feed).text();
+    bundle.source = record_of(feed, *bundle.schedule).text();
     if (base_ != nullptr) {
       check_station_codes(*base_, bundle);
     }
@@ -221,8 +222,13 @@ class bundle_importer {
   }
 
  private:
-  // The mappings of a GTFS feed outlast an import in another format, such as that of an export.
-  source_record record_of(imported const& feed) const {
+  // A GTFS feed stays the source when an export of it is imported. Its mappings outlast any import
+  // in another format.
+  source_record record_of(imported const& feed, timetable const& schedule) const {
+    if (request_.format == feed_format::native && source_.format == feed_format::gtfs &&
+        std::ranges::any_of(schedule.services, is_running_from_gtfs)) {
+      return source_record::parse(base_->source);
+    }
     auto out = source_;
     out.format = request_.format;
     if (request_.format == feed_format::gtfs) {

@@ -13,10 +13,6 @@
 namespace chepiao {
 namespace {
 
-bool is_running_from_gtfs(service const& run) {
-  return !run.calls.empty() && is_from_gtfs(run);
-}
-
 // Among the services of a feed, only a draft can have added one with another key.
 bool is_unmarked_own(service const& run) {
   return !run.calls.empty() && !run.is_extra && !is_from_gtfs(run);

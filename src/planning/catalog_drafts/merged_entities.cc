@@ -147,6 +147,8 @@ class entity_merger {
     if (merged.source == merged.value) {
       if (record.replaced.empty()) return;
       record.conflict_on.reset();
+      // The source has taken over the change, so only the record still knows the price without it.
+      for (auto& [day, value] : record.replaced) value = value.value_or(record.json);
     } else if (merged.has_conflict) {
       record.conflict_on = view_.today();
     }

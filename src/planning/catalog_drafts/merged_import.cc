@@ -22,11 +22,8 @@ namespace {
 // Earlier releases recorded nothing. But a feed's fares replaced all other prices, so those that
 // stand beside them came later.
 void add_unrecorded_prices(base_catalog const& base, source_values& values) {
-  auto const is_from_feed = [](service const& run) {
-    return !run.calls.empty() && is_from_gtfs(run);
-  };
   if (!base.bundle.source.empty() || base.prices().areas.fares.empty() ||
-      std::ranges::none_of(base.schedule().services, is_from_feed)) {
+      std::ranges::none_of(base.schedule().services, is_running_from_gtfs)) {
     return;
   }
   for (auto const* const name : {"fares", "rates", "bands"}) {
@@ -55,11 +52,11 @@ class import_merger {
   void merge() {
     auto const& old = *in_force_.prices;
     auto const has_new_prices = std::ranges::any_of(made_.supplied, is_price_file);
-    auto const keeps_periods = made_.bundle.prices->earlier.empty() &&
-                               in_force_.schedule->money == made_.bundle.schedule->money &&
+    auto const keeps_periods = in_force_.schedule->money == made_.bundle.schedule->money &&
                                (!has_new_prices || (!old.assumed && has_prices(old)));
     auto const is_dated = has_new_prices && (made_.first_day > today_ || made_.later_edition_from);
-    if (keeps_periods && (is_dated || !old.earlier.empty())) {
+    if (keeps_periods &&
+        (is_dated || !old.earlier.empty() || !made_.bundle.prices->earlier.empty())) {
       merge_periods(has_new_prices);
       return;
     }
@@ -71,17 +68,20 @@ class import_merger {
   void merge_periods(bool has_new_prices) {
     auto before = price_timeline{in_force_};
     std::erase_if(before.periods, [&](fare_period const& each) { return each.last_day < today_; });
+    auto const source = made_.bundle.prices;
+    for (auto const& each : source->earlier) {
+      if (each.last_day >= today_) before.split(each.last_day + 1);
+    }
     auto const first =
         has_new_prices && made_.first_day > today_ ? before.split(made_.first_day) : 0;
     auto const later = has_new_prices ? made_.later_edition_from : std::nullopt;
     auto const end = later && *later > today_ ? before.split(*later) : before.periods.size();
-    auto const source = made_.bundle.prices;
     auto after = before;
     // The latest goes first, with all that prices may refer to.
     for (auto i = before.periods.size(); i-- > 0;) {
       auto const is_covered = has_new_prices && first <= i && i < end;
       after.periods[i].tables =
-          tables_after(*before.periods[i].tables, is_covered ? source.get() : nullptr);
+          tables_after(before.periods[i], is_covered ? source.get() : nullptr);
       auto const next = after.catalog_in(i, made_.bundle);
       auto with = merge_of(before.catalog_in(i, in_force_), is_covered);
       if (i < before.latest()) {
@@ -107,7 +107,14 @@ class import_merger {
   }
 
   // A period's tables in the new timetable, but for those that the source has for it.
-  std::shared_ptr<tariff const> tables_after(tariff tables, tariff const* source) const {
+  std::shared_ptr<tariff const> tables_after(fare_period const& period,
+                                             tariff const* source) const {
+    if (source != nullptr) {
+      auto const dated =
+          std::ranges::lower_bound(source->earlier, period.last_day, {}, &fare_period::last_day);
+      if (dated != source->earlier.end()) return dated->tables;
+    }
+    auto tables = *period.tables;
     follow_routes(tables, *in_force_.schedule, *made_.bundle.schedule);
     auto const take = [&](auto table, std::string_view file) {
       if (source != nullptr && made_.supplied.contains(file)) tables.*table = source->*table;

@@ -153,7 +153,7 @@ export default {
     by: { operator: 'You scheduled new prices from {day}.', source: 'The imported timetable brings new prices from {day}.' },
     cancel: 'Cancel price change',
     cancelHeading: 'Cancel the prices from {day}?',
-    cancelText: 'The prices are as they would be without it, once the draft is activated. Tickets already sold keep their price.',
+    cancelText: 'The prices are as they would be without it, once the draft is activated. Prices that you have edited since stay. Tickets already sold keep their price.',
     cancelNewText: 'The prices that this draft sets then apply as soon as it is activated. To drop them too, delete the draft.',
   },
   fares: {

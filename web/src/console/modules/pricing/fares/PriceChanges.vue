@@ -15,6 +15,8 @@ const pricing = usePricing()
 const periods = useCatalogLoad((signal) => draft.all('fare-periods', {}, signal))
 const coming = computed(() => (periods.data ?? []).filter(({ key }) => key > pricing.today))
 const edited = computed(() => coming.value.find(({ edit }) => edit))
+// The amounts of a later change were made from those before it.
+const cancellable = computed(() => edited.value ?? coming.value.filter(({ set_by }) => set_by === 'operator').at(-1))
 
 const cancel = ({ key, etag, edit }: Entity<'fare-periods'>) =>
   confirmAction({
@@ -32,7 +34,7 @@ const cancel = ({ key, etag, edit }: Entity<'fare-periods'>) =>
     <p v-if="edited && edited !== coming.at(-1)" class="mt-1">{{ $t('c.pricing.dated.latest', { day: dayText(coming.at(-1)?.key ?? '') }) }}</p>
     <p v-for="period in coming" :key="period.key" class="mt-1">
       {{ $t(`c.pricing.dated.by.${period.set_by}`, { day: dayText(period.key) }) }}
-      <button v-if="draft.editable && period.set_by === 'operator'" type="button" class="ms-2 min-h-6 font-medium underline" @click="cancel(period)">{{ $t('c.pricing.dated.cancel') }}</button>
+      <button v-if="draft.editable && period === cancellable" type="button" class="ms-2 min-h-6 font-medium underline" @click="cancel(period)">{{ $t('c.pricing.dated.cancel') }}</button>
     </p>
   </UiNotice>
 </template>
