@@ -18,7 +18,7 @@ export class FeedOperator extends Operator {
   // Activates a draft. Each edit is an entity's path with the fields to set, or with null to delete it.
   async edit(edits, consent = {}) {
     const draft = `${drafts}/${(await this.must('POST', drafts, { name: 'Own changes' })).id}`
-    for (const [name, fields] of Object.entries(edits)) {
+    for (const [name, fields] of Array.isArray(edits) ? edits : Object.entries(edits)) {
       const path = `${draft}/${name.split('/').map(encodeURIComponent).join('/').replaceAll('%2C', ',')}`
       const old = await this.call('GET', path)
       const [value, headers] = old.status === 200 ? [old.body, { 'if-match': old.body.etag }] : [{}, {}]

@@ -196,6 +196,11 @@ async function checkCancelledRises(o) {
   await o.edit({ [fare]: { amount: 4000 } })
   await cancel(7)
   o.same('a price that was set since stays', await prices(), [2000, 2000, 2000, 4000, 4000])
+  for (const days of [4, 7]) {
+    await o.edit([[`fare-periods/${day(days)}`, { permille: 100 }], [fare, { amount: 4400 }], ['stations/B', { directions: `Exit ${days}` }], [`fare-periods/${day(days)}`, null]])
+    o.same(`a rise on day ${days} that is cancelled in its own draft takes its prices along, and nothing else`,
+      [await prices(), (await o.get(`${drafts}/in-force/stations/B`)).directions], [[2000, 2000, 2000, 4000, 4000], `Exit ${days}`])
+  }
 }
 
 // An export that comes back is the catalog itself, not another source.

@@ -205,4 +205,17 @@ draft_result<catalog_bundle> with_dated_prices(catalog_bundle edited, draft_view
   return editor.result();
 }
 
+bool drop_scheduled_change(draft_edits& edits, draft_edits::key_type const& name) {
+  auto const edit = edits.find(name);
+  if (name.first != kFarePeriods || edit == edits.end() || !value_of_edit(edit->second)) {
+    return false;
+  }
+  edits.erase(edit);
+  // Other edits may use a new area.
+  std::erase_if(edits, [](auto const& each) {
+    return is_price_table(each.first.first) && each.first.first != "areas";
+  });
+  return true;
+}
+
 }  // namespace chepiao

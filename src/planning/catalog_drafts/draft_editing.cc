@@ -1,6 +1,7 @@
 #include <set>
 #include <utility>
 
+#include "planning/catalog_drafts/dated_prices.h"
 #include "planning/catalog_drafts/draft_service.h"
 #include "planning/catalog_drafts/refusals.h"
 
@@ -58,8 +59,10 @@ draft_result<draft_service::written_entity> draft_service::edit(std::string cons
   TRY(expected.check(entity_tag(before)));
   auto value = TRY(change(before));
   auto const is_deletion = !value;
-  record_edit(changed.edits, {std::string{of.is.name}, key},
-              TRY(view.edit(of, key, std::move(value))));
+  auto const name = draft_view::entity_name{of.is.name, key};
+  if (!is_deletion || !drop_scheduled_change(changed.edits, name)) {
+    record_edit(changed.edits, name, TRY(view.edit(of, key, std::move(value))));
+  }
   TRY(edit_displaced(changed.edits, view, of, key));
   auto out = written_entity{.shown = is_deletion ? boost::json::object{} : TRY(view.show(of, key)),
                             .is_new = !before};
@@ -78,7 +81,9 @@ draft_result<draft_service::written_batch> draft_service::edit_all(
     auto const key = TRY(view.key_of(of, write.key));
     TRY(write.expected.check(entity_tag(view.find(of, key))));
     auto name = draft_view::entity_name{of.is.name, key};
-    record_edit(changed.edits, name, TRY(view.batch_edit(of, key, std::move(write.value))));
+    if (write.value || !drop_scheduled_change(changed.edits, name)) {
+      record_edit(changed.edits, name, TRY(view.batch_edit(of, key, std::move(write.value))));
+    }
     TRY(edit_displaced(changed.edits, view, of, key));
     names.push_back(std::move(name));
     return {};

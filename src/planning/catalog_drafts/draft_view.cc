@@ -419,8 +419,8 @@ void draft_view::record_source_values(catalog_editor& editor) const {
     if (source_file_of(name.first).empty()) continue;
     auto const before = json_text_of(collection_named(name.first).read(base_, name.second));
     auto const entry = editor.source().try_emplace(name, source_value{before}).first;
-    entry->second = {
-        entry->second.json};  // the edit settles a conflict, and outlasts a cancelled rise
+    entry->second.conflict_on.reset();
+    entry->second.replaced.clear();  // the edit outlasts a cancelled rise
     if (entry->second.json == edit.value) {
       editor.source().erase(entry);
     }
