@@ -2,10 +2,7 @@
 
 #include <cstdint>
 #include <optional>
-#include <tuple>
 #include <unordered_map>
-
-#include <boost/container_hash/hash.hpp>
 
 #include "catalog/fare/tariff.h"
 
@@ -20,16 +17,26 @@ class lowest_leg_prices {
   std::optional<minor_units> operator()(departure_id, stop_index from, stop_index to);
 
  private:
-  // The kind and route, formation, stations, distance and price tables.
-  using ride_key =
-      std::tuple<std::size_t, std::uint32_t, station_id, station_id, std::int32_t, tariff const*>;
+  struct ride_key {
+    std::size_t kind_and_route = 0;  // hashed
+    std::uint32_t formation = 0;
+    station_id from{};
+    station_id to{};
+    std::int32_t distance_m = 0;
+    tariff const* tables = nullptr;
+
+    bool operator==(ride_key const&) const = default;
+  };
+  struct ride_hash {
+    std::size_t operator()(ride_key const&) const noexcept;
+  };
 
   std::optional<minor_units> look_up(departure_id, stop_index from, stop_index to) const;
 
   tariff const& prices_;
   timetable const& schedule_;
   bool depends_on_departure_;
-  std::unordered_map<ride_key, std::optional<minor_units>, boost::hash<ride_key>> known_;
+  std::unordered_map<ride_key, std::optional<minor_units>, ride_hash> known_;
 };
 
 }  // namespace chepiao

@@ -20,8 +20,9 @@ namespace {
 constexpr auto kCheaperJourneysMax = std::size_t{5};
 constexpr auto kNoPrice = std::numeric_limits<std::int64_t>::max() / 16;
 
-bool is_clearly_cheaper(std::int64_t price, std::int64_t than) {
-  return price < than && 5 * price <= 4 * than;
+// The highest price that is clearly cheaper than this one.
+std::int64_t clearly_below(std::int64_t price) {
+  return std::min(price - 1, 4 * price / 5);
 }
 
 struct priced_journey {
@@ -54,7 +55,7 @@ class cheaper_search {
       shortest = std::min(shortest, way.arrives() - way.departs());
       if (auto const price = price_of(way); price < kNoPrice) {
         listed.push_back({way, price});
-        dearest_ = std::max(dearest_, price);
+        price_max_ = std::max(price_max_, clearly_below(price));
       }
     }
     if (listed.empty()) return {};
@@ -177,8 +178,10 @@ class cheaper_search {
     auto const legs = onward_.of(station);
     if (!is_sorted_[station]) {
       is_sorted_[station] = true;
-      std::ranges::sort(
-          legs, {}, [](onward_leg const& each) { return std::pair{each.departs_s, each.stretch}; });
+      std::sort(
+          legs.data(), legs.data() + legs.size(), [](onward_leg const& a, onward_leg const& b) {
+            return a.departs_s != b.departs_s ? a.departs_s < b.departs_s : a.stretch < b.stretch;
+          });
     }
     return legs;
   }
@@ -208,7 +211,7 @@ class cheaper_search {
       if (!from || !stop.alights) continue;
       auto first = ride{{run, *from, i}, day};
       if (is == end::destination) {
-        if (is_clearly_cheaper(price_of(first.part, day), dearest_) && may_take(leg_of(first))) {
+        if (price_of(first.part, day) <= price_max_ && may_take(leg_of(first))) {
           candidates_.push_back({{.legs = {leg_of(first)}}, first.part.price});
         }
         break;
@@ -234,10 +237,10 @@ class cheaper_search {
                std::ranges::lower_bound(legs, arrives_s + way.least_s, {}, &onward_leg::departs_s);
            each != legs.end() && each->departs_s <= leaves_by_s; ++each) {
         if (each->arrives_s > ends_by_s) continue;
-        if (!is_clearly_cheaper(price_of(first.part, first.day), dearest_)) return;
+        if (price_of(first.part, first.day) > price_max_) return;
         auto& part = stretches_[each->stretch];
         auto const price = first.part.price + price_of(part, each->day);
-        if (price > best.price || !is_clearly_cheaper(price, dearest_) ||
+        if (price > best.price || price > price_max_ ||
             (price == best.price && days_.at(each->arrives_s) >= best.way.arrives())) {
           continue;
         }
@@ -267,7 +270,7 @@ class cheaper_search {
     auto is_beaten = false;
     for (auto const& [way, price] : listed) {
       if (way.departs() >= one.way.departs() && way.arrives() <= one.way.arrives()) {
-        if (!is_clearly_cheaper(one.price, price)) return false;
+        if (one.price > clearly_below(price)) return false;
         is_beaten = true;
       }
     }
@@ -279,8 +282,8 @@ class cheaper_search {
   leg_filter const& filter_;
   leg_price const& price_;
   planner_days days_;
-  std::vector<end> ends_;  // by station
-  std::int64_t dearest_ = 0;
+  std::vector<end> ends_;        // by station
+  std::int64_t price_max_ = -1;  // of a journey that is clearly cheaper than a listed one
   std::int32_t longest_s_ = 0;
   std::vector<stretch> stretches_;  // that end at the destination
   grouped<onward_leg> onward_;      // by station
