@@ -40,8 +40,11 @@ export async function downloadBackup(person, folder) {
   const { page, button, t } = person
   const card = await openSection(person, 'backups')
   await person.loaded()
+  const downloads = button(t('c.goLive.backups.download'), card)
+  const earlier = await downloads.count()
   await button(t('c.goLive.backups.now'), card).click()
-  const [download] = await Promise.all([page.waitForEvent('download'), button(t('c.goLive.backups.download'), card).first().click()])
+  await downloads.nth(earlier).waitFor()
+  const [download] = await Promise.all([page.waitForEvent('download'), downloads.first().click()])
   execFileSync('tar', ['-xf', await download.path(), '-C', folder])
   return join(folder, download.suggestedFilename().replace(/\.tar$/, ''))
 }
