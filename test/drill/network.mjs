@@ -196,6 +196,10 @@ async function checkCancelledRises(o) {
   await o.edit({ [fare]: { amount: 4000 } })
   await cancel(7)
   o.same('a price that was set since stays', await prices(), [2000, 2000, 2000, 4000, 4000])
+  await raise(13)
+  const again = o.edit([[`fare-periods/${day(13)}`, null], [`fare-periods/${day(13)}`, { permille: 50 }]])
+  o.check('a rise is not put on top of one that its draft cancels', await again.then(() => false, (error) => /activate it before/.test(error)))
+  await cancel(13)
   for (const days of [4, 7]) {
     await o.edit([[`fare-periods/${day(days)}`, { permille: 100 }], [fare, { amount: 4400 }], ['stations/B', { directions: `Exit ${days}` }], [`fare-periods/${day(days)}`, null]])
     o.same(`a rise on day ${days} that is cancelled in its own draft takes its prices along, and nothing else`,

@@ -48,6 +48,15 @@ class fare_period_collection final : public collection {
       return reject_field("from", "from must be a date after " + to_text(today),
                           "from 应为 " + to_text(today) + " 之后的日期");
     }
+    // The new amounts would be made from those of the cancelled change.
+    if (std::ranges::any_of(view.edits(), [](auto const& edit) {
+          return edit.first.first == kFarePeriods && edit.second.value.empty();
+        })) {
+      return reject_field(
+          "from",
+          "this draft withdraws a change of prices; activate it before you schedule another",
+          "此草稿撤销了一次调价，请先使其生效，再安排新的调价");
+    }
     auto const waiting =
         std::ranges::count_if(view.base().prices().earlier, [&](fare_period const& each) {
           return each.last_day >= today && to_text(each.last_day + 1) != key[0];
