@@ -77,6 +77,10 @@ async function checkAgreedRise(o) {
   for (const again of ['', ', also the second time']) {
     o.same(`a feed with the scheduled price does not bring it forward${again}`, [o.import('gtfs', valley(priced('23.00'))).code, await price(o, day(8)), await price(o, day(9))], [0, 2000, 2300])
   }
+  const after = async (amount) => [o.import('gtfs', valley(priced(amount))).code, ...(await Promise.all([8, 9, 12].map((days) => price(o, day(days)))))]
+  o.same('the rise outlasts a feed that goes back, and the days before it follow the feed', await after('19.00'), [0, 1900, 2300, 2300])
+  await o.edit({ [`fare-periods/${day(12)}`]: {}, [`area-fares/${key}`]: { amount: 2500 } })
+  o.same('the price of a second rise is not brought forward either', await after('25.00'), [0, 1900, 2300, 2500])
 }
 
 const lineFare = (tables) => (tables.fare_rules = [{ fare_id: 'flat', route_id: tables.routes[0].route_id }])

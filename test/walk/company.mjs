@@ -83,7 +83,7 @@ export const dailyLimits = {
 /** What an import can change: the standard fare of a kilometre, and the minutes by which services are retimed. */
 export const firstFeed = { rate: 10, shifts: {} }
 /** The feed with the operator's changes. `rates` are by their first day, and `shifts` by service or by departure. */
-export const firstEdition = { sourceRate: firstFeed.rate, rates: { 0: firstFeed.rate }, shifts: {} }
+export const firstEdition = { sourceRates: { 0: firstFeed.rate }, rates: { 0: firstFeed.rate }, scheduled: [], shifts: {} }
 export const rateOf = ({ rates }, ride) => Object.entries(rates).findLast(([first]) => first <= ride.day)[1]
 export const shiftOf = ({ shifts }, ride) => shifts[runOf(ride)] ?? shifts[ride.service] ?? 0
 

@@ -109,12 +109,14 @@ class entity_merger {
          each != with_.records.end() && each->first.first == of.is.name; ++each) {
       auto const own = of.read(in_force_, each->first.second);
       auto const base = value_of_edit({each->second.json, {}});
-      if (own.has_value() == deletes || (own == base && each->second.replaced.empty())) continue;
+      auto const is_held = with_.held.contains(each->first);
+      if (own.has_value() == deletes || (own == base && each->second.replaced.empty() && !is_held))
+        continue;
       auto const key = renamed_(of, each->first.second);
       if (has_other_currency && is_price_table(of.is.name) && of.is.name != "areas") {
         note_conflict(of, key, "is dropped, since the currency changes");
       } else {
-        merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second);
+        merge_one(of, key, renamed_(of, base), renamed_(of, own), each->second, is_held);
       }
     }
   }
@@ -123,10 +125,16 @@ class entity_merger {
                  entity_key const& key,
                  entity_value const& base,
                  entity_value const& own,
-                 source_value record) {
+                 source_value record,
+                 bool is_held) {
     auto const next = of.read(view_.base(), key);
-    auto merged =
-        merge_entity(base, own, next, with_.supplied.contains(source_file_of(of.is.name)));
+    auto merged = merged_entity{own, base};
+    if (!is_held) {
+      // A scheduled price is the operator's, also if it is the one that the source had.
+      merged = own == base ? merged_entity{own, next, next != own}
+                           : merge_entity(base, own, next,
+                                          with_.supplied.contains(source_file_of(of.is.name)));
+    }
     if (merged.value != next) {
       auto edit = view_.edit(of, key, merged.value);
       if (!edit && merged.value && own != merged.value) {
@@ -147,8 +155,6 @@ class entity_merger {
     if (merged.source == merged.value) {
       if (record.replaced.empty()) return;
       record.conflict_on.reset();
-      // The source has taken over the change, so only the record still knows the price without it.
-      for (auto& [day, value] : record.replaced) value = value.value_or(record.json);
     } else if (merged.has_conflict) {
       record.conflict_on = view_.today();
     }

@@ -19,6 +19,8 @@ struct entity_merge {
   // values.
   std::set<std::string, std::less<>> supplied;
   service_day today;
+  // Among the records, those for which the import counts as unchanged.
+  std::set<source_values::key_type> held{};
   std::optional<service_day> last_day{};  // of a period before the latest prices
 };
 

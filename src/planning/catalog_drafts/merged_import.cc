@@ -68,6 +68,7 @@ class import_merger {
   void merge_periods(bool has_new_prices) {
     auto before = price_timeline{in_force_};
     std::erase_if(before.periods, [&](fare_period const& each) { return each.last_day < today_; });
+    before.forget_replaced_prices(today_);
     auto const source = made_.bundle.prices;
     for (auto const& each : source->earlier) {
       if (each.last_day >= today_) before.split(each.last_day + 1);
@@ -76,6 +77,8 @@ class import_merger {
         has_new_prices && made_.first_day > today_ ? before.split(made_.first_day) : 0;
     auto const later = has_new_prices ? made_.later_edition_from : std::nullopt;
     auto const end = later && *later > today_ ? before.split(*later) : before.periods.size();
+    auto const first_scheduled = static_cast<std::size_t>(
+        std::ranges::find(before.periods, true, &fare_period::is_own) - before.periods.begin() + 1);
     auto after = before;
     // The latest goes first, with all that prices may refer to.
     for (auto i = before.periods.size(); i-- > 0;) {
@@ -88,8 +91,10 @@ class import_merger {
         with.last_day = before.periods[i].last_day;
         std::erase_if(with.records,
                       [](auto const& each) { return !is_price_table(each.first.first); });
-        if (before.periods[i].is_own && is_covered && request_.keeps_edits()) {
-          hold_until_scheduled(with, before.catalog_in(i + 1, in_force_), next);
+      }
+      if (is_covered && request_.keeps_edits()) {
+        for (auto j = std::max(i, first_scheduled); j < end; ++j) {
+          hold_until_scheduled(with, before.catalog_in(j, in_force_), next);
         }
       }
       auto merged = merged_entities(next, with, made_.report);
@@ -97,7 +102,6 @@ class import_merger {
       after.periods[i].is_own = before.periods[i].is_own && request_.keeps_edits();
       if (i == before.latest()) made_.bundle = std::move(merged);
     }
-    after.forget_replaced_prices(today_);
     made_.bundle = after.stored_in(made_.bundle, today_);
     if (first > 0 &&
         !have_same_price_tables(*after.periods[first - 1].tables, *after.periods[first].tables)) {
@@ -127,18 +131,22 @@ class import_merger {
   }
 
   // A feed cannot date its fares. One that brings the price of a scheduled change must not start it
-  // early.
+  // early, nor take it out of the operator's hands.
   static void hold_until_scheduled(entity_merge& with,
                                    catalog_bundle scheduled,
                                    catalog_bundle imported) {
     auto const renamed = renamed_entities{scheduled, imported};
     auto const planned = base_catalog{std::move(scheduled)};
+    auto const current = base_catalog{with.in_force};
     auto const next = base_catalog{std::move(imported)};
     for (auto const& [name, record] : planned.source()) {
+      if (!is_price_table(name.first)) continue;
       auto const& of = collection_named(name.first);
-      if (auto const value = of.read(planned, name.second);
-          is_price_table(name.first) && value == of.read(next, renamed(of, name.second))) {
-        with.records.try_emplace(name, source_value{json_text_of(value)});
+      auto const value = of.read(planned, name.second);
+      auto const is_own = json_text_of(value) != record.json || !record.replaced.empty();
+      if (is_own && value == of.read(next, renamed(of, name.second))) {
+        with.records.try_emplace(name, source_value{json_text_of(of.read(current, name.second))});
+        with.held.insert(name);
       }
     }
   }

@@ -7,7 +7,7 @@ import { bookedRide, someDay } from './choices.mjs'
 import { listings } from './reading.mjs'
 
 const drafts = 'admin/catalog/drafts'
-const rates = [8, 10, 12]
+const feedRates = [8, 10, 12]
 const retimings = [-15, 0, 15, 45]
 /** Whatever has a date begins within so many days. All later days are alike. */
 const horizon = 3
@@ -29,16 +29,22 @@ function planRetiming(tally, random) {
 
 /**
  * The three-way merge: what agreed with the last feed follows the next one, and the rest is the operator's.
- * A feed that has the price which the operator has scheduled does not bring it forward.
+ * A feed that has the price which the operator has scheduled changes nothing up to that day.
  */
 function merged({ edition, feed: last, today }, next) {
   const shifts = mapValues(feedServices, (_, service) => {
     const [own, was, now] = [edition, last, next].map((each) => each.shifts[service] ?? 0)
     return own === was ? now : own
   })
-  const isScheduled = Object.keys(edition.rates).some((first) => first > today) && next.rate === rateOf(edition, { day: Infinity })
-  const sourceRate = isScheduled ? edition.sourceRate : next.rate
-  return { sourceRate, rates: mapValues(edition.rates, (rate) => (rate === edition.sourceRate ? sourceRate : rate)), shifts: { ...edition.shifts, ...shifts } }
+  const { rates, sourceRates, scheduled } = edition
+  const isOwn = (first) => rates[first] !== sourceRates[first] || (first > today && scheduled.includes(first))
+  const isHeld = (first) => Object.keys(rates).map(Number).some((later) => later >= first && later > today && isOwn(later) && rates[later] === next.rate)
+  return {
+    sourceRates: mapValues(sourceRates, (rate, first) => (isHeld(Number(first)) ? rate : next.rate)),
+    rates: mapValues(rates, (rate, first) => (isHeld(Number(first)) || isOwn(Number(first)) ? rate : next.rate)),
+    scheduled,
+    shifts: { ...edition.shifts, ...shifts },
+  }
 }
 
 /** Activates a draft. Each edit is an entity's path, and the fields to set. */
@@ -90,7 +96,7 @@ export const catalog = {
       const ownShifts = mapValues(feedServices, (_, service) => edition.shifts[service] ?? 0)
       const change = random.pick([
         {},
-        { rate: random.pick(rates) },
+        { rate: random.pick(feedRates) },
         retiming && { shifts: { ...feed.shifts, [retiming.service]: retiming.shift } },
         { rate: rateOf(edition, { day: Infinity }), shifts: ownShifts },
       ])
@@ -124,15 +130,20 @@ export const catalog = {
 
   editRate: {
     weight: 0.2,
-    plan: ({ tally }, random) => ({ rate: random.pick(rates), from: random.pick([undefined, comingDay(tally, random)]) }),
+    plan: ({ tally }, random) => ({ rate: random.pick(feedRates), from: random.pick([undefined, comingDay(tally, random)]) }),
     async run(world, { rate, from }) {
       const { edition, today } = world.tally
       const latest = rateOf(edition, { day: Infinity })
       // A change of prices can be scheduled only after the last one.
       if (rate === latest || from <= Math.max(today, ...Object.keys(edition.rates))) return undefined
       await activate(world, [...(from ? [[`fare-periods/${dateOf(from)}`]] : []), [`rates/${seatClass}`, { minor_per_1000_km: rate * 1000 }]])
+      const { rates, sourceRates, scheduled } = edition
+      if (from) {
+        const source = Object.values(sourceRates).at(-1)
+        return adopt(world, { ...edition, rates: { ...rates, [from]: rate }, sourceRates: { ...sourceRates, [from]: source }, scheduled: [...scheduled, from] })
+      }
       // Without a date, it changes the latest prices and the earlier ones that were the same.
-      return adopt(world, { ...edition, rates: from ? { ...edition.rates, [from]: rate } : mapValues(edition.rates, (old) => (old === latest ? rate : old)) })
+      return adopt(world, { ...edition, rates: mapValues(rates, (old) => (old === latest ? rate : old)), scheduled: scheduled.filter((first) => rates[first] !== latest) })
     },
   },
 
