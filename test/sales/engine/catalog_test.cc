@@ -377,6 +377,18 @@ TEST_F(catalog_change, does_not_rewrite_the_past_of_a_train_under_way) {
   EXPECT_EQ(d.ask(hold_of(3, {leg_of(kSplitOff, 1, 2)})).error().code, refusal_code::not_on_sale);
 }
 
+TEST_F(catalog_change, a_train_that_has_ended_early_does_not_go_on_under_a_new_id) {
+  auto const sold = buy(1, {leg_of(kMorning, 0, 1)});
+  ASSERT_TRUE(d.ask(shorten_departure{{kMorning, kToday}, stop_index{0}, stop_index{1}, {}}));
+  d.clock.advance(sold.routes[0].sold.to.at + 1min - d.clock.now());
+  activate({taken_over_by("next season")});
+  EXPECT_EQ(order(1).tickets[0].departure.service, kSplitOff);
+  EXPECT_EQ(notices(), 0);
+  auto const rest = d.ask(hold_of(2, {leg_of(kSplitOff, 2, 3)}));
+  ASSERT_FALSE(rest);
+  EXPECT_EQ(rest.error().code, refusal_code::not_served);
+}
+
 TEST_F(catalog_change, a_train_that_keeps_its_old_stops_shows_no_free_seats) {
   auto const sold = buy(1, {leg_of(kMorning, 0, 2)});
   d.clock.advance(sold.routes[0].sold.from.at + 10min - d.clock.now());

@@ -163,19 +163,22 @@ std::optional<new_course> course_under(book const& b,
                                        departure_id run_by,
                                        instant now) {
   auto const& train = *rules.schedule.find(run_by.service);
-  if (has_finished(row, now)) {
+  auto const is_over = has_finished(row, now);
+  if (row.is_cancelled()) {
     // A cancelled day stays cancelled, also when the train is moved to a later hour.
     auto const arrives = rules.schedule.arrives_at(train, run_by.day, stop_index{train.segments()});
-    if (!row.is_cancelled() || arrives <= now) {
-      return std::nullopt;
+    return is_over && arrives <= now ? std::nullopt
+                                     : std::optional{timetable_course(rules, row, run_by)};
+  }
+  if (!is_over) {
+    auto course = timetable_course(rules, row, run_by);
+    if (row.live_tickets == 0 || !rewrites_the_past(b, row, course, now)) {
+      return course;
     }
   }
-  auto course = timetable_course(rules, row, run_by);
-  if (row.is_cancelled() || row.live_tickets == 0 || !rewrites_the_past(b, row, course, now)) {
-    return course;
-  }
-  // It takes the successor's id all the same, or that would sell its seats a second time.
-  return course.id == row.id ? std::nullopt : std::optional{recorded_course(row, run_by)};
+  // It takes the successor's id all the same, or that would sell its seats a second time, or a part
+  // that was cancelled.
+  return run_by == row.id ? std::nullopt : std::optional{recorded_course(row, run_by)};
 }
 
 bool may_be_withdrawn(departure_row const& row, instant now) {

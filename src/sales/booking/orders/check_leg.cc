@@ -78,7 +78,7 @@ result<leg_place> check_leg(book const& b,
   auto const now = at.now;
   auto const* const train = schedule.find(id.service);
   if (train == nullptr || !schedule.runs(id)) {
-    auto const* const known = b.find(id);  // one that has run keeps its id through an import
+    auto const* const known = b.find(id);  // one that has run may have no successor
     auto const has_run =
         known != nullptr &&
         (!known->stock || (recorded_route(*known) != nullptr && has_finished(*known, now)));
