@@ -132,6 +132,8 @@ export class Stage {
   }
 
   async #start() {
+    // Emails are sorted by the time in their names, and a start can set the test clock back by a moment.
+    this.mailbox.collect()
     this.server.env = this.clock.environment()
     await this.server.start()
     this.http = new Client(this.server.port)
