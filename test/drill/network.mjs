@@ -83,6 +83,13 @@ async function checkAgreedRise(o) {
   o.same('the price of a second rise is not brought forward either', await after('25.00'), [0, 1900, 2300, 2500])
 }
 
+async function checkAgreedStationFare(o) {
+  await o.edit({ [`fare-periods/${day(9)}`]: {}, 'fares/A,C,seat': { amount: 2300 } })
+  for (const again of ['', ', also the second time']) {
+    o.same(`a feed's area fare does not bring a scheduled station fare forward${again}`, [o.import('gtfs', valley(priced('23.00'))).code, await price(o, day(8)), await price(o, day(9))], [0, 2000, 2300])
+  }
+}
+
 const lineFare = (tables) => (tables.fare_rules = [{ fare_id: 'flat', route_id: tables.routes[0].route_id }])
 
 async function checkLineFares(o) {
@@ -455,6 +462,7 @@ export async function drill(check) {
   const companies = [
     [checkOwnFares, valley()],
     [checkAgreedRise, valley()],
+    [checkAgreedStationFare, valley()],
     [checkLineFares, valley(lineFare)],
     [checkCorrection, valley()],
     [checkSeasons, valley(lineFare)],

@@ -107,9 +107,10 @@ class entity_merger {
     auto const has_other_currency = in_force_.schedule().money != view_.base().schedule().money;
     for (auto each = with_.records.lower_bound({std::string{of.is.name}, {}});
          each != with_.records.end() && each->first.first == of.is.name; ++each) {
-      auto const own = of.read(in_force_, each->first.second);
-      auto const base = value_of_edit({each->second.json, {}});
       auto const is_held = with_.held.contains(each->first);
+      auto const own =
+          is_held ? with_.held.at(each->first) : of.read(in_force_, each->first.second);
+      auto const base = value_of_edit({each->second.json, {}});
       if (own.has_value() == deletes || (own == base && each->second.replaced.empty() && !is_held))
         continue;
       auto const key = renamed_(of, each->first.second);

@@ -2,12 +2,14 @@
 
 // The three-way merge of an import for everything but services, for one period of prices.
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 
 #include "catalog/bundle/catalog_bundle.h"
 #include "catalog/feed/import_report.h"
+#include "planning/catalog_drafts/entity_json.h"
 #include "planning/catalog_drafts/source_values.h"
 
 namespace chepiao {
@@ -19,8 +21,8 @@ struct entity_merge {
   // values.
   std::set<std::string, std::less<>> supplied;
   service_day today;
-  // Among the records, those for which the import counts as unchanged.
-  std::set<source_values::key_type> held{};
+  // Among the records, those for which the import counts as unchanged, with the value to keep.
+  std::map<source_values::key_type, entity_value> held{};
   std::optional<service_day> last_day{};  // of a period before the latest prices
 };
 

@@ -12,6 +12,7 @@
 #include "planning/catalog_drafts/base_catalog.h"
 #include "planning/catalog_drafts/collection.h"
 #include "planning/catalog_drafts/entity_json.h"
+#include "planning/catalog_drafts/hidden_fares.h"
 #include "planning/catalog_drafts/merged_entities.h"
 #include "planning/catalog_drafts/price_timeline.h"
 #include "planning/catalog_drafts/renamed_entities.h"
@@ -144,9 +145,22 @@ class import_merger {
       auto const& of = collection_named(name.first);
       auto const value = of.read(planned, name.second);
       auto const is_own = json_text_of(value) != record.json || !record.replaced.empty();
-      if (is_own && value == of.read(next, renamed(of, name.second))) {
-        with.records.try_emplace(name, source_value{json_text_of(of.read(current, name.second))});
-        with.held.insert(name);
+      if (!is_own) continue;
+      auto const key = renamed(of, name.second);
+      auto kept = of.read(current, name.second);
+      if (value == of.read(next, key)) {
+        with.records.try_emplace(name, source_value{json_text_of(kept)});
+        with.held.emplace(name, std::move(kept));
+      } else if (name.first == "fares" && value && !kept) {
+        // The feed has this ride's price as an area fare, which may cover other rides too.
+        auto const was = fare_hidden_by(current.bundle, name.second);
+        auto const now = fare_hidden_by(next.bundle, key);
+        if (was && now && was != now && value->at("amount") == count(*now)) {
+          kept = value;
+          (*kept)["amount"] = count(*was);
+          with.records.try_emplace(name);
+          with.held.emplace(name, std::move(kept));
+        }
       }
     }
   }
