@@ -153,7 +153,7 @@ export default {
     by: { operator: 'You scheduled new prices from {day}.', source: 'The imported timetable brings new prices from {day}.' },
     cancel: 'Withdraw price change',
     cancelHeading: 'Withdraw the prices from {day}?',
-    cancelText: 'The earlier prices return once the draft is activated. Prices that you have edited since stay. Tickets already sold keep their price.',
+    cancelText: 'Once the draft is activated, your earlier prices return, and imported ones follow the latest import. Prices that you have edited since stay. Tickets already sold keep their price.',
     cancelNewText: 'The prices that this draft sets are dropped with it. Its other changes stay.',
   },
   fares: {
