@@ -389,6 +389,18 @@ TEST_F(catalog_change, a_train_that_has_ended_early_does_not_go_on_under_a_new_i
   EXPECT_EQ(rest.error().code, refusal_code::not_served);
 }
 
+TEST_F(catalog_change, a_cancelled_train_stays_cancelled_under_a_new_id_after_its_time) {
+  auto const sold = buy(1, {leg_of(kMorning, 0, 3)});
+  ASSERT_TRUE(d.ask(cancel_departure{{kMorning, kToday}, {}}));
+  d.run_timers();
+  d.clock.advance(sold.routes[0].sold.to.at + 1min - d.clock.now());
+  auto const notices_before = notices();
+  activate({taken_over_by("next season")});
+  EXPECT_EQ(d.seats.find({kMorning, kToday}), nullptr);
+  EXPECT_NE(d.seats.find({kSplitOff, kToday}), nullptr);
+  EXPECT_EQ(notices(), notices_before);
+}
+
 TEST_F(catalog_change, a_train_that_keeps_its_old_stops_shows_no_free_seats) {
   auto const sold = buy(1, {leg_of(kMorning, 0, 2)});
   d.clock.advance(sold.routes[0].sold.from.at + 10min - d.clock.now());

@@ -167,8 +167,9 @@ std::optional<new_course> course_under(book const& b,
   if (row.is_cancelled()) {
     // A cancelled day stays cancelled, also when the train is moved to a later hour.
     auto const arrives = rules.schedule.arrives_at(train, run_by.day, stop_index{train.segments()});
-    return is_over && arrives <= now ? std::nullopt
-                                     : std::optional{timetable_course(rules, row, run_by)};
+    return is_over && arrives <= now && run_by == row.id
+               ? std::nullopt
+               : std::optional{timetable_course(rules, row, run_by)};
   }
   if (!is_over) {
     auto course = timetable_course(rules, row, run_by);
