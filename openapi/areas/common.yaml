@@ -612,7 +612,7 @@ schemas:
   LegStatus:
     type: string
     enum: [scheduled, delayed, cancelled]
-    description: "How a leg runs on the day. `delayed`: it leaves or arrives late. `cancelled`: the train does not run, or not between these stations."
+    description: "How a leg runs on the day. `delayed`: it leaves or arrives late; an early leg is `scheduled`, with earlier expected times. `cancelled`: the train does not run, or not between these stations."
 
   ScheduledLeg:
     type: object

@@ -157,6 +157,7 @@ schemas:
         description: Present if it differs from `delay_minutes`, which is that of the departure.
       platform: {type: string, description: Only where it is known.}
       delay_minutes: {type: integer, minimum: 0}
+      early_minutes: {type: integer, minimum: 1, description: Present if the train is early here.}
       served: {type: boolean, description: "False if the departure is cancelled, or shortened so that it does not call here."}
 
   BoardDeparture:
@@ -203,6 +204,7 @@ schemas:
         enum: [scheduled, under_way, finished]
         description: By the schedule and the announced delays.
       delay_minutes: {type: integer, minimum: 0, description: The longest delay at any stop that is served.}
+      early_minutes: {type: integer, minimum: 1, description: "The most that it is early, if it is late nowhere."}
       sales_closed: {type: boolean}
       seats: {type: integer, minimum: 0, description: Seats and berths of all classes; 0 if it is cancelled.}
       sold: {type: integer, minimum: 0, description: Tickets that are paid and not given back.}

@@ -244,6 +244,7 @@ schemas:
           properties:
             station: {$ref: StationRef}
             delay_minutes: {type: integer, minimum: 0}
+            early_minutes: {type: integer, minimum: 1, description: Present if the train is early here.}
             skipped: {type: boolean, description: Present if a realtime feed says that the train does not stop here.}
             platform: {type: string, description: Only where it is known.}
       blocked:

@@ -272,6 +272,7 @@ schemas:
       new_order_id: {type: [string, "null"]}
       returned: {$ref: Money}
       delay_minutes: {type: integer, minimum: 0, description: Of `delayed` and `connection_missed`.}
+      early_minutes: {type: integer, minimum: 1, description: "Of `delayed`, if the train leaves early."}
       fee_free:
         type: boolean
         const: true

@@ -170,7 +170,7 @@ async function checkFeeds(r, { trips, alerts, broken }) {
   await r.becomes('a reported cancellation closes sales', () => r.shown('G3'), 'cancelled 10:00-12:00 closed')
   trips.entities[2] = tripUpdate({ id: 't3', date, delay: 600 })
   r.same('a merged trip is matched, by platform and time', await r.shown('G2', 'from=BBB&to=CCC'), 'delayed 10:15-11:05')
-  r.same('an early train is on time', await r.shown('G1'), 'scheduled 08:00-10:00')
+  r.same('early running is rounded towards the timetable', await r.shown('G1'), 'scheduled 08:00-09:59')
   await r.becomes('a retracted cancellation opens sales again', () => r.shown('G3'), 'delayed 10:10-12:10')
   const headers = async (query) => (await r.get(`alerts${query}`)).alerts.map(({ header, url }) => [...header, ...url].map(({ text }) => text).join('/'))
   await r.becomes('alerts are listed, the severe first and without unsafe links', () => headers(''), ['Snow', 'Lift out of order/电梯停用'])
@@ -194,7 +194,7 @@ async function checkPublished(r) {
     return [trip[1], trip[3], trip[4], ...stops].join(' ').replace(date.replaceAll('-', ''), 'DATE')
   })
   r.same('the published feed has the delays, also the one that is over, and the cancellations', entities.sort(), [
-    'gtfs:rail:1:a2 DATE 0 1:AAA+0 2:BBB+900 3:CCC+300', 'gtfs:rail:1:t1 DATE 0 1:AAA+0 2:BBB+0 3:CCC+0',
+    'gtfs:rail:1:a2 DATE 0 1:AAA+0 2:BBB+900 3:CCC+300', 'gtfs:rail:1:t1 DATE 0 1:AAA+0 2:BBB+-60 3:CCC+-60',
     'gtfs:rail:1:t3 DATE 0 1:AAA+600 2:BBB+600 3:CCC+600', 'gtfs:rail:1:t4 DATE 3', 'gtfs:rail:1:t5 DATE 3',
   ])
 }

@@ -22,9 +22,9 @@ export function decode(bytes) {
   const fields = {}
   let at = 0
   const number = () => {
-    for (let value = 0, scale = 1; ; scale *= 128) {
-      value += (bytes[at] & 127) * scale
-      if (!(bytes[at++] > 127)) return value
+    for (let value = 0n, shift = 0n; ; shift += 7n) {
+      value += BigInt(bytes[at] & 127) << shift
+      if (!(bytes[at++] > 127)) return Number(BigInt.asIntN(64, value))
     }
   }
   while (at < bytes.length) {
@@ -50,6 +50,8 @@ export const alert = ({ header, description, url, severity, until, stop, route, 
   5: { 1: until && { 2: until }, 5: { 1: agency, 2: route, 3: type, 5: stop, 6: direction }, 8: translated(url), 10: translated(header), 11: translated(description), 14: severity },
 })
 
+export const feedMessage = (header, entities) => encode({ 1: { 1: '2.0', ...header }, 2: entities.map((each, index) => ({ 1: `e${index}`, ...each })) })
+
 export class RealtimeFeed {
   entities = []
   // In seconds since 1970; undefined: the present.
@@ -61,8 +63,8 @@ export class RealtimeFeed {
   async start() {
     this.server = http.createServer((request, response) => {
       this.requests.push(request.headers)
-      const header = { 1: '2.0', 3: this.timestamp ?? Math.floor(Date.now() / 1000) }
-      const [status, body] = this.failure ?? [200, encode({ 1: header, 2: this.entities.map((each, index) => ({ 1: `e${index}`, ...each })) })]
+      const header = { 3: this.timestamp ?? Math.floor(Date.now() / 1000) }
+      const [status, body] = this.failure ?? [200, feedMessage(header, this.entities)]
       response.writeHead(status).end(body)
     })
     await once(this.server.listen(0, '127.0.0.1'), 'listening')

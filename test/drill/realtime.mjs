@@ -3,13 +3,13 @@ import { day } from './client.mjs'
 import { clock, compact, daysLater, filesOf, secondsOf, tablesOf, valleyLines } from './gtfs-tables.mjs'
 import { Operator } from './operator.mjs'
 import { Random } from './random-timetable.mjs'
-import { alert, decode, RealtimeFeed, tripUpdate } from './realtime-feed.mjs'
+import { alert, decode, feedMessage, RealtimeFeed, tripUpdate } from './realtime-feed.mjs'
 import { newFolder, removeFolder } from './server.mjs'
 import { unzip } from './zip-reader.mjs'
 
 export const title = 'realtime: every part of a GTFS Realtime feed takes effect, and the published feeds say the same'
 
-const [added, canceled, duplicated] = [1, 3, 6]
+const [added, canceled, replacement, duplicated] = [1, 3, 5, 6]
 const [skipped, noData] = [1, 2]
 const posix = (date, time) => Date.parse(`${date}T${time}:00+08:00`) / 1000
 const published = async (o) => tablesOf(unzip((await o.call('GET', 'gtfs.zip')).bytes))
@@ -23,6 +23,9 @@ async function shown(o, date, from = 'A', to = 'D', train = '101') {
 function ferries() {
   const tables = valleyLines({ numbers: [0, 5, 10, 15], type: '4' })
   tables.stop_times[1].arrival_time = '12:30:00'
+  tables.stops.push({ stop_id: 'E', stop_name: 'Elm Park', stop_lat: '51', stop_lon: '8.5' })
+  tables.trips.push({ route_id: 'r1', service_id: 'all', trip_id: 't3', trip_short_name: '103', direction_id: '1' })
+  tables.stop_times.push(...['E', 'D'].map((stop, i) => ({ trip_id: 't3', arrival_time: `0${6 + i}:00:00`, departure_time: `0${6 + i}:00:00`, stop_id: stop, stop_sequence: String(i + 1) })))
   tables.transfers = [{ from_stop_id: 'A1', to_stop_id: 'A1', transfer_type: '2', min_transfer_time: '900' }]
   return filesOf(tables)
 }
@@ -34,7 +37,7 @@ async function checkDelays(o, feed) {
     tripUpdate({ id: 't1', date: day(4), stops: [{ id: 'A1', delay: 9000 }, { id: 'B', relationship: noData }] }),
     tripUpdate({ route: 'r1', direction: 0, start: '12:00:00', date: day(5), stops: [{ id: 'A4', sequence: 0, delay: 900, platform: 'A4' }] }),
   ]
-  await o.becomes('a trip is found by route, direction and start, at a platform that no trip is planned for', () => shown(o, day(5)), 'delayed 12:15-15:15')
+  await o.becomes('a trip is found by route, direction and start, at a platform that no trip is planned for', () => shown(o, day(5)), 'delayed 12:15-15:00')
   o.same('the platform is shown', (await o.leg('101', 'A', 'D', day(5))).departure_platform, '4')
   o.same('stop_sequence is the number of the feed', [await shown(o, day(2), 'B'), await shown(o, day(2), 'C')], ['delayed 13:00-15:30', 'delayed 14:30-15:30'])
   o.same('arrival and departure have their own delays', [await shown(o, day(3), 'A', 'B'), await shown(o, day(3), 'B')], ['delayed 12:25-12:55', 'scheduled 13:00-15:00'])
@@ -42,10 +45,10 @@ async function checkDelays(o, feed) {
 
   feed.timestamp = Math.floor(Date.now() / 1000) + 540
   feed.entities = [tripUpdate({ id: 't1', date: day(2), stops: [{ sequence: 0, delay: 60 }] })]
-  await o.becomes('a message from the near future is read', () => shown(o, day(2)), 'delayed 12:01-15:01')
+  await o.becomes('a message from the near future is read', () => shown(o, day(2)), 'delayed 12:01-15:00')
   feed.timestamp = undefined
   feed.entities = [tripUpdate({ id: 't1', date: day(2), stops: [{ sequence: 0, delay: 2700 }] })]
-  await o.becomes('and does not mute those after it', () => shown(o, day(2)), 'delayed 12:45-15:45')
+  await o.becomes('and does not mute those after it', () => shown(o, day(2)), 'delayed 12:45-15:20')
 }
 
 async function checkCancellations(o, feed, other) {
@@ -65,7 +68,7 @@ async function checkCancellations(o, feed, other) {
   const order = await o.get(`orders/${passesB}`)
   o.same('they may leave without a fee, and nobody is refunded unasked', [order.status, order.legs[0].fee_free, await o.notices()], ['TICKETED', true, ['not_running', 'not_running']])
   other.entities = [tripUpdate({ id: 't1', date, stops: [{ sequence: 0, delay: 0 }] }), tripUpdate({ id: 't1', date: day(8), stops: [{ sequence: 0, delay: 120 }] })]
-  await o.becomes('another feed is read', () => shown(o, day(8)), 'delayed 12:02-15:02')
+  await o.becomes('another feed is read', () => shown(o, day(8)), 'delayed 12:02-15:00')
   o.same('but does not take that back', [await states(), (await o.notices()).length], [['cancelled', 'cancelled'], 2])
   await o.server.stop()
   feed.entities = other.entities = []
@@ -89,6 +92,49 @@ async function checkAddedTrips(o, feed) {
   feed.entities = [extra(0, 'renamed')]
   await o.becomes('one that gets another id is not added again', () => shown(o, date, 'A', 'D', 'x1'), 'scheduled 08:00-10:30')
   o.same('so the catalog stays', (await o.get('admin/catalog/versions')).in_force, version)
+}
+
+async function checkOverlays(o, feed) {
+  const date = day(14)
+  const calls = (...all) => all.map((each) => ({ id: each.split(' ')[0], time: posix(date, each.split(' ')[1]) }))
+  const offers = async (from, to) => (await o.legs(from, to, date)).map((leg) => `${leg.status} ${leg.expected_departs_at.slice(11, 16)}`)
+  const through = await o.buy(await o.leg('101', 'A', 'C', date))
+  const diverted = tripUpdate({ id: 't1', date, relationship: replacement, stops: calls('A1 12:00', 'B 13:00', 'E 13:50') })
+  const relief = tripUpdate({ id: 't2', date, start: '17:30:00', relationship: added })
+  feed.entities = [relief]
+  await o.becomes('a relief copy runs beside its original', () => offers('D', 'C'), ['scheduled 16:00', 'scheduled 17:30'])
+  const onRelief = await o.buy((await o.legs('D', 'C', date))[1])
+  const state = async (id) => (await o.get(`orders/${id}`)).legs.map((leg) => `${leg.status} ${Boolean(leg.fee_free)}`)[0]
+  feed.entities = [relief, diverted]
+  await o.becomes('a replacement is sold at the stops that it adds', () => shown(o, date, 'B', 'E'), 'scheduled 13:00-13:50')
+  const onDetour = await o.buy(await o.leg('101', 'B', 'E', date))
+  o.same('and not at those that it leaves out', [(await o.hold(await o.leg('101', 'A', 'D', date))).body.code, await state(through)], ['not_served', 'cancelled true'])
+  o.same('an import ends neither', [o.import('gtfs', ferries()).code, await state(onRelief), await state(onDetour)], [0, 'scheduled false', 'scheduled false'])
+
+  feed.failure = [200, feedMessage({ 2: 1 }, [])]
+  await o.becomes('a differential message is named', async () => (await o.get('admin/service-failures')).failures.some(({ message }) => /differential/.test(message)), true)
+  o.same('and takes nothing back', [await state(onRelief), await state(onDetour)], ['scheduled false', 'scheduled false'])
+  await o.server.stop()
+  feed.failure = undefined
+  feed.entities = []
+  await o.start()
+  await o.becomes('what left the feed during a restart is taken back', () => Promise.all([onRelief, onDetour].map(state)), ['cancelled true', 'cancelled true'])
+  o.same('and the planned stops are served again', [await shown(o, date), (await o.get(`orders/${through}`)).legs[0].status], ['scheduled 12:00-15:00', 'scheduled'])
+  feed.entities = [relief]
+  await o.becomes('a trip that comes back is sold again', async () => Boolean(await o.buy((await o.legs('D', 'C', date))[1])), true)
+}
+
+async function checkEarlyRunning(o, feed) {
+  const date = day(15)
+  const { departure_id: id, ...leg } = await o.leg('102', 'D', 'B', date)
+  const order = await o.buy({ departure_id: id, ...leg })
+  feed.entities = [tripUpdate({ id: 't2', date, stops: [{ id: 'D', delay: -900 }] })]
+  await o.becomes('an early departure is shown in searches', () => shown(o, date, 'D', 'B', '102'), 'scheduled 15:45-17:45')
+  const [{ stops: [stop] }, { legs: [sold], booking_reference: reference }, { notices: [notice] }, chart] = await Promise.all([`departures/${id}`, `orders/${order}`, 'notices?limit=1', `admin/departures/${id}/chart`].map((path) => o.get(path)))
+  o.same('at its stops and in orders', [stop, sold].map((each) => each.expected_departs_at.slice(11, 16)), ['15:45', '15:45'])
+  o.same('in the notice and on the board', [notice, chart.departure, chart.stops[0]].map((each) => [each.delay_minutes, each.early_minutes]), Array(3).fill([0, 15]))
+  const calendar = String((await o.call('GET', `bookings/${reference}/calendar.ics`)).bytes)
+  o.same('and in the calendar', /DTSTART:\d{8}T(\d{4})/.exec(calendar)?.[1], '0745')
 }
 
 async function checkShifted(o, feed) {
@@ -156,7 +202,7 @@ async function checkReading(check, folder) {
   o.same('the feed is imported', o.import('gtfs', ferries()).code, 0)
   await o.start()
   try {
-    for (const part of [checkDelays, checkCancellations, checkAddedTrips, checkShifted, checkWaitlist, checkAlerts, checkPublishedTimetable, checkNewEditions]) await part(o, feed, other)
+    for (const part of [checkDelays, checkCancellations, checkAddedTrips, checkShifted, checkWaitlist, checkAlerts, checkPublishedTimetable, checkOverlays, checkEarlyRunning, checkNewEditions]) await part(o, feed, other)
   } finally {
     await o.stop()
     feed.stop()
@@ -212,7 +258,7 @@ async function operateAtRandom(random, o, feed) {
     await o.becomes('the source is read', () => feed.requests.length, feed.requests.length + 2)
   }
   const delay = () => operate('delay', { from: random.pick([...'ABCD']), minutes: random.pick([0, 0, 7, 45, 200]) })
-  const stops = () => [1, 2, 3, 4].map((sequence) => random.pick([{ sequence, relationship: skipped }, { sequence, arrivalDelay: 60 * random.between(0, 90), delay: 60 * random.between(0, 90) }]))
+  const stops = () => [1, 2, 3, 4].map((sequence) => random.pick([{ sequence, relationship: skipped }, { sequence, arrivalDelay: 60 * random.between(-30, 90), delay: 60 * random.between(-30, 90) }]))
   await random.pick([delay, delay, delay, () => operate('delay', { minutes: 0 }), () => report({ stops: stops() }), () => report({ relationship: canceled }),
     () => operate('shorten', { from: 'A', to: 'C' }), () => random.between(0, 1) && operate('cancel', {})])()
 }

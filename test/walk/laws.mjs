@@ -95,9 +95,9 @@ const oneAnswer = {
   'the terms of a departure give the fee of a refund': {
     needs: 'terms',
     check({ ticket, terms }, { tally }) {
-      const percent = ticket.fare && refundPercent(ticket, tally.timeLeft(ticket))
+      const percent = ticket.fare && refundPercent(ticket, tally.timeToDeadline(ticket))
       const period = terms.refunds.find(({ before }) => Date.parse(before) > tally.now())
-      return percent !== undefined && (differs('deadline', new Date(terms.refunds.at(-1)?.before), new Date(tally.departs(ticket)))
+      return percent !== undefined && (differs('deadline', new Date(terms.refunds.at(-1)?.before), new Date(tally.deadline(ticket)))
         || differs('fee', period?.fee?.amount, share(ticket.price, percent)))
     },
   },

@@ -55,7 +55,7 @@ const reasons = {
   connection_broken: (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request),
   overlapping_legs: isOutOfOrder,
   return_before_outward: isAfterSale,
-  not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeLeft(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
+  not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
   change_too_late: hasLeft,
   already_checked_in: someGiven((_, ticket) => ticket.checkedIn),
   child_alone: leavesLapChild,

@@ -25,7 +25,7 @@ function droppedExtras(ticket, received) {
 
 /** The fees for the tickets that one passenger gives up. */
 function feesByTerms(tally, given, { request: { kind }, received }) {
-  const keptOf = (ticket, amount) => share(amount, refundPercent(ticket, tally.timeLeft(ticket)) ?? 100)
+  const keptOf = (ticket, amount) => share(amount, refundPercent(ticket, tally.timeToDeadline(ticket)) ?? 100)
   const refundFee = (ticket) => Math.min(ticket.price, Math.max(keptOf(ticket, ticket.price), ticket.nonRefundable))
   if (kind === 'refund') return sum(given, refundFee)
   const own = received.filter((ticket) => ticket.who === given[0].who)

@@ -15,6 +15,7 @@ import { writeSelfSigned } from '../support/self_signed.mjs'
 import { dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
+import { RealtimeSource } from './realtime-source.mjs'
 
 export const customers = ['ann', 'bob', 'cyd']
 /** The account for which the agency's host session buys. */
@@ -49,6 +50,7 @@ export class Stage {
   copy = join(this.folder, 'copy')
   mailbox = new Mailbox(join(this.folder, 'mail'))
   provider = new Provider()
+  realtime = new RealtimeSource()
   tokens = new Map()
   /** By service: what its departure ids begin with. */
   prefixes = {}
@@ -63,6 +65,7 @@ export class Stage {
     this.payments = await this.provider.start(this.folder)
     this.server = new Server(this.data, '--payments', this.payments, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
+      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1',
       '--mail-server', this.mailbox.folder, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
     this.server.port = port
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]

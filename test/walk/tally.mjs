@@ -14,6 +14,8 @@ export class Tally {
   edition = firstEdition
   /** By departure: minutes. */
   delays = new Map()
+  /** The realtime feed's last message. Its `minutes` count for its `run` until staff announce others. */
+  report = undefined
   /** By departure: the stops between which it still runs, or null if it is cancelled. */
   cuts = new Map()
   /** By departure, then by id: every ticket that the server has shown. */
@@ -32,10 +34,13 @@ export class Tally {
   }
 
   exists = (run) => run.service in feedServices || runOf(run) in this.edition.shifts
-  delay = (ride) => this.delays.get(runOf(ride)) ?? 0
+  delay = (ride) => this.delays.get(runOf(ride)) ?? (this.report && runOf(this.report.run) === runOf(ride) ? this.report.minutes : 0)
   departs = (ride) => this.scheduled(ride, ride.from) + this.delay(ride) * minute
   arrives = (ride) => this.scheduled(ride, ride.to) + this.delay(ride) * minute
   timeLeft = (ride) => this.departs(ride) - this.now()
+  /** Refund terms count from it, and an early coach does not shorten them. */
+  deadline = (ride) => Math.max(this.departs(ride), this.scheduled(ride, ride.from))
+  timeToDeadline = (ride) => this.deadline(ride) - this.now()
   hasLeft = (ride) => this.timeLeft(ride) < 0
   isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
   connects = (rides) => rides.every((ride, i) => i === 0

@@ -67,7 +67,7 @@ std::vector<std::string> change_lines(ticket_route const& route) {
     out.push_back(line("SCHEDULE CHANGE - SOLD AS", *sold));
   }
   auto expected = route.current();
-  expected.from.at += route.status.departure_delay;
+  expected.from.at += route.status.departure_shift();
   expected.to.at = expected_arrival(route);
   if (route.status.cancelled) {
     out.emplace_back("TRAIN CANCELLED");

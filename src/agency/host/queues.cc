@@ -46,12 +46,13 @@ constexpr auto kNoticesAtOnce = std::size_t{100};
 
 void put_notice(turn const& t, notice const& told) {
   auto const& row = enum_entry(kNoticeQueues, told.kind);
+  auto const is_early = told.kind == notice_kind::delayed && told.delay < seconds{0};
   for (auto const& each : t.records.of_order(told.order)) {
     t.queues.add(each.office, {.number = 0,
                                .queue = std::string{row.queue},
                                .pnr = each.number,
                                .at = told.at,
-                               .why = std::string{row.why}});
+                               .why = is_early ? "TRAIN LEAVES EARLY" : std::string{row.why}});
   }
 }
 

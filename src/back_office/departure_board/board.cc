@@ -237,13 +237,14 @@ class board_search {
   }
 
   bool has_left(board_candidate const& c) const {
-    if (!query_.not_before || c.at >= *query_.not_before) {
+    auto const earliest = c.delay_s == 0 ? c.at : c.at - departure_status::kEarlyMax;
+    if (!query_.not_before || earliest >= *query_.not_before) {
       return false;
     }
-    if (c.at + seconds{c.delay_s} < *query_.not_before) {
+    if (c.at + std::max(seconds{c.delay_s}, seconds{0}) < *query_.not_before) {
       return true;
     }
-    // The longest delay may be that of a later stop.
+    // The longest delay may be that of another stop.
     auto const record = find_departure_record(db_, c.id);
     return !record || c.at + record->status.delay_at(c.stop) < *query_.not_before;
   }

@@ -47,11 +47,13 @@ occupancy_sums occupancy_of(departure_record const& departure) {
 seconds longest_delay(departure_record const& departure) {
   auto const& delays = departure.status.delays_s;
   auto longest = std::int32_t{0};
+  auto earliest = std::int32_t{0};
   for (auto i = position(departure.runs_from);
        !departure.is_cancelled() && i <= position(departure.runs_to) && i < delays.size(); ++i) {
     longest = std::max(longest, delays[i]);
+    earliest = std::min(earliest, delays[i]);
   }
-  return seconds{longest};
+  return seconds{longest > 0 ? longest : earliest};
 }
 
 departure_phase phase_of(departure_record const& d, instant now) {

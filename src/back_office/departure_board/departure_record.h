@@ -62,7 +62,7 @@ struct occupancy_sums {
 };
 occupancy_sums occupancy_of(departure_record const&);
 
-// The longest delay announced for a stop that is served.
+// The longest delay announced for a stop that is served; if there is none, the most negative one.
 seconds longest_delay(departure_record const&);
 
 enum class departure_phase : std::uint8_t { scheduled, under_way, finished };

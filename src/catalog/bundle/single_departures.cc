@@ -87,6 +87,9 @@ extra_departure copy_of_departure(timetable const& schedule, departure_id id, se
                              .formation = run.formation,
                              .number_assumed = run.number_assumed};
   shift_times(out.calls, static_cast<std::int32_t>(shift_on(day).count()));
+  for (auto& each : out.calls) {
+    each.is_unplanned = false;  // no feed lists the copy
+  }
   return out;
 }
 

@@ -260,8 +260,9 @@ class cheaper_search {
     auto const scheduled = std::chrono::floor<seconds>(b.departs - a.arrives);
     if (a.departure == b.departure || scheduled < least) return false;
     auto const* const delays = question_.delays;
-    auto const late = delays != nullptr ? delays->arrival_delay(arrival) : seconds{};
-    if (delays == nullptr || late == seconds{}) return true;
+    if (delays == nullptr) return true;
+    auto const late = delays->late_arrival(arrival);
+    if (late == seconds{} && delays->early_departure(departure) == seconds{}) return true;
     auto const expected = scheduled - late + delays->departure_delay(departure);
     return expected >= least && !delays->is_missed(scheduled, expected);
   }

@@ -66,7 +66,7 @@ class planner {
   //
   // With delays, arrivals are compared as expected, and each change works both as expected and as
   // scheduled, since a train may make up time. A first train that is overdue at `not_before` counts
-  // on that day. Legs keep their scheduled times.
+  // on that day, and one that has left early does not. Legs keep their scheduled times.
   std::vector<planned_journey> operator()(journey_question const&, leg_filter const&) const;
 
   // Up to five journeys with at most one change that `fastest`, the answer to the same question,

@@ -52,7 +52,8 @@ planner_arrivals::planner_arrivals(planner_network const& network,
 bool planner_arrivals::connects(planner_network::way const& way,
                                 entry const& arrival,
                                 train_stop departure,
-                                std::int32_t departs_s) const {
+                                std::int32_t departs_s,
+                                bool leaves_early) const {
   auto const& label = labels_[arrival.label];
   auto const arrives =
       train_stop{.departure = {network_.runs[label.run].service, date_ + label.day},
@@ -62,7 +63,7 @@ bool planner_arrivals::connects(planner_network::way const& way,
   if (scheduled < least) {
     return false;
   }
-  if (label.delay_s == 0 || arrives.departure == departure.departure ||
+  if ((label.delay_s == 0 && !leaves_early) || arrives.departure == departure.departure ||
       (way.has_links && stays_on_board(network_.schedule, arrives, departure))) {
     return true;
   }
@@ -75,6 +76,13 @@ std::optional<planner_arrivals::found> planner_arrivals::best_for(train_stop dep
                                                                   std::int32_t departs_s,
                                                                   std::int32_t wait_max_s) const {
   auto best = std::optional<found>{};
+  auto known_early = std::optional<bool>{};
+  auto const leaves_early = [&] {
+    if (!known_early) {
+      known_early = delays_ != nullptr && delays_->early_departure(departure) < seconds{0};
+    }
+    return *known_early;
+  };
   for (auto const& way : network_.inward.of(station)) {
     auto const here = at(way.station);
     auto const end = std::ranges::upper_bound(here, departs_s - way.least_s, {}, &entry::arrives_s);
@@ -85,7 +93,8 @@ std::optional<planner_arrivals::found> planner_arrivals::best_for(train_stop dep
         break;
       }
       if ((!best || i->rank > best->rank) &&
-          (always_connects || connects(way, *i, departure, departs_s))) {
+          ((always_connects && !leaves_early()) ||
+           connects(way, *i, departure, departs_s, leaves_early()))) {
         best = {.rank = i->rank, .label = i->label, .wait_s = departs_s - i->arrives_s};
       }
     }

@@ -76,7 +76,8 @@ class planner_arrivals {
   bool connects(planner_network::way const&,
                 entry const& arrival,
                 train_stop departure,
-                std::int32_t departs_s) const;
+                std::int32_t departs_s,
+                bool leaves_early) const;
 
   planner_network const& network_;
   std::span<planner_label const> labels_;

@@ -85,7 +85,10 @@ bool planner_search::may_begin(train_stop departure,
                                std::uint32_t station,
                                std::int32_t departs_s) const {
   if (departs_s >= days_.from_s()) {
-    return days_.may_begin(station, departs_s);
+    return days_.may_begin(station, departs_s) &&
+           (question_.delays == nullptr ||
+            days_.at(departs_s) + question_.delays->early_departure(departure) >=
+                question_.not_before);
   }
   return question_.delays != nullptr && days_.has_begun() &&
          question_.delays->departure_delay(departure).count() >= days_.from_s() - departs_s &&
@@ -290,7 +293,7 @@ void planner_search::alight(ride const& r, std::uint16_t stop, std::size_t leg) 
     }
     auto const* const delays = question_.delays;
     auto const delay_s = static_cast<std::int32_t>(
-        delays != nullptr ? delays->arrival_delay({id, stop_index{stop}}).count() : 0);
+        delays != nullptr ? delays->late_arrival({id, stop_index{stop}}).count() : 0);
     (to_end_ ? arrived_ : changing_)[leg - 1].push_back({.station = here.station,
                                                          .arrives_s = arrives,
                                                          .rank = b.rank,

@@ -109,6 +109,7 @@ struct call {
   std::int32_t distance_m = kNoDistance;  // from the first stop
   bool boards = true;                     // passengers may get on
   bool alights = true;                    // passengers may get off
+  bool is_unplanned = false;              // a realtime feed added it, and may take it back
 };
 
 // The days on which a service runs: a weekly pattern in a range, plus and minus single days.

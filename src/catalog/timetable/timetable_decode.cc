@@ -122,7 +122,7 @@ std::vector<call> calls_from(schedule::v1::Service const& from, std::size_t stat
     demand(from.at(i) < stations);
     demand(from.arrives_s(i) != kNoTime || from.departs_s(i) != kNoTime);
     out.push_back({static_cast<station_id>(from.at(i)), from.arrives_s(i), from.departs_s(i),
-                   from.distance_m(i), (doors & 1) != 0, (doors & 2) != 0});
+                   from.distance_m(i), (doors & 1) != 0, (doors & 2) != 0, (doors & 4) != 0});
   }
   return out;
 }

@@ -138,7 +138,8 @@ void put(service const& s, schedule::v1::Service& out) {
     out.add_arrives_s(c.arrives_s);
     out.add_departs_s(c.departs_s);
     out.add_distance_m(c.distance_m);
-    out.mutable_doors()->push_back(static_cast<char>((c.boards ? 1 : 0) | (c.alights ? 2 : 0)));
+    out.mutable_doors()->push_back(
+        static_cast<char>((c.boards ? 1 : 0) | (c.alights ? 2 : 0) | (c.is_unplanned ? 4 : 0)));
   }
 }
 

@@ -60,9 +60,9 @@ constexpr auto kWordings = std::to_array<phrases>({
     {"push.title.test", "push.works\n"},
     {"push.title.trip_changed",
      "push.retimed|push.late|push.new_platform|push.not_running|push.running_again|push.missed|"
-     "push.moved|push.cancelled|push.upgraded\n"
+     "push.leaves_early|push.moved|push.cancelled|push.upgraded\n"
      "push.booked\n"
-     "push.feeder_delay|push.delay\n"
+     "push.feeder_delay|push.delay|push.early\n"
      "push.expected\n"
      "push.seats\n"
      "push.platform\n"

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "catalog/feed/cell_values.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/call_times.h"
@@ -121,10 +123,11 @@ added_or_cause new_trip(TripUpdate const& update, feed_ids const& ids) {
                          .formation = model->formation};
 }
 
-added_or_cause duplicated_trip(TripUpdate const& update, feed_ids const& ids) {
+added_or_cause duplicated_trip(TripUpdate const& update,
+                               feed_ids const& ids,
+                               std::optional<service_day> day) {
   auto const originals = ids.trips(update.trip());
-  auto const day = parse_compact_service_day(update.trip_properties().start_date());
-  auto const starts = parse_time(update.trip_properties().start_time());
+  auto const starts = parse_time(added_trip_start(update));
   if (originals.empty() || !day || !starts) {
     return std::unexpected{
         "a duplicated trip needs a known trip_id, and a start_date and start_time of its own"};
@@ -149,19 +152,55 @@ std::string_view added_trip_id(TripUpdate const& update) {
              : update.trip().trip_id();
 }
 
-added_or_cause read_added_trip(TripUpdate const& update, feed_ids const& ids) {
+std::string const& added_trip_start(TripUpdate const& update) {
+  return update.trip().schedule_relationship() == kTripDuplicated
+             ? update.trip_properties().start_time()
+             : update.trip().start_time();
+}
+
+std::string const& added_trip_date(TripUpdate const& update) {
+  return update.trip().schedule_relationship() == kTripDuplicated
+             ? update.trip_properties().start_date()
+             : update.trip().start_date();
+}
+
+std::string copy_key(TripUpdate const& update) {
+  auto const starts = parse_time(added_trip_start(update));
+  return starts ? fmt::format("{}@{}", update.trip().trip_id(), *starts) : std::string{};
+}
+
+bool is_copy_under_same_id(TripUpdate const& update, feed_ids const& ids) {
+  auto const originals = ids.trips(update.trip());
+  auto const starts = parse_time(update.trip().start_time());
+  return update.trip().schedule_relationship() != kTripDuplicated && starts && !originals.empty() &&
+         std::ranges::none_of(originals, [&](known_trip const& each) {
+           auto const& first = each.run->calls.front();
+           return departure_s(first) / 60 == *starts / 60 || arrival_s(first) / 60 == *starts / 60;
+         });
+}
+
+added_or_cause read_added_trip(TripUpdate const& update, feed_ids const& ids, instant about) {
   auto const id = added_trip_id(update);
   if (id.empty() || id.size() > kTripIdBytesMax || !is_utf8(id)) {
     return std::unexpected{"an added trip needs a trip_id of at most 200 bytes"};
   }
-  auto out = update.trip().schedule_relationship() == kTripDuplicated ? duplicated_trip(update, ids)
-                                                                      : new_trip(update, ids);
+  auto const relationship = update.trip().schedule_relationship();
+  auto const shares_id = is_copy_under_same_id(update, ids);
+  auto const day = relationship == kTripAdded && added_trip_date(update).empty()
+                       ? ids.schedule().today(about)
+                       : parse_compact_service_day(added_trip_date(update));
+  auto out = relationship == kTripDuplicated || (relationship == kTripAdded && shares_id)
+                 ? duplicated_trip(update, ids, day)
+                 : new_trip(update, ids);
   if (out) {
+    for (auto& each : out->calls) {
+      each.is_unplanned = true;
+    }
     auto const& name = update.trip_properties().trip_short_name();
     auto const number = repaired_utf8(name.empty() ? id : std::string_view{name});
     out->number = blank_controls(utf8_prefix(number, kNumberBytesMax));
     out->number_assumed = name.empty();
-    out->trip_id = id;
+    out->trip_id = shares_id ? copy_key(update) : std::string{id};
   }
   return out;
 }

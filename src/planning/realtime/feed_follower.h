@@ -13,8 +13,9 @@
 
 namespace chepiao::gtfs_rt {
 
-// Turns the successive reports of the feeds into commands. A cancellation refunds passengers and is
-// final, so a reported one is at first only announced, which the feed can take back.
+// Turns the successive reports of the feeds into commands. Each is a whole overlay, and takes back
+// what it no longer says. A cancellation refunds passengers and is final, so a reported one is at
+// first only announced.
 class feed_follower {
  public:
   // `cancel_after`: how long the feed must report a cancellation until it is carried out; none:
@@ -32,17 +33,19 @@ class feed_follower {
                                          availability const&,
                                          reading);
 
+  // Departures may have other ids and stops now.
+  void note_new_timetable() { is_read_.assign(is_read_.size(), false); }
+
   // One of those commands was carried out. The others are made again from the next reports.
   void note_done(command_body const&);
 
  private:
-  // A departure that a feed has cancelled, or of which it skips stops. Only that feed takes it
-  // back.
-  struct reported_disruption {
+  // A departure with the feed that last listed it. Only that feed takes anything back.
+  struct reported_departure {
     std::size_t feed = 0;
     std::string trip_id{};
+    bool skips_stops = false;
     std::optional<reading> cancelled_since{};
-    bool is_cancellation_announced = false;
   };
 
   void follow_cancellation(departure_id, trip_report, reading, std::vector<command_body>&);
@@ -54,8 +57,8 @@ class feed_follower {
   void adopt_announced(timetable const&, availability const&, reading);
 
   std::optional<seconds> cancel_after_;
-  std::vector<bool> is_read_;  // by feed
-  std::map<departure_id, reported_disruption> disruptions_;
+  std::vector<bool> is_read_;  // by feed, since the start or the last new timetable
+  std::map<departure_id, reported_departure> reported_;
 };
 
 }  // namespace chepiao::gtfs_rt

@@ -20,6 +20,7 @@ constexpr auto kScheduled = 0;
 constexpr auto kTripAdded = 1;
 constexpr auto kTripUnscheduled = 2;
 constexpr auto kTripCanceled = 3;
+constexpr auto kTripReplacement = 5;
 constexpr auto kTripDuplicated = 6;
 constexpr auto kTripDeleted = 7;
 constexpr auto kTripNew = 8;

@@ -150,6 +150,7 @@ void feed_poller::apply(std::size_t feed, FeedMessage const& message, feed_follo
   if (auto catalog = with_.catalog.current(); catalog != indexed_) {
     ids_.emplace(catalog->schedule());
     indexed_ = std::move(catalog);
+    follower_.note_new_timetable();
   }
   auto const& ids = ids_.value();
   with_.alerts.replace(feed, read_alerts(message, ids, read.at), read.at);
@@ -158,20 +159,23 @@ void feed_poller::apply(std::size_t feed, FeedMessage const& message, feed_follo
                 reports.by_departure.size(), reports.unmatched);
   if (!reports.defect.empty()) {
     fail(feed, "match", failure_reason::configuration, reports.defect);
-  } else if (reports.by_departure.empty() && reports.added.empty() && reports.unmatched > 0) {
+  } else if (reports.matches_nothing()) {
     fail(feed, "match", failure_reason::configuration,
          "no trip update matches the timetable; import the GTFS feed that it belongs to");
   }
   auto added = std::move(reports.added);
+  auto const stops = std::move(reports.added_stops);
   submit(feed,
          follower_.commands_for(std::move(reports), ids.schedule(), with_.sales.seats(), read));
-  if (!added.empty()) {
-    add_trips(feed, std::move(added));
+  if (!added.empty() || !stops.empty()) {
+    add_trips(feed, std::move(added), stops);
   }
 }
 
-// An added trip is for sale like any other, so it takes a catalog version.
-void feed_poller::add_trips(std::size_t feed, std::vector<extra_departure> trips) {
+// An added trip or stop is for sale like any other, so it takes a catalog version.
+void feed_poller::add_trips(std::size_t feed,
+                            std::vector<extra_departure> trips,
+                            unplanned_stops const& stops) {
   auto next = with_.versions.in_force();
   if (next.info.number != indexed_->version) {
     return;  // the next fetch reads them against the new version
@@ -180,14 +184,19 @@ void feed_poller::add_trips(std::size_t feed, std::vector<extra_departure> trips
   auto const today = schedule.today(with_.time.now());
   auto const coming =
       static_cast<std::size_t>(std::ranges::count_if(schedule.services, [&](service const& run) {
-        return run.is_extra && next_running_day(schedule.calendars[run.days], today + -1);
+        return (run.is_extra || has_unplanned_calls(run)) &&
+               next_running_day(schedule.calendars[run.days], today + -1);
       }));
-  if (coming + trips.size() > kExtraDeparturesMax) {
+  if (coming + trips.size() + stops.size() > kExtraDeparturesMax) {
     return fail(feed, "apply", failure_reason::configuration,
                 fmt::format("its added trips would make more than {} extra departures",
                             kExtraDeparturesMax));
   }
-  auto const comment = fmt::format("{} trips added by realtime feed {}", trips.size(), feed + 1);
+  auto const comment = fmt::format("{} trips {} by realtime feed {}", trips.size() + stops.size(),
+                                   stops.empty() ? "added" : "added or rerouted", feed + 1);
+  for (auto const& [id, each] : stops) {
+    add_unplanned_stops(schedule, id, each, today);
+  }
   for (auto& each : trips) {
     add_extra_departure(schedule, std::move(each), today);
   }

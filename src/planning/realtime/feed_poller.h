@@ -67,7 +67,7 @@ class feed_poller {
   void fetch(std::size_t feed);
   void take(std::size_t feed, fetched const&);
   void apply(std::size_t feed, FeedMessage const&, feed_follower::reading);
-  void add_trips(std::size_t feed, std::vector<extra_departure>);
+  void add_trips(std::size_t feed, std::vector<extra_departure>, unplanned_stops const&);
   void submit(std::size_t feed, std::vector<command_body> const&);
   void fail(std::size_t feed, std::string_view operation, failure_reason, std::string_view what);
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "catalog/timetable/call_times.h"
+#include "planning/realtime/taken_back.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 #include "proto/gtfs_realtime.pb.h"
@@ -16,13 +17,33 @@ stop_index stop_at(std::size_t n) {
   return stop_index{static_cast<std::uint16_t>(n)};
 }
 
-// A train that is early is on time for its passengers. Nothing for a delay beyond belief.
-std::optional<std::int32_t> usable_delay_s(milliseconds late) {
-  if (std::chrono::abs(late) > departure_status::kDelayMax) {
-    return std::nullopt;
+// What a train needs at a stop. The rest of a longer one absorbs a late arrival.
+constexpr auto kShortestStopS = 5 * 60;
+constexpr auto kEarliestS = static_cast<std::int32_t>(-departure_status::kEarlyMax.count());
+
+std::int32_t slack_s(call const& at) {
+  return std::max(departure_s(at) - arrival_s(at) - kShortestStopS, 0);
+}
+
+// What the feed says of a stop, in seconds.
+struct stop_delays {
+  std::optional<std::int32_t> arrival{};
+  std::optional<std::int32_t> departure{};
+};
+
+// The times of a stop that follow from `given` and from the delay with which the train comes.
+stop_delays completed(stop_delays given, std::optional<std::int32_t> carried, call const& at) {
+  if (auto const leaves = given.departure) {
+    auto const comes = std::clamp(carried.value_or(*leaves), *leaves, *leaves + slack_s(at));
+    return {.arrival = given.arrival.value_or(comes), .departure = leaves};
   }
-  auto const whole = std::chrono::floor<std::chrono::minutes>(std::max(late, milliseconds{0}));
-  return static_cast<std::int32_t>(seconds{whole}.count());
+  auto const comes = given.arrival ? given.arrival : carried;
+  if (!comes) {
+    return {};
+  }
+  // A train that arrives early waits, unless it has left early before and has no time to wait.
+  auto const waits = *comes >= 0 || given.arrival || slack_s(at) > 0;
+  return {.arrival = comes, .departure = waits ? std::max(*comes - slack_s(at), 0) : *comes};
 }
 
 class stop_update_reader {
@@ -33,35 +54,26 @@ class stop_update_reader {
                      instant now)
       : ids_{ids}, trip_{trip}, calls_{trip.run->calls}, announced_{announced}, now_{now} {}
 
-  departure_status read(TripUpdate const& update) const {
-    auto const listed = by_stop(update);
-    auto const trip_delay =
-        update.has_delay() ? usable_delay_s(seconds{update.delay()}) : std::nullopt;
-    auto out = announced_;
-    out.delays_s.resize(calls_.size());
-    out.arrival_delays_s =
-        announced_.arrival_delays_s.empty() ? out.delays_s : announced_.arrival_delays_s;
+  std::expected<reported_stops, std::string_view> read(TripUpdate const& update) {
+    has_own_list_ = has_own_stop_list(update);
+    auto stops = has_own_list_ ? match_own_stops(update, ids_, trip_, now_)
+                               : matched_stops{.by_call = by_stop(update)};
+    if (!stops) {
+      return std::unexpected{stops.error()};
+    }
+    auto const& listed = stops->by_call;
+    auto out = with_lasting_times(ids_.schedule(), trip_.id(), announced_, now_);
+    set_delays(out, listed,
+               update.has_delay() && !has_own_list_ ? whole_minutes_s(seconds{update.delay()})
+                                                    : std::nullopt);
     out.platforms.resize(calls_.size());
     out.skipped.clear();
-    // A delay holds until another is given. NO_DATA gives none, and does not mean on time.
-    auto carried = std::optional<std::int32_t>{};
+    auto const is_added = is_unplanned(*trip_.run);
+    auto is_leading = true;
     for (auto i = std::size_t{0}; i < calls_.size(); ++i) {
-      auto const is_first = !carried;
-      if (is_first && trip_delay && !has_left(i, seconds{*trip_delay})) {
-        carried = trip_delay;
-      }
-      auto const [arrival, departure] =
-          listed[i] != nullptr ? delays_at(*listed[i], i) : stop_delays{};
-      carried = departure ? departure : arrival ? arrival : carried;
-      if (carried) {
-        out.arrival_delays_s[i] = arrival.value_or(*carried);
-        out.delays_s[i] = *carried;
-      }
-      if (is_first && carried) {
-        limit_earlier_delays(out, i);
-      }
+      is_leading = is_leading && listed[i] == nullptr;
       if (listed[i] != nullptr ? listed[i]->schedule_relationship() == kStopSkipped
-                               : was_passed_through(i)) {
+                               : is_left_out(i, is_leading, is_added)) {
         out.skipped.push_back(stop_at(i));
       }
       if (auto platform = listed[i] != nullptr ? platform_of(*listed[i], i) : std::string{};
@@ -69,11 +81,66 @@ class stop_update_reader {
         out.platforms[i] = std::move(platform);
       }
     }
-    return out;
+    if (is_beyond_belief_) {
+      return std::unexpected{"a trip is more than 48 hours late or 3 hours early"};
+    }
+    if (has_own_list_ && calls_.size() - out.skipped.size() + stops->unplanned.size() < 2) {
+      return std::unexpected{"a new or replaced trip needs 2 to 1,000 stops"};
+    }
+    return reported_stops{.status = std::move(out), .unplanned = std::move(stops->unplanned)};
   }
 
  private:
-  using stop_delays = std::pair<std::optional<std::int32_t>, std::optional<std::int32_t>>;
+  // A delay holds until another is given. NO_DATA gives none, and does not mean on time.
+  void set_delays(departure_status& out,
+                  std::vector<StopTimeUpdate const*> const& listed,
+                  std::optional<std::int32_t> trip_delay) {
+    out.delays_s.resize(calls_.size());
+    if (out.arrival_delays_s.empty()) {
+      out.arrival_delays_s = out.delays_s;
+    }
+    auto given = std::vector<stop_delays>(calls_.size());
+    auto carried = std::optional<std::int32_t>{};
+    for (auto i = std::size_t{0}; i < calls_.size(); ++i) {
+      given[i] = listed[i] != nullptr ? delays_at(*listed[i], i) : stop_delays{};
+      if (!carried && trip_delay && !given[i].arrival && !given[i].departure &&
+          !has_left(i, seconds{*trip_delay})) {
+        (i == 0 ? given[i].departure : carried) = trip_delay;
+      }
+      if (auto const [arrival, departure] = completed(given[i], carried, calls_[i]);
+          arrival && departure) {
+        out.arrival_delays_s[i] = *arrival;
+        out.delays_s[i] = *departure;
+        carried = departure;
+      }
+    }
+    limit_estimates(out, given);
+  }
+
+  // Old and derived times must not hold up a later one that the feed states.
+  void limit_estimates(departure_status& status, std::vector<stop_delays> const& given) const {
+    auto next_s = std::numeric_limits<std::int32_t>::max() / 2;
+    auto const limit = [&](std::int32_t& delay, bool is_given, std::int32_t scheduled_s) {
+      if (is_given) {
+        next_s = scheduled_s + delay;
+      } else {
+        delay = std::min(delay, std::max(next_s - scheduled_s, kEarliestS));
+      }
+    };
+    for (auto i = calls_.size(); i-- > 0;) {
+      limit(status.delays_s[i], given[i].departure.has_value(), departure_s(calls_[i]));
+      limit(status.arrival_delays_s[i], given[i].arrival.has_value(), arrival_s(calls_[i]));
+    }
+  }
+
+  // Rounded towards the timetable.
+  std::optional<std::int32_t> whole_minutes_s(milliseconds late) {
+    if (late > departure_status::kDelayMax || late < -departure_status::kEarlyMax) {
+      is_beyond_belief_ = true;
+      return std::nullopt;
+    }
+    return static_cast<std::int32_t>(late / std::chrono::minutes{1} * 60);
+  }
 
   std::vector<StopTimeUpdate const*> by_stop(TripUpdate const& update) const {
     auto const& all = update.stop_time_update();
@@ -131,9 +198,9 @@ class stop_update_reader {
   // A delay counts from the timetable's trip, which staff may have moved for the day.
   std::optional<std::int32_t> delay_of(StopTimeEvent const& event,
                                        instant scheduled,
-                                       std::size_t stop) const {
-    if (auto const at = instant_of(event.time())) {
-      return usable_delay_s(*at - scheduled);
+                                       std::size_t stop) {
+    if (auto const at = has_own_list_ ? own_time_of(event) : instant_of(event.time())) {
+      return whole_minutes_s(*at - scheduled);
     }
     auto const& planned = trip_.trip.run->calls;
     auto const same = std::ranges::find(planned, calls_[stop].at, &call::at);
@@ -141,13 +208,13 @@ class stop_update_reader {
                            ? 0
                            : departure_s(calls_[stop]) - departure_s(*same) -
                                  (trip_.is_day_before ? kDayLengthS : 0);
-    return event.has_delay() ? usable_delay_s(seconds{event.delay()} - seconds{moved})
+    return event.has_delay() ? whole_minutes_s(seconds{event.delay()} - seconds{moved})
                              : std::nullopt;
   }
 
-  stop_delays delays_at(StopTimeUpdate const& update, std::size_t stop) const {
+  stop_delays delays_at(StopTimeUpdate const& update, std::size_t stop) {
     if (update.schedule_relationship() == kStopSkipped ||
-        update.schedule_relationship() == kStopWithoutData) {
+        (update.schedule_relationship() == kStopWithoutData && !has_own_list_)) {
       return {};
     }
     auto const& schedule = ids_.schedule();
@@ -164,20 +231,15 @@ class stop_update_reader {
            now_;
   }
 
-  // Feeds drop the stops behind the train, which takes nothing back.
-  bool was_passed_through(std::size_t stop) const {
-    return announced_.skips(stop_at(stop)) && !announced_.skips_all(calls_.size()) &&
-           has_left(stop, {});
-  }
-
-  // Old estimates for the stops before the first one that the feed speaks of must not hold that up.
-  void limit_earlier_delays(departure_status& status, std::size_t stop) const {
-    auto const reached = arrival_s(calls_[stop]) + status.arrival_delays_s[stop];
-    for (auto i = std::size_t{0}; i < stop; ++i) {
-      status.delays_s[i] = std::min(status.delays_s[i], reached - departure_s(calls_[i]));
-      status.arrival_delays_s[i] =
-          std::min(status.arrival_delays_s[i], reached - arrival_s(calls_[i]));
+  // Of a stop that is not listed. Feeds drop those behind the train, which takes nothing back.
+  bool is_left_out(std::size_t stop, bool is_leading, bool is_added_trip) const {
+    if (has_own_list_ && !is_leading) {
+      return true;
     }
+    if (!has_left(stop, announced_.delay_at(stop_at(stop)))) {
+      return has_own_list_ || (calls_[stop].is_unplanned && !is_added_trip);
+    }
+    return announced_.skips(stop_at(stop)) && !announced_.skips_all(calls_.size());
   }
 
   std::string platform_of(StopTimeUpdate const& update, std::size_t stop) const {
@@ -194,6 +256,8 @@ class stop_update_reader {
   std::vector<call> const& calls_;
   departure_status const& announced_;
   instant now_;
+  bool has_own_list_ = false;
+  bool is_beyond_belief_ = false;
 };
 
 }  // namespace
@@ -205,11 +269,19 @@ std::optional<instant> instant_of(std::int64_t posix_time) {
   return instant{seconds{posix_time}};
 }
 
-departure_status read_stop_updates(TripUpdate const& update,
-                                   feed_ids const& ids,
-                                   dated_trip const& trip,
-                                   departure_status const& announced,
-                                   instant now) {
+std::optional<instant> own_time_of(StopTimeEvent const& event) {
+  return instant_of(event.time()).or_else([&] {
+    return instant_of(event.scheduled_time()).transform([&](instant at) {
+      return at + seconds{event.delay()};
+    });
+  });
+}
+
+std::expected<reported_stops, std::string_view> read_stop_updates(TripUpdate const& update,
+                                                                  feed_ids const& ids,
+                                                                  dated_trip const& trip,
+                                                                  departure_status const& announced,
+                                                                  instant now) {
   return stop_update_reader{ids, trip, announced, now}.read(update);
 }
 
@@ -225,20 +297,18 @@ departure_status settled(departure_status next,
 
 stop_reports reports_for(service const& run,
                          departure_status const& announced,
-                         departure_status wanted) {
-  wanted = settled(std::move(wanted), announced, run);
+                         departure_status const& wanted) {
   auto out = stop_reports{};
-  if (wanted == announced) {
+  if (settled(overlaid(announced, wanted, run.calls.size()), announced, run) == announced) {
     return out;
   }
   for (auto i = std::size_t{0}; i < run.calls.size(); ++i) {
     auto const stop = stop_at(i);
-    auto const platform = wanted.platform_at(stop);
     out.push_back({.stop = {.station = run.calls[i].at, .index = stop},
                    .arrival_delay = wanted.arrival_delay_at(stop),
                    .departure_delay = wanted.delay_at(stop),
                    .is_skipped = wanted.skips(stop),
-                   .platform = platform == announced.platform_at(stop) ? std::string{} : platform});
+                   .platform = wanted.platform_at(stop)});
   }
   return out;
 }

@@ -1,6 +1,7 @@
 #include "planning/realtime/trip_updates.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
@@ -35,7 +36,14 @@ class trip_update_reader {
         schedule_{ids.schedule()},
         seats_{seats},
         now_{now},
-        made_at_{believable(feed.header().timestamp()).value_or(now)} {}
+        made_at_{believable(feed.header().timestamp()).value_or(now)} {
+    for (auto const& entity : feed.entity()) {
+      if (entity.trip_update().trip().schedule_relationship() == kTripDuplicated &&
+          !entity.is_deleted()) {
+        duplicates_.insert(copy_key(entity.trip_update()));
+      }
+    }
+  }
 
   void read(TripUpdate const& update) {
     auto const relationship = update.trip().schedule_relationship();
@@ -43,14 +51,16 @@ class trip_update_reader {
       return read_added(update);
     }
     auto const is_cancelled = relationship == kTripCanceled || relationship == kTripDeleted;
-    if (!is_cancelled && relationship != kScheduled && relationship != kTripUnscheduled) {
+    if (!is_cancelled && relationship != kScheduled && relationship != kTripUnscheduled &&
+        relationship != kTripReplacement) {
       return reject(update, "a trip has a schedule_relationship that is not supported");
     }
     auto const& date = update.trip().start_date();
     if (!date.empty() && !parse_compact_service_day(date)) {
       return reject(update, "a trip has a start_date that is not written like 20270105");
     }
-    auto trip = find(ids_.trips(update.trip()), date, update);
+    auto trip = find(ids_.added_trips(copy_key(update)), date, update);
+    trip = trip ? trip : find(ids_.trips(update.trip()), date, update);
     trip = trip ? trip : find(ids_.added_trips(update.trip().trip_id()), date, update);
     if (trip) {
       report(*trip, update, is_cancelled);
@@ -70,6 +80,7 @@ class trip_update_reader {
 
   void reject(TripUpdate const& update, std::string_view cause) {
     ++out_.unmatched;
+    out_.unmatched_ids.emplace(added_trip_id(update));
     if (out_.defect.empty()) {
       out_.defect = fmt::format(
           "{} (trip_id {})", cause,
@@ -132,8 +143,9 @@ class trip_update_reader {
   // One vehicle must not be sold twice because the timetable has caught up with the feed, or the
   // feed has given the trip another id.
   std::optional<dated_trip> already_planned(extra_departure const& extra,
-                                            TripDescriptor const& trip) const {
-    if (auto const named = ids_.on_day(ids_.trips(trip), extra.day)) {
+                                            TripUpdate const& update) const {
+    if (auto const named = ids_.on_day(ids_.trips(update.trip()), extra.day);
+        named && !is_copy_under_same_id(update, ids_)) {
       return named;
     }
     auto const route = ids_.routes().find(gtfs_route_id(*schedule_.find(extra.like)));
@@ -146,19 +158,24 @@ class trip_update_reader {
   }
 
   void read_added(TripUpdate const& update) {
-    auto const id = added_trip_id(update);
-    auto const known = ids_.added_trips(id);
     auto const is_copy = update.trip().schedule_relationship() == kTripDuplicated;
-    if (auto const trip = find(
-            known, is_copy ? update.trip_properties().start_date() : update.trip().start_date(),
-            update)) {
+    auto const shares_id = is_copy_under_same_id(update, ids_);
+    // A feed that is moving from ADDED to DUPLICATED says both.
+    if (shares_id && duplicates_.contains(copy_key(update))) {
+      return;
+    }
+    auto known = ids_.added_trips(copy_key(update));
+    if (!shares_id) {
+      std::ranges::copy(ids_.added_trips(added_trip_id(update)), std::back_inserter(known));
+    }
+    if (auto const trip = find(known, added_trip_date(update), update)) {
       return report(*trip, update, false);
     }
-    auto extra = read_added_trip(update, ids_);
+    auto extra = read_added_trip(update, ids_, moment_of(update));
     if (!extra) {
       return reject(update, extra.error());
     }
-    if (auto const trip = is_copy ? std::nullopt : already_planned(*extra, update.trip())) {
+    if (auto const trip = is_copy ? std::nullopt : already_planned(*extra, update)) {
       return report(*trip, update, false);
     }
     auto const today = schedule_.today(now_);
@@ -166,14 +183,20 @@ class trip_update_reader {
         known, [&](known_trip const& each) { return schedule_.runs({each.run->id, extra->day}); });
     if (is_known || extra->day < today + -1 || extra->day - today >= kPresaleDaysMax) {
       ++out_.unmatched;
-    } else if (added_.emplace(id, extra->day).second) {
+    } else if (added_.emplace(extra->trip_id, extra->day).second) {
       out_.added.push_back(*std::move(extra));
     }
   }
 
   void report(dated_trip const& trip, TripUpdate const& update, bool is_cancelled) {
     auto const before = announced(trip);
-    auto wanted = is_cancelled ? before : read_stop_updates(update, ids_, trip, before, now_);
+    auto read = is_cancelled ? reported_stops{.status = before}
+                             : read_stop_updates(update, ids_, trip, before, now_);
+    if (!read) {
+      out_.unusable.insert(trip.id());
+      return reject(update, read.error());
+    }
+    auto& wanted = read->status;
     if (is_cancelled) {
       wanted.skipped.clear();
       for (auto stop = std::uint16_t{0}; stop <= trip.run->segments(); ++stop) {
@@ -183,12 +206,25 @@ class trip_update_reader {
     // A feed that says both is not believed about the cancellation.
     auto const [known, is_new] = out_.by_departure.try_emplace(trip.id());
     if (is_new || !is_cancelled) {
-      known->second = {.is_cancelled = is_cancelled,
-                       .is_dated = !update.trip().start_date().empty(),
-                       .skips_stops = !wanted.skipped.empty(),
-                       .trip_id = update.trip().trip_id(),
-                       .stops = reports_for(*trip.run, before, wanted)};
+      known->second = {
+          .is_cancelled = is_cancelled,
+          .is_dated = !update.trip().start_date().empty(),
+          .skips_stops = !wanted.skipped.empty(),
+          .is_overruled = !overlaid(before, wanted, trip.run->calls.size()).reopened.empty(),
+          .trip_id = std::string{added_trip_id(update)},
+          .stops = reports_for(*trip.run, before, wanted)};
     }
+    if (!read->unplanned.empty() && can_take_stops(trip, before)) {
+      out_.added_stops[trip.id()] = std::move(read->unplanned);
+    }
+  }
+
+  // A departure that has arrived keeps its route, and one that staff have cut is theirs.
+  bool can_take_stops(dated_trip const& trip, departure_status const& status) const {
+    auto const last = stop_index{trip.run->segments()};
+    auto const runs = running_part(seats_.find(trip.id()), *trip.run);
+    return runs.from == stop_index{} && runs.to == last &&
+           now_ < schedule_.arrives_at(*trip.run, trip.day, last) + status.arrival_delay_at(last);
   }
 
   feed_ids const& ids_;
@@ -196,7 +232,8 @@ class trip_update_reader {
   availability const& seats_;
   instant now_;
   instant made_at_;
-  std::set<std::pair<std::string_view, service_day>> added_;
+  std::set<std::string> duplicates_;  // by copy_key()
+  std::set<std::pair<std::string, service_day>> added_;
   trip_reports out_;
 };
 

@@ -87,6 +87,9 @@ std::string stop_text(draft const& d,
   if (expected > end.at) {
     out += d.space() +
            d.say("email.itinerary.expected", {{"delay", local_duration(expected - end.at, d.in)}});
+  } else if (expected < end.at) {
+    out += d.space() +
+           d.say("email.itinerary.early", {{"delay", local_duration(end.at - expected, d.in)}});
   }
   return platform.empty()
              ? out

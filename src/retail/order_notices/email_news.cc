@@ -69,6 +69,16 @@ bool ended_with_its_departure(order_view const& order) {
          std::ranges::any_of(order.routes, [](auto const& each) { return each.status.cancelled; });
 }
 
+bool leaves_early(booking_update const& update, order_news const& news) {
+  auto const& routes = update.order(news.order).routes;
+  for (auto i = std::size_t{0}; i < routes.size(); ++i) {
+    if ((news.tickets >> i & 1U) != 0 && routes[i].status.early_by > seconds{0}) {
+      return true;
+    }
+  }
+  return false;
+}
+
 headline train_headline(draft const& d, order_news const& news) {
   auto const reference = d.reference();
   if (news.is_swap) {
@@ -84,6 +94,10 @@ headline train_headline(draft const& d, order_news const& news) {
     case letter_kind::order_moved:
       return {d.say("email.subject.moved"), d.say("email.news.moved", {{"reference", reference}})};
     case letter_kind::train_delayed:
+      if (leaves_early(d.update, news)) {
+        return {d.say("email.subject.early"),
+                d.say("email.news.leaves_early", {{"reference", reference}})};
+      }
       return {d.say("email.subject.delayed"),
               d.say("email.news.delayed", {{"reference", reference}})};
     case letter_kind::platform_changed:
@@ -260,20 +274,23 @@ std::string only_for(draft const& d, letter_kind kind, leg_facts const& train) {
              : " · " + d.say("email.news.only_for", {{"names", d.names(people)}});
 }
 
-// New tickets name their train by its scheduled time, at which a late one does not leave. Both are
-// empty otherwise.
+// New tickets name their train by its scheduled time, at which a late or early one does not leave,
+// and so does news of an early one. Both are empty otherwise.
 struct late_start {
   std::string delay;
   std::string departure;
 };
 
 late_start late_start_of(draft const& d, order_news const& news, ticket_route const& route) {
-  auto const delay = route.status.departure_delay;
-  if (!news.is_sale() || delay <= seconds{0}) {
+  auto const delay = route.status.departure_shift();
+  auto const is_early = delay < seconds{0};
+  if (delay == seconds{0} ||
+      !(news.is_sale() || (is_early && news.kind == letter_kind::train_delayed))) {
     return {};
   }
   auto const& from = route.current().from;
-  return {" · " + d.say("email.news.late", {{"delay", local_duration(delay, d.in)}}),
+  return {" · " + d.say(is_early ? "email.news.early" : "email.news.late",
+                        {{"delay", local_duration(std::chrono::abs(delay), d.in)}}),
           d.say("email.news.expected_departure", {{"time", d.time(from, from.at + delay)}})};
 }
 
@@ -300,7 +317,7 @@ std::string key_fact(draft const& d, letter_kind kind, ticket_route const& route
     return " · " + d.on(route.current())("email.itinerary.platform",
                                          {{"platform", status.departure_platform}});
   }
-  if (kind != letter_kind::train_delayed) {
+  if (kind != letter_kind::train_delayed || status.early_by > seconds{0}) {
     return {};
   }
   auto const delay = std::max(status.departure_delay, status.arrival_delay);

@@ -138,13 +138,14 @@ channels::notice notice_of(outbound::letter const& about, std::string const& sit
   for (auto const* const name :
        {"order", "journey", "until", "why", "was", "delay", "departs", "arrives", "seats",
         "platform", "arrival_platform", "offer", "late_train", "free_order", "reference",
-        "unreachable", outbound::kModeFact}) {
+        "unreachable", "early", outbound::kModeFact}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }
   }
   if (auto const* const headline = headline_of(about.kind)) {
-    out.facts[headline] = out.facts["journey"];
+    auto const is_early = about.kind == letter_kind::train_delayed && out.facts.contains("early");
+    out.facts[is_early ? "leaves_early" : headline] = out.facts["journey"];
   }
   if (!site.empty()) {
     out.facts.emplace("host", site);

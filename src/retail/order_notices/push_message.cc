@@ -45,8 +45,7 @@ class fact_lists {
 
 void add_times(fact_lists& facts, ticket_route const& route, outbound::language language) {
   auto const& now = route.current();
-  facts.add("departs", numeric_time(now.from.at + route.status.departure_delay, now.from.utc_offset,
-                                    language));
+  facts.add("departs", numeric_time(expected_departure(route), now.from.utc_offset, language));
   facts.add("arrives", numeric_time(expected_arrival(route), now.to.utc_offset, language));
 }
 
@@ -70,7 +69,9 @@ void add_schedule(fact_lists& facts,
 void add_delay(fact_lists& facts, ticket_route const& route, outbound::language language) {
   add_times(facts, route, language);
   auto const delay = std::max(route.status.departure_delay, route.status.arrival_delay);
-  if (delay > seconds{0}) {
+  if (route.status.early_by > seconds{0}) {
+    facts.add("early", std::to_string(route.status.early_by / std::chrono::minutes{1}));
+  } else if (delay > seconds{0}) {
     facts.add("delay", std::to_string(std::chrono::ceil<std::chrono::minutes>(delay).count()));
   }
 }

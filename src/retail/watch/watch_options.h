@@ -36,7 +36,8 @@ struct watch_option {
 
   instant departs() const { return legs.front().way.departs; }  // by the timetable
   bool has_left(timetable const& schedule, availability const& seats, instant now) const {
-    return departs() <= now && published_leg(schedule, seats, legs.front().way).has_left(now);
+    return departs() - departure_status::kEarlyMax <= now &&
+           published_leg(schedule, seats, legs.front().way).has_left(now);
   }
   bool is_broken(live_timetable const& live) const {
     return legs.size() > 1 && !live.connects(legs.front().way, legs.back().way);

@@ -41,8 +41,7 @@ live_status status_of(free_counts const* counts,
   }
   out.sales_closed |= announced->sales_closed;
   if (counts->segments() == run.segments()) {
-    out.leg.departure_delay = announced->delay_at(from);
-    out.leg.arrival_delay = announced->arrival_delay_at(to);
+    out.leg.set_times(*announced, from, to);
     out.leg.departure_platform = announced->platform_at(from);
     out.leg.arrival_platform = announced->platform_at(to);
   }

@@ -425,15 +425,15 @@ struct delay_departure {
   departure_id departure;
   std::vector<from_stop> delays;  // in order of travel
 };
-// What a realtime feed says. Stops that are not listed, or that the departure lacks, stay as they
-// are.
+// What a realtime feed says, as overlaid() takes it. Stops that are not listed, or that the
+// departure lacks, stay as they are.
 struct report_running {
   struct stop_report {
     stop_ref stop;
     seconds arrival_delay{};
     seconds departure_delay{};
     bool is_skipped = false;
-    std::string platform{};  // empty: as it is
+    std::string platform{};  // empty: the feed names none
   };
   departure_id departure;
   std::vector<stop_report> stops;  // in order of travel

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -50,10 +51,19 @@ struct wish_outlook {
 // How a leg runs on the day.
 struct leg_status {
   bool cancelled = false;  // the train does not run, or not between these stations
-  seconds departure_delay{};
-  seconds arrival_delay{};
+  seconds departure_delay{};  // never negative, because deadlines count from it
+  seconds arrival_delay{};    // negative if it arrives early
   std::string departure_platform{};
   std::string arrival_platform{};
+  seconds early_by{};  // of the departure
+
+  // The expected departure less the scheduled one.
+  seconds departure_shift() const { return departure_delay - early_by; }
+  void set_times(departure_status const& announced, stop_index from, stop_index to) {
+    departure_delay = std::max(announced.delay_at(from), seconds{0});
+    early_by = departure_delay - announced.delay_at(from);
+    arrival_delay = announced.arrival_delay_at(to);
+  }
   friend bool operator==(leg_status const&, leg_status const&) = default;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -13,12 +14,21 @@
 
 namespace chepiao {
 
+// The times and platforms that staff have announced, as in departure_status.
+struct staff_announcement {
+  std::vector<std::int32_t> delays_s{};
+  std::vector<std::int32_t> arrival_delays_s{};
+  std::vector<std::string> platforms{};
+  friend bool operator==(staff_announcement const&, staff_announcement const&) = default;
+};
+
 // What the operator has announced about a departure on the day.
 struct departure_status {
   static constexpr auto kDelayMax = seconds{48 * 3600};
+  static constexpr auto kEarlyMax = seconds{3 * 3600};
   static constexpr auto kPlatformBytesMax = std::size_t{32};
 
-  // Of the departures, by stop, 0 to kDelayMax; empty: on time everywhere.
+  // Of the departures, by stop, -kEarlyMax to kDelayMax; empty: on time everywhere.
   std::vector<std::int32_t> delays_s;
   std::vector<std::string> platforms;  // by stop; empty: none is known
   bool sales_closed = false;
@@ -27,6 +37,10 @@ struct departure_status {
   // Unlike a cancellation by staff, this refunds nobody and can be taken back.
   std::vector<stop_index> skipped{};
   bool is_back_to_normal = false;  // delays or skipped stops were announced, and none is left
+  // What holds again when a realtime feed takes its word back; none: no feed has changed anything.
+  std::optional<staff_announcement> by_staff{};
+  // The stops that a feed skips, and that staff have reopened; rising.
+  std::vector<stop_index> reopened{};
 
   seconds delay_at(stop_index stop) const {
     auto const n = std::size_t{std::to_underlying(stop)};
@@ -61,6 +75,17 @@ struct scheduled_stop {
 departure_status settled(departure_status next,
                          departure_status const& before,
                          std::span<scheduled_stop const>);
+
+staff_announcement times_in(departure_status const&);
+
+// The status without the times and platforms of realtime feeds.
+departure_status without_feed_times(departure_status);
+
+// The status that follows `before` when a feed reports `reported`, still to be settled. Platforms
+// that staff have set and stops that they have reopened stay.
+departure_status overlaid(departure_status const& before,
+                          departure_status reported,
+                          std::size_t stops);
 
 // A seat that is withheld from sale between two stops.
 struct seat_block {

@@ -60,6 +60,13 @@ void list_fields(auto const& codec, is<leg_facts> auto& v) {
         required<w::kFromFieldNumber>(v.from, kNoEnd), required<w::kToFieldNumber>(v.to, kNoEnd));
 }
 
+void list_fields(auto const& codec, is<staff_announcement> auto& v) {
+  using w = wire::StaffAnnouncement;
+  codec(repeated<w::kDelaysFieldNumber>(v.delays_s),
+        repeated<w::kArrivalDelaysFieldNumber>(v.arrival_delays_s),
+        repeated<w::kPlatformsFieldNumber>(v.platforms));
+}
+
 void list_fields(auto const& codec, is<departure_status> auto& v) {
   using w = wire::DepartureStatus;
   codec(repeated<w::kDelaysFieldNumber>(v.delays_s),
@@ -67,7 +74,9 @@ void list_fields(auto const& codec, is<departure_status> auto& v) {
         varint<w::kSalesClosedFieldNumber>(v.sales_closed),
         repeated<w::kArrivalDelaysFieldNumber>(v.arrival_delays_s),
         repeated<w::kSkippedFieldNumber>(v.skipped),
-        varint<w::kBackToNormalFieldNumber>(v.is_back_to_normal));
+        varint<w::kBackToNormalFieldNumber>(v.is_back_to_normal),
+        if_present<w::kByStaffFieldNumber>(v.by_staff),
+        repeated<w::kReopenedFieldNumber>(v.reopened));
 }
 
 void list_fields(auto const& codec, is<seat_block> auto& v) {

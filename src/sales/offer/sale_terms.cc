@@ -30,7 +30,7 @@ after_sale_rules const& rules_of_sale(selling_rules const& rules,
 }
 
 ticket_terms new_ticket_terms(timetable const& schedule, live_leg const& leg) {
-  return {.departs = leg.departs(),
+  return {.departs = std::max(leg.departs(), leg.scheduled.departs),
           .travel_day_ends = end_of_day(schedule, leg.scheduled.from, leg.travel_day),
           .travel_day = leg.travel_day,
           .from = leg.scheduled.from,

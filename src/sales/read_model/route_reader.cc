@@ -31,8 +31,7 @@ struct route_reader::route_row {
     auto const is_cut_off = is_present && (t.from < runs_from || t.to > runs_to);
     auto out = leg_status{.cancelled = is_cut_off || (runs_from == runs_to && !run.stops.empty())};
     if (t.place != ticket_place::none) {
-      out.departure_delay = status.delay_at(t.from);
-      out.arrival_delay = status.arrival_delay_at(t.to);
+      out.set_times(status, t.from, t.to);
       out.cancelled |= status.skips_either(t.from, t.to);
       out.departure_platform = status.platform_at(t.from);
       out.arrival_platform = status.platform_at(t.to);

@@ -176,7 +176,7 @@ void seat_check::set_status(opened& there,
                             departure_status const& status,
                             findings& out) {
   auto const is_delay = [](std::int32_t s) {
-    return s >= 0 && seconds{s} <= departure_status::kDelayMax;
+    return -departure_status::kEarlyMax <= seconds{s} && seconds{s} <= departure_status::kDelayMax;
   };
   out.demand(
       status.delays_s.size() <= there.stops && status.platforms.size() <= there.stops &&

@@ -35,24 +35,25 @@ struct dated_answer {
     answer.counts.reserve(ways.size());
     for (auto const& way : ways) {
       auto const& run = *schedule.find(way.departure.service);
+      auto const* const counts = seats.find(way.departure);
+      auto const version = counts != nullptr ? counts->version() : 0;
       auto leaves = way.departs;
-      if (way.departs <= now) {
-        auto const delay = announced_delay(seats, way);
+      if (auto const delay = announced_delay(seats, way);
+          way.departs <= now || delay < seconds{0}) {
         answer.overdue.push_back({way, delay});
         leaves += delay;
         if (leaves <= now) {
           answer.from = std::max(answer.from, leaves);
           continue;
         }
-        answer.from = std::max(answer.from, way.departs);
+        if (way.departs <= now) answer.from = std::max(answer.from, way.departs);
       }
       auto const opens = start(run, way.departure, way.from);
       answer.until = std::min(answer.until, std::min(leaves, opens.value_or(leaves)));
       if (quotas != nullptr && quotas->policy_for(way.departure) != nullptr) {
         answer.until = std::min(answer.until, now + kReleasesSeenAfter);
       }
-      auto const* const counts = seats.find(way.departure);
-      answer.counts.emplace_back(way.departure, counts != nullptr ? counts->version() : 0);
+      answer.counts.emplace_back(way.departure, version);
       say(way, run, counts, opens);
     }
     return answer;

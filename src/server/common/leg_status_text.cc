@@ -16,7 +16,7 @@ void append_leg_status(std::string& out,
   out += ",\"status\":\"";
   out += status_name(status.cancelled, is_late);
   out += "\",\"expected_departs_at\":";
-  auto const leaves = departs + status.departure_delay;
+  auto const leaves = departs + status.departure_shift();
   append_time(out, leaves, departs_offset);
   out += ",\"expected_arrives_at\":";
   // Delays are announced stop by stop, and may contradict each other.

@@ -100,7 +100,7 @@ void append_ticket_route(std::string& out, wire_names const& names, ticket_route
   auto const& now = route.current();
   append_leg_facts(out, names, route.sold);
   out += ",\"expected_departs_at\":";
-  append_time(out, now.from.at + route.status.departure_delay, now.from.utc_offset);
+  append_time(out, now.from.at + route.status.departure_shift(), now.from.utc_offset);
   out += ",\"expected_arrives_at\":";
   append_time(out, expected_arrival(route), now.to.utc_offset);
   append_schedule_change(out, names, route);

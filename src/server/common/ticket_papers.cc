@@ -123,7 +123,7 @@ printed_station printed_names(station_facts const& at, paper_language language) 
 std::string times_text(leg_facts const& leg,
                        paper_language language,
                        leg_status const& status = {}) {
-  auto const leaves = local(leg.from, status.departure_delay);
+  auto const leaves = local(leg.from, status.departure_shift());
   auto arrival = leg.to;
   arrival.at = expected_arrival(leg, status);
   return fmt::format("{} {} – {}", numeric_date(printed_day(leaves), language),
@@ -143,6 +143,9 @@ std::vector<std::string> change_notes(timetable const& schedule,
   }
   if (status.cancelled) {
     out.emplace_back(say("ticket.change.cancelled"));
+  } else if (status.early_by > seconds{0}) {
+    out.push_back(
+        say("ticket.change.early", {{"times", times_text(route.current(), say.in, status)}}));
   } else if (status.departure_delay > seconds{0} || status.arrival_delay > seconds{0}) {
     out.push_back(
         say("ticket.change.delayed", {{"times", times_text(route.current(), say.in, status)}}));
@@ -251,7 +254,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .document = who ? who->masked_number : "",
           .price = printed_money(t.price, order.money, language),
           .barcode = {},
-          .departs_at = leg.from.at + route.status.departure_delay,
+          .departs_at = leg.from.at + route.status.departure_shift(),
           .arrives_at = expected_arrival(route),
           .changes = change_notes(schedule, route, say),
           .is_test = order.is_test,

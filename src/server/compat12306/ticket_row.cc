@@ -139,6 +139,8 @@ void ticket_rows::put_sale(ticket_fields& out,
   auto const status = status_of(counts, run, way.from, way.to);
   if (auto const late = status.leg.departure_delay / std::chrono::minutes{1}; late > 0) {
     out[kDelayField] = fmt::format("delay:{}", late);
+  } else if (auto const early = status.leg.early_by / std::chrono::minutes{1}; early > 0) {
+    out[kDelayField] = fmt::format("early:{}", early);
   }
   if (!status.is_sold()) {
     out[1] = status.leg.cancelled ? "列车停运" : "暂停发售";

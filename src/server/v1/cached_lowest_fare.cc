@@ -77,7 +77,7 @@ struct cached_lowest_fare::priced_day {
   void add(journey_finder& finder, service_day day, std::vector<planned_journey> found) {
     for (auto& offer : finder.offers(std::move(found))) {
       auto const& first = offer.way.legs.front();
-      auto const delay = offer.legs.front().status.leg.departure_delay;
+      auto const delay = offer.legs.front().status.leg.departure_shift();
       fares.push_back({.fare = listed_fare_of(offer, finder),
                        .time_of_departure = finder.time_of_departure(first, day),
                        .last_boarding = finder.last_boarding(first, delay)});

@@ -144,7 +144,7 @@ std::chrono::minutes journey_finder::local_time(direct_journey const& leg,
 
 // Until its scheduled time has passed, a late train may still leave on time.
 instant journey_finder::last_boarding(direct_journey const& leg, seconds delay) const {
-  return leg.departs > now() ? leg.departs : leg.departs + delay;
+  return leg.departs + (leg.departs > now() ? std::min(delay, seconds{0}) : delay);
 }
 
 bool journey_finder::can_be_caught(observed_leg const& seen) const {

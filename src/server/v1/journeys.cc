@@ -25,7 +25,7 @@ namespace {
 constexpr std::size_t kShownMax = 50;
 
 std::int64_t rank_in(journey_order order, journey_offer const& j) {
-  auto const departs = j.way.departs() + j.legs.front().status.leg.departure_delay;
+  auto const departs = j.way.departs() + j.legs.front().status.leg.departure_shift();
   auto const arrives = j.way.arrives() + j.legs.back().status.leg.arrival_delay;
   switch (order) {
     case journey_order::departure:

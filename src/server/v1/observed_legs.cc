@@ -29,12 +29,20 @@ class observed_delays final : public known_delays {
   seconds departure_delay(train_stop at) const override {
     return seconds{observe(at).departure_delay_s};
   }
+  seconds early_departure(train_stop at) const override {
+    if (live_.early_departure(at) != seconds{0}) return known_delays::early_departure(at);
+    not_early_.emplace_back(at.departure, at.stop);
+    return seconds{0};
+  }
   bool is_missed(seconds scheduled_gap, seconds expected_gap) const override {
     return live_.is_missed(scheduled_gap, expected_gap);
   }
 
   bool arrived_on_time(direct_journey const& leg) const {
     return std::ranges::find(on_time_, std::pair{leg.departure, leg.to}) != on_time_.end();
+  }
+  bool was_not_early(direct_journey const& leg) const {
+    return std::ranges::find(not_early_, std::pair{leg.departure, leg.from}) != not_early_.end();
   }
 
  private:
@@ -49,6 +57,7 @@ class observed_delays final : public known_delays {
   leg_observer const& observer_;
   std::vector<observed_leg>& observed_;
   mutable std::vector<std::pair<departure_id, stop_index>> on_time_;
+  mutable std::vector<std::pair<departure_id, stop_index>> not_early_;
 };
 
 }  // namespace
@@ -114,6 +123,7 @@ std::vector<planned_journey> leg_observer::plan(planner const& routes,
       auto assumed = seen.state;
       assumed.runs = assumed.is_bookable = true;
       if (assumed.arrival_delay_s != 0 && delays.arrived_on_time(leg)) assumed.arrival_delay_s = 0;
+      if (assumed.departure_delay_s < 0 && delays.was_not_early(leg)) assumed.departure_delay_s = 0;
       // One that changed while the planner ran gets a version that makes the next request look
       // again.
       observed.push_back({.leg = leg,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -30,7 +31,10 @@ struct observed_leg {
   leg_state state{};
 
   instant expected_departure() const { return leg.departs + seconds{state.departure_delay_s}; }
-  instant expected_arrival() const { return leg.arrives + seconds{state.arrival_delay_s}; }
+  // As the planner counts it: never early.
+  instant expected_arrival() const {
+    return leg.arrives + seconds{std::max(state.arrival_delay_s, 0)};
+  }
 };
 
 // Reads legs for one party at one moment. Its arguments outlive it.

@@ -12,6 +12,7 @@
 #include "retail/trips/trip_feed.h"
 #include "retail/trips/trip_list.h"
 #include "server/common/caller.h"
+#include "server/common/delay_minutes.h"
 #include "server/common/guest_caller.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -172,7 +173,8 @@ contract::Notice order_notice_json(notice const& n) {
           .order_id = to_text(n.order),
           .new_order_id = n.other.transform([](order_id id) { return to_text(id); }),
           .returned = contract::money(n.amount, n.money),
-          .delay_minutes = contract::only_if(has_delay, delay.count()),
+          .delay_minutes = contract::only_if(has_delay, late_minutes(delay)),
+          .early_minutes = n.kind == notice_kind::delayed ? early_minutes(n.delay) : std::nullopt,
           .fee_free = contract::only_if(n.fee_free, true)};
 }
 

@@ -29,8 +29,9 @@ bool leaves_in_time(timetable const& t, journey_question const& q, station_id fr
 }
 
 instant arrival_with(known_delays const* delays, direct_journey const& leg) {
-  return delays != nullptr ? leg.arrives + delays->arrival_delay({leg.departure, leg.to})
-                           : leg.arrives;
+  return delays != nullptr
+             ? leg.arrives + std::max(delays->arrival_delay({leg.departure, leg.to}), seconds{0})
+             : leg.arrives;
 }
 
 // Tries all legs after what was travelled so far.
@@ -48,7 +49,10 @@ struct attempt {
     if (before == nullptr) {
       auto const is_awaited = q.delays != nullptr && at < q.not_before &&
                               at + q.delays->departure_delay(next) >= q.not_before;
-      return among(q.from, from) && leaves_in_time(t, q, from, is_awaited ? q.not_before : at);
+      auto const is_gone =
+          q.delays != nullptr && at + q.delays->departure_delay(next) < q.not_before;
+      return !is_gone && among(q.from, from) &&
+             leaves_in_time(t, q, from, is_awaited ? q.not_before : at);
     }
     if (at < before->arrives || at > before->arrives + rules.wait_max) {
       return false;

@@ -448,13 +448,16 @@ TEST(planning_by_exact_search, agrees_with_walks_between_stations) {
   EXPECT_GT(changed_by_walks, 100);
 }
 
-// Half of the trains are up to four hours late, and lose more time at each stop.
+// Half of the trains are up to four hours late, a quarter up to two hours early. They lose more
+// time at each stop.
 class random_delays final : public known_delays {
  public:
   seconds arrival_delay(train_stop where) const override {
     auto random = test::seeded_rng{std::hash<departure_id>{}(where.departure)};
     if (random.below(2) == 0) {
-      return {};
+      return random.below(2) == 0 ? seconds{}
+                                  : std::chrono::minutes{position(where.stop) * 5} -
+                                        std::chrono::minutes{random.below(120)};
     }
     return std::chrono::minutes{random.below(240) + position(where.stop) * 5};
   }
@@ -464,7 +467,7 @@ class random_delays final : public known_delays {
   }
 };
 
-TEST(planning_by_exact_search, agrees_when_trains_are_late) {
+TEST(planning_by_exact_search, agrees_when_trains_are_late_or_early) {
   auto const delays = random_delays{};
   auto replanned = 0;
   for (auto seed = std::uint64_t{1}; seed <= 80; ++seed) {

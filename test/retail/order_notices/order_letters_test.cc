@@ -220,6 +220,18 @@ TEST_F(letters_about_orders, give_a_delay_and_promise_nothing_else) {
   EXPECT_FALSE(email_says(all[0], "without a fee"));
 }
 
+TEST_F(letters_about_orders, say_that_a_train_leaves_early) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto const all = told_of(
+      {departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{-900, -900}, {}}},
+       order_affected{order_number(1), order_change::delayed, {0}, {}, true, seconds{-900}}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(outbound::text_of(all[0], "Rail").subject.starts_with("Leaving early: G1"));
+  EXPECT_TRUE(email_says(all[0], "15 min early, expected to leave Sun 22 Nov 2026, 07:45"));
+  EXPECT_TRUE(email_says(all[0], "Departs: Sun 22 Nov 2026, 07:45 (expected, 15 min early)"));
+}
+
 TEST_F(letters_about_orders, skip_the_hold_of_a_guest_and_call_that_of_an_account_unpaid) {
   buy(1, kAlice);
   auto const stopped = order_affected{order_number(1), order_change::not_running, {0}, {}, true};

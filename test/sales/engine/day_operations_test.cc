@@ -192,6 +192,52 @@ TEST_F(day_operations, notify_a_skipped_stop_to_its_passengers_alone_until_it_is
   EXPECT_TRUE(d.ask(from_there).has_value());
 }
 
+TEST_F(day_operations, keep_the_refund_deadline_of_a_train_that_leaves_early) {
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  EXPECT_TRUE(effects_of(report_running{kFeeder, {{stop(kFeeder, 0), {}, -minutes{4}}}}).empty());
+  d.clock.advance(route(1).sold.from.at - minutes{2} - d.clock.now());
+  EXPECT_TRUE(d.ask(refund_tickets{{0, 1}, account_id{1}, {}}).has_value());
+}
+
+TEST_F(day_operations, notify_an_early_departure_again_when_it_is_earlier_or_over) {
+  auto const leave = [&](int early) {
+    auto const by = -minutes{early};
+    return effects_of(report_running{kFeeder, {{stop(kFeeder, 0), by, by}}});
+  };
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  sell(2, {leg_of(kFeeder.service, 1, 2)});
+  auto const first = leave(5);
+  ASSERT_EQ(first.size(), 1U);
+  EXPECT_EQ(first[0].delay, -minutes{5});
+  EXPECT_TRUE(route(1).fee_free);
+  EXPECT_TRUE(leave(9).empty());
+  EXPECT_EQ(leave(10).size(), 1U);
+  EXPECT_EQ(leave(0).size(), 1U);
+}
+
+TEST_F(day_operations, notify_a_connection_that_leaves_too_early) {
+  sell(1, {leg_of(kFeeder.service, 0, 2), leg_of(kOnward.service, 0, 1)});
+  auto const missed = effects_of(report_running{kOnward, {{stop(kOnward, 0), {}, -minutes{15}}}});
+  ASSERT_FALSE(missed.empty());
+  EXPECT_EQ(missed[0].change, order_change::connection_missed);
+}
+
+TEST_F(day_operations, restore_what_lies_under_a_feed_from_a_snapshot) {
+  delay(10);
+  effects_of(report_running{
+      kFeeder,
+      {{stop(kFeeder, 0), {}, -minutes{5}}, {.stop = stop(kFeeder, 1), .is_skipped = true}}});
+  effects_of(set_sales_closed{kFeeder, false});
+  auto const status = *d.seats.find(kFeeder)->status();
+  ASSERT_TRUE(status.by_staff && !status.reopened.empty());
+  auto out = byte_writer{};
+  d.machine.save(out);
+  auto restored = test::desk{world};
+  auto in = byte_reader{out.bytes()};
+  restored.machine.load(in);
+  EXPECT_EQ(*restored.seats.find(kFeeder)->status(), status);
+}
+
 TEST_F(day_operations, refund_nobody_who_had_arrived_when_the_train_was_cancelled) {
   sell(1, {leg_of(kFeeder.service, 0, 1)});
   sell(2, {leg_of(kFeeder.service, 0, 2)});

@@ -270,6 +270,19 @@ departure_status take(bool present, wire::DepartureStatus const& in) {
     out.skipped.push_back(stop_index{narrow<std::uint16_t>(known(each).stop())});
   }
   out.is_back_to_normal = narrow<bool>(in.back_to_normal());
+  if (in.has_by_staff()) {
+    auto& own = out.by_staff.emplace();
+    for (auto const& delay : known(in.by_staff()).delays()) {
+      own.delays_s.push_back(known(delay).seconds());
+    }
+    for (auto const& delay : in.by_staff().arrival_delays()) {
+      own.arrival_delays_s.push_back(known(delay).seconds());
+    }
+    own.platforms = take_texts(in.by_staff().platforms());
+  }
+  for (auto const& each : in.reopened()) {
+    out.reopened.push_back(stop_index{narrow<std::uint16_t>(known(each).stop())});
+  }
   return out;
 }
 

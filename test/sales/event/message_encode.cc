@@ -207,6 +207,21 @@ void put(wire::DepartureStatus* out, departure_status const& in) {
     out->add_skipped()->set_stop(std::to_underlying(stop));
   }
   out->set_back_to_normal(in.is_back_to_normal ? 1 : 0);
+  if (in.by_staff) {
+    auto* const own = out->mutable_by_staff();
+    for (auto const delay : in.by_staff->delays_s) {
+      own->add_delays()->set_seconds(delay);
+    }
+    for (auto const delay : in.by_staff->arrival_delays_s) {
+      own->add_arrival_delays()->set_seconds(delay);
+    }
+    for (auto const& platform : in.by_staff->platforms) {
+      own->add_platforms()->set_text(platform);
+    }
+  }
+  for (auto const stop : in.reopened) {
+    out->add_reopened()->set_stop(std::to_underlying(stop));
+  }
 }
 
 template <typename Wire>

@@ -113,7 +113,12 @@ class random_events {
     return flag() ? std::optional{leg_facts{departure(), some(text()), text(), end(), end()}}
                   : std::nullopt;
   }
-  departure_status status() { return {some(small()), some(text()), flag()}; }
+  departure_status status() {
+    auto out = departure_status{some(small()), some(text()), flag()};
+    if (flag()) out.by_staff = {some(small()), some(small()), some(text())};
+    out.reopened = some(stop());
+    return out;
+  }
   std::vector<seat_block> blocks() {
     return some(seat_block{place_class_id{2}, seat(), stop(), stop(), text(), text()});
   }

@@ -2,6 +2,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <future>
 #include <map>
 #include <set>
 #include <string>
@@ -81,6 +82,18 @@ class search_cache : public testing::TestWithParam<std::uint64_t> {
     return response;
   }
 
+  // As a realtime feed reports it.
+  void leave_early(std::string const& departure, seconds by) {
+    auto report = report_running{.departure = parse_departure_id(departure).value(), .stops = {}};
+    for (auto const& each : network.schedule.find(report.departure.service)->calls) {
+      report.stops.push_back({.stop = {each.at, {}}, .arrival_delay = -by, .departure_delay = -by});
+    }
+    auto answer = std::promise<bool>{};
+    world.sales().submit_operation(
+        std::move(report), [&](result<void> const& made) { answer.set_value(made.has_value()); });
+    done["early"] += answer.get_future().get() ? 1 : 0;
+  }
+
   void random_step() {
     auto const train = below(kTrains);
     auto const id = departure(train, below(3) == 0 ? 0 : 1);
@@ -96,6 +109,8 @@ class search_cache : public testing::TestWithParam<std::uint64_t> {
       post(orders.back() + "/payments", R"({"method":"sandbox"})", buyer);
     } else if (kind < 23 && !orders.empty()) {
       post(orders[below(orders.size())] + "/refunds", "{}", buyer);
+    } else if (kind < 26) {
+      leave_early(id, std::chrono::minutes{30 * below(4)});
     } else if (kind < 33) {
       if (kind % 2 == 0 || late.empty()) late.push_back(admin);
       post(late[below(late.size())] + "/delay", fmt::format(R"({{"minutes":{}}})", 30 * below(5)),
@@ -180,7 +195,8 @@ TEST_P(search_cache, equals_a_new_search_after_sales_refunds_delays_and_versions
           << times << " at step " << step;
     }
   }
-  for (auto const* const kind : {"payments", "refunds", "delay"}) EXPECT_GT(done[kind], 2) << kind;
+  for (auto const* const kind : {"payments", "refunds", "delay", "early"})
+    EXPECT_GT(done[kind], 2) << kind;
 }
 
 TEST_P(search_cache, returns_on_a_later_day_share_an_entry) {

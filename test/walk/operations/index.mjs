@@ -11,6 +11,7 @@ import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
 import { operator } from './operator.mjs'
 import { reading } from './reading.mjs'
+import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...recovery }
+export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }

@@ -10100,6 +10100,8 @@ export interface components {
             /** @description The longest delay at any stop that is served. */
             delay_minutes: number;
             departure_id: string;
+            /** @description The most that it is early, if it is late nowhere. */
+            early_minutes?: number;
             /** @description Tickets of unpaid orders. */
             held: number;
             kind: string;
@@ -10225,6 +10227,8 @@ export interface components {
              * @description As scheduled. Absent at the last stop of the route.
              */
             departs_at?: string;
+            /** @description Present if the train is early here. */
+            early_minutes?: number;
             /** @description Only where it is known. */
             platform?: string;
             /** @description False if the departure is cancelled, or shortened so that it does not call here. */
@@ -11580,6 +11584,8 @@ export interface components {
             status: "runs" | "shortened" | "cancelled" | "over";
             stops: {
                 delay_minutes: number;
+                /** @description Present if the train is early here. */
+                early_minutes?: number;
                 /** @description Only where it is known. */
                 platform?: string;
                 /** @description Present if a realtime feed says that the train does not stop here. */
@@ -13071,7 +13077,7 @@ export interface components {
             to: components["schemas"]["StationRef"];
         };
         /**
-         * @description How a leg runs on the day. `delayed`: it leaves or arrives late. `cancelled`: the train does not run, or not between these stations.
+         * @description How a leg runs on the day. `delayed`: it leaves or arrives late; an early leg is `scheduled`, with earlier expected times. `cancelled`: the train does not run, or not between these stations.
          * @enum {string}
          */
         LegStatus: "scheduled" | "delayed" | "cancelled";
@@ -13802,6 +13808,8 @@ export interface components {
             at: string;
             /** @description Of `delayed` and `connection_missed`. */
             delay_minutes?: number;
+            /** @description Of `delayed`, if the train leaves early. */
+            early_minutes?: number;
             /**
              * @description Present if the change gave a right to a refund or change without a fee.
              * @constant

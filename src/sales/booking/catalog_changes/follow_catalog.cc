@@ -12,12 +12,10 @@ namespace chepiao {
 namespace {
 
 // An added stop has the delay of the stop before it, and no platform.
-departure_status followed_status(departure_row const& row, new_course const& course) {
-  if (!row.status) {
-    return {};
-  }
+departure_status followed_times(departure_status const& was,
+                                departure_row const& row,
+                                new_course const& course) {
   auto const stops = course.route.run.stops.size();
-  auto const& was = *row.status;
   auto out = departure_status{.delays_s = std::vector<std::int32_t>(stops),
                               .platforms = std::vector<std::string>(stops),
                               .sales_closed = was.sales_closed,
@@ -34,15 +32,38 @@ departure_status followed_status(departure_row const& row, new_course const& cou
       out.platforms[position(*stop)] = was.platform_at(old);
     }
   }
+  return out;
+}
+
+// All stops stay all stops.
+std::vector<stop_index> followed_stops(std::vector<stop_index> const& was,
+                                       departure_row const& row,
+                                       new_course const& course) {
+  auto out = std::vector<stop_index>{};
+  for (auto i = std::size_t{0}; i < course.route.run.stops.size(); ++i) {
+    auto const stop = stop_index{static_cast<std::uint16_t>(i)};
+    if (was.size() >= row.stops ||
+        std::ranges::any_of(was, [&](stop_index old) { return course.stops[old] == stop; })) {
+      out.push_back(stop);
+    }
+  }
+  return out;
+}
+
+departure_status followed_status(departure_row const& row, new_course const& course) {
+  if (!row.status) {
+    return {};
+  }
+  auto const& was = *row.status;
+  auto out = followed_times(was, row, course);
+  if (was.by_staff) {
+    out.by_staff = times_in(followed_times(without_feed_times(was), row, course));
+  }
+  out.skipped = followed_stops(was.skipped, row, course);
+  out.reopened = followed_stops(was.reopened, row, course);
   auto times = std::vector<scheduled_stop>{};
   for (auto const& each : course.route.run.stops) {
-    auto const stop = stop_index{static_cast<std::uint16_t>(times.size())};
     times.push_back({each.arrives_s, each.departs_s});
-    if (was.skips_all(row.stops) || std::ranges::any_of(was.skipped, [&](stop_index old) {
-          return course.stops[old] == stop;
-        })) {
-      out.skipped.push_back(stop);
-    }
   }
   return settled(std::move(out), was, times);
 }

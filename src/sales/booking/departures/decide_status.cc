@@ -41,8 +41,20 @@ void spell_out_delays(departure_status& status, std::size_t stops) {
   }
 }
 
-bool is_possible_delay(seconds delay) {
-  return seconds{0} <= delay && delay <= departure_status::kDelayMax;
+bool is_possible_delay(seconds delay, seconds least) {
+  return least <= delay && delay <= departure_status::kDelayMax;
+}
+
+// Staff change what is shown, and what remains when a feed takes its word back.
+template <typename Change>
+departure_status changed_by_staff(departure_status status, Change change) {
+  if (status.by_staff) {
+    auto own = without_feed_times(status);
+    change(own);
+    status.by_staff = times_in(own);
+  }
+  change(status);
+  return status;
 }
 
 bool is_platform_name(std::string const& text) {
@@ -55,17 +67,19 @@ bool is_platform_name(std::string const& text) {
 result<outcome> decide(book const& b, sale const& s, delay_departure const& asked, instant now) {
   auto there = TRY(check_announcement(b, s, asked.departure, now));
   auto next = there.status();
-  spell_out_delays(next, there.stations.size());
   auto first = std::size_t{0};
   for (auto const& each : asked.delays) {
-    if (!is_possible_delay(each.delay)) {
+    if (!is_possible_delay(each.delay, seconds{0})) {
       return refuse(refusal_code::invalid_field, "minutes");
     }
     auto const stop = TRY(there.find(each.stop, first, "from"));
-    for (auto* const delays : {&next.delays_s, &next.arrival_delays_s}) {
-      std::ranges::fill(std::span{*delays}.subspan(stop),
-                        static_cast<std::int32_t>(each.delay.count()));
-    }
+    next = changed_by_staff(std::move(next), [&](departure_status& status) {
+      spell_out_delays(status, there.stations.size());
+      for (auto* const delays : {&status.delays_s, &status.arrival_delays_s}) {
+        std::ranges::fill(std::span{*delays}.subspan(stop),
+                          static_cast<std::int32_t>(each.delay.count()));
+      }
+    });
     first = stop + 1;
   }
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
@@ -78,7 +92,8 @@ result<outcome> decide(book const& b, sale const& s, report_running const& asked
   next.platforms.resize(there.stations.size());
   auto first = std::size_t{0};
   for (auto const& each : asked.stops) {
-    if (!is_possible_delay(each.arrival_delay) || !is_possible_delay(each.departure_delay)) {
+    if (!is_possible_delay(each.arrival_delay, -departure_status::kEarlyMax) ||
+        !is_possible_delay(each.departure_delay, -departure_status::kEarlyMax)) {
       return refuse(refusal_code::invalid_field, "minutes");
     }
     if (!is_platform_name(each.platform)) {
@@ -91,15 +106,14 @@ result<outcome> decide(book const& b, sale const& s, report_running const& asked
     first = *found + 1;
     next.arrival_delays_s[*found] = static_cast<std::int32_t>(each.arrival_delay.count());
     next.delays_s[*found] = static_cast<std::int32_t>(each.departure_delay.count());
-    if (!each.platform.empty()) {
-      next.platforms[*found] = each.platform;
-    }
+    next.platforms[*found] = each.platform;
     auto const stop = stop_index{static_cast<std::uint16_t>(*found)};
     std::erase(next.skipped, stop);
     if (each.is_skipped) {
       next.skipped.insert(std::ranges::lower_bound(next.skipped, stop), stop);
     }
   }
+  next = overlaid(there.status(), std::move(next), there.stations.size());
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
 }
 
@@ -107,9 +121,10 @@ result<outcome> decide(book const& b, sale const& s, set_platform const& asked, 
   auto there = TRY(check_announcement(b, s, asked.departure, now));
   auto const stop = TRY(there.find(asked.stop, 0, "station"));
   if (!is_platform_name(asked.platform)) return refuse(refusal_code::invalid_field, "platform");
-  auto next = there.status();
-  next.platforms.resize(there.stations.size());
-  next.platforms[stop] = asked.platform;
+  auto next = changed_by_staff(there.status(), [&](departure_status& status) {
+    status.platforms.resize(there.stations.size());
+    status.platforms[stop] = asked.platform;
+  });
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
 }
 
@@ -117,8 +132,8 @@ result<outcome> decide(book const& b, sale const& s, set_sales_closed const& ask
   auto there = TRY(check_announcement(b, s, asked.departure, now));
   auto next = there.status();
   next.sales_closed = asked.closed;
-  if (!asked.closed) {
-    next.skipped.clear();
+  if (!asked.closed && !next.skipped.empty()) {
+    next.reopened = std::exchange(next.skipped, {});
   }
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
 }

@@ -104,8 +104,7 @@ class status_change {
         for (auto const i : leg.tickets) {
           auto const& t = order.tickets[i];
           auto& route = order.routes[i];
-          route.status.departure_delay = next_.delay_at(t.from);
-          route.status.arrival_delay = next_.arrival_delay_at(t.to);
+          route.status.set_times(next_, t.from, t.to);
           route.status.cancelled = next_.skips_either(t.from, t.to);
           route.fee_free = route.fee_free || has_ticket(freed, {order.order, i});
         }
@@ -169,7 +168,16 @@ class status_change {
     return late > seconds{0} && late >= sale_.rules.limits.delay_notice;
   }
 
+  // Until the scheduled time, for which its passengers would come.
+  bool leaves_early(booked_leg const& leg) const {
+    return is_notable(-leg.departure_delay) && now_ < leg.departs();
+  }
+
   bool is_news(seconds late, seconds notified, booked_leg const& leg) const {
+    if (late < seconds{0}) return notified >= seconds{0} || is_notable(notified - late);
+    if (notified < seconds{0}) {
+      return is_notable(late) || (leg.departure_delay >= seconds{0} && now_ < leg.departs());
+    }
     if (notified == seconds{0}) {
       // Somebody who bought during a delay knows it from the confirmation.
       return is_notable(late) ||
@@ -181,10 +189,13 @@ class status_change {
   }
 
   std::optional<order_affected> delay(order_row const& order, booked_leg const& leg) const {
-    auto const late = std::max(leg.departure_delay, leg.arrival_delay);
-    auto fee_free = late > seconds{0} && late >= sale_.rules.limits.fee_free_delay
-                        ? not_yet_fee_free(order, leg)
-                        : std::vector<std::uint8_t>{};
+    auto const late = leaves_early(leg)
+                          ? leg.departure_delay
+                          : std::max({leg.departure_delay, leg.arrival_delay, seconds{0}});
+    auto fee_free =
+        leaves_early(leg) || (late > seconds{0} && late >= sale_.rules.limits.fee_free_delay)
+            ? not_yet_fee_free(order, leg)
+            : std::vector<std::uint8_t>{};
     if (fee_free.empty() && !is_news(late, book_.notified_delay(order, leg.tickets.front()), leg)) {
       return std::nullopt;
     }

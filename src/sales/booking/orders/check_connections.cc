@@ -47,8 +47,7 @@ std::vector<journey_leg> expected_legs(timetable const& schedule,
     auto const [from, to] = place.stops;
     auto route = ticket_route{.sold = leg_of(schedule, *place.train, place.id.day, from, to)};
     if (place.opened != nullptr && place.opened->status) {
-      route.status.departure_delay = place.opened->status->delay_at(from);
-      route.status.arrival_delay = place.opened->status->arrival_delay_at(to);
+      route.status.set_times(*place.opened->status, from, to);
     }
     out.push_back(
         {.tickets = {}, .route = std::move(route), .departure = place.id, .from = from, .to = to});

@@ -122,31 +122,52 @@ leg_facts get_leg(byte_reader& in) {
 constexpr auto kSalesClosedFlag = 1U;
 constexpr auto kBackToNormalFlag = 2U;
 constexpr auto kMoreListsFlag = 4U;
+constexpr auto kByStaffFlag = 8U;
+constexpr auto kReopenedFlag = 16U;
 
 void put(byte_writer& out, departure_status const& status) {
   auto const put_delay = [&](std::int32_t delay) { out.put(delay); };
+  auto const put_stop = [&](stop_index stop) { out.put(stop); };
   put_list(out, status.delays_s, put_delay);
   put_strings(out, status.platforms);
   auto const has_more = !status.arrival_delays_s.empty() || !status.skipped.empty();
-  out.put(static_cast<std::uint8_t>((status.sales_closed ? kSalesClosedFlag : 0) |
-                                    (status.is_back_to_normal ? kBackToNormalFlag : 0) |
-                                    (has_more ? kMoreListsFlag : 0)));
+  out.put(static_cast<std::uint8_t>(
+      (status.sales_closed ? kSalesClosedFlag : 0) |
+      (status.is_back_to_normal ? kBackToNormalFlag : 0) | (has_more ? kMoreListsFlag : 0) |
+      (status.by_staff ? kByStaffFlag : 0) | (status.reopened.empty() ? 0 : kReopenedFlag)));
   if (has_more) {
     put_list(out, status.arrival_delays_s, put_delay);
-    put_list(out, status.skipped, [&](stop_index stop) { out.put(stop); });
+    put_list(out, status.skipped, put_stop);
+  }
+  if (status.by_staff) {
+    put_list(out, status.by_staff->delays_s, put_delay);
+    put_list(out, status.by_staff->arrival_delays_s, put_delay);
+    put_strings(out, status.by_staff->platforms);
+  }
+  if (!status.reopened.empty()) {
+    put_list(out, status.reopened, put_stop);
   }
 }
 
 departure_status get_status(byte_reader& in) {
   auto const get_delay = [&] { return in.get<std::int32_t>(); };
+  auto const get_stop = [&] { return in.get<stop_index>(); };
   auto out = departure_status{.delays_s = get_list(in, get_delay), .platforms = get_strings(in)};
   auto const flags = unsigned{in.get<std::uint8_t>()};
-  require_intact(flags < 2 * kMoreListsFlag, "routes: a status with unknown flags");
+  require_intact(flags < 2 * kReopenedFlag, "routes: a status with unknown flags");
   out.sales_closed = (flags & kSalesClosedFlag) != 0;
   out.is_back_to_normal = (flags & kBackToNormalFlag) != 0;
   if ((flags & kMoreListsFlag) != 0) {
     out.arrival_delays_s = get_list(in, get_delay);
-    out.skipped = get_list(in, [&] { return in.get<stop_index>(); });
+    out.skipped = get_list(in, get_stop);
+  }
+  if ((flags & kByStaffFlag) != 0) {
+    out.by_staff = {.delays_s = get_list(in, get_delay),
+                    .arrival_delays_s = get_list(in, get_delay),
+                    .platforms = get_strings(in)};
+  }
+  if ((flags & kReopenedFlag) != 0) {
+    out.reopened = get_list(in, get_stop);
   }
   return out;
 }

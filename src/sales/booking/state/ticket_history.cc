@@ -84,8 +84,7 @@ ticket_route book::route_of(std::uint32_t ticket, bool is_live) const {
   out.status.cancelled = is_not_run(ticket);
   if (auto const& status = departure(t).status;
       status != nullptr && t.place != ticket_place::none) {
-    out.status.departure_delay = status->delay_at(t.from);
-    out.status.arrival_delay = status->arrival_delay_at(t.to);
+    out.status.set_times(*status, t.from, t.to);
     out.status.cancelled |= status->skips_either(t.from, t.to);
     out.status.departure_platform = status->platform_at(t.from);
     out.status.arrival_platform = status->platform_at(t.to);

@@ -10,6 +10,7 @@
 #include "catalog/timetable/service_mode.h"
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
+#include "server/common/delay_minutes.h"
 #include "server/common/product_json.h"
 #include "server/common/service_labels.h"
 #include "server/common/wire_names.h"
@@ -40,10 +41,11 @@ contract::BoardStop board_stop_json(departure_record const& d, stop_index at) {
               at < last_stop_of(d),
               contract::timestamp{d.departs_at(at), seconds{stop.departure_offset_s}}),
           .skipped = contract::only_if(d.status.skips(at), true),
-          .arrival_delay_minutes =
-              contract::only_if(arrival_delay != delay, arrival_delay.count() / 60),
+          .arrival_delay_minutes = contract::only_if(
+              late_minutes(arrival_delay) != late_minutes(delay), late_minutes(arrival_delay)),
           .platform = contract::unless_empty(d.status.platform_at(at)),
-          .delay_minutes = delay.count() / 60,
+          .delay_minutes = late_minutes(delay),
+          .early_minutes = early_minutes(delay),
           .served = d.carries(at, at)};
 }
 
@@ -175,7 +177,8 @@ contract::BoardDeparture board_departure_json(timetable const& schedule,
           .skipped_stops = is_reported_cancelled || d.is_cancelled() ? 0 : d.status.skipped.size(),
           .status = d.is_cancelled() ? "cancelled" : (d.is_shortened() ? "shortened" : "runs"),
           .phase = enum_entry(kBoardPhases, phase_of(d, now)),
-          .delay_minutes = longest_delay(d).count() / 60,
+          .delay_minutes = late_minutes(longest_delay(d)),
+          .early_minutes = early_minutes(longest_delay(d)),
           .sales_closed = d.status.sales_closed || (run != nullptr && run->is_disputed) ||
                           is_reported_cancelled,
           .seats = sums.seats,

@@ -14,6 +14,7 @@
 #include "platform/text/json_fields.h"
 #include "sales/live_catalog/itinerary_of.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/delay_minutes.h"
 #include "server/console/audit_snapshots.h"
 #include "server/console/departures/day_commands.h"
 #include "server/console/endpoints.h"
@@ -42,7 +43,8 @@ auto run_stops_json(itinerary const& route, departure_status const& status) {
   for (auto i = std::size_t{0}; i < route.stops.size(); ++i) {
     auto const at = stop_index{static_cast<std::uint16_t>(i)};
     out.push_back({.station = run_station_json(route, at),
-                   .delay_minutes = status.delay_at(at).count() / 60,
+                   .delay_minutes = late_minutes(status.delay_at(at)),
+                   .early_minutes = early_minutes(status.delay_at(at)),
                    .skipped = contract::only_if(status.skips(at), true),
                    .platform = contract::unless_empty(status.platform_at(at))});
   }

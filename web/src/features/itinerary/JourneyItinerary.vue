@@ -2,7 +2,7 @@
 // The trains and connections of a journey as they run now. The slot adds a line to each leg.
 import { useI18n } from 'vue-i18n'
 import type { BookingJourney, JourneyLeg } from '@/api/types'
-import { delayMinutes } from '@/features/order/orderLegs'
+import { delayMinutes, earlyMinutes } from '@/features/order/orderLegs'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import TripTimes from '@/features/trip/TripTimes.vue'
 import { duration } from '@/i18n/format'
@@ -19,7 +19,8 @@ function badgesOf(leg: JourneyLeg): { text: string; look: string }[] {
   if (isCancelled(leg)) return [{ text: t('leg.badges.cancelled'), look: looks.danger }]
   if (!upcoming) return []
   return [
-    leg.status === 'delayed' && { text: t('trip.late', { delay: duration(delayMinutes(leg)) }), look: looks.warn },
+    earlyMinutes(leg) > 0 && { text: t('journey.early', { delay: duration(earlyMinutes(leg)) }), look: looks.warn },
+    leg.status === 'delayed' && !earlyMinutes(leg) && { text: t('trip.late', { delay: duration(delayMinutes(leg)) }), look: looks.warn },
     leg.state !== 'valid' && { text: t(`leg.badges.${leg.state}`), look: looks.danger },
     leg.schedule_change && { text: t('leg.badges.changed'), look: looks.warn },
     leg.departure_platform && { text: t('trip.platform', { mode: leg.mode, platform: leg.departure_platform }), look: looks.good },

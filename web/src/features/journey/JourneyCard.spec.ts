@@ -18,6 +18,11 @@ it('offers a waitlist only for a train that is sold', () => {
   for (const text of [card({ status: 'cancelled' }), card({ sales_closed: true })]) expect(text).not.toMatch(/wait|sold out/i)
 })
 
+it('shows that a train leaves early', () => {
+  const text = card({ expected_departs_at: '2026-12-31T06:00:00+08:00' })
+  for (const part of ['15 min early', 'Expected 06:00–11:40']) expect(text).toContain(part)
+})
+
 it('shows a delay and the platform', () => {
   const text = card({ status: 'delayed', expected_arrives_at: '2026-12-31T12:00:00+08:00', departure_platform: '7A' })
   for (const part of ['20 min late', 'Expected 06:15–12:00', 'Platform 7A']) expect(text).toContain(part)

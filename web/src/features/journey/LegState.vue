@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Leg } from '@/api/types'
-import { clockTime, duration, minutesBetween } from '@/i18n/format'
+import { clockTime, minutesBetween } from '@/i18n/format'
+import { delayText } from './delayText'
 import { isSold } from './legOffers'
 import { serviceTitle } from './serviceTitle'
 
@@ -11,7 +12,7 @@ const { leg } = defineProps<{ leg: Leg; named?: boolean }>()
 
 // That of the departure comes first, because people decide by it when to be at the station.
 const delay = computed(() => minutesBetween(leg.departs_at, leg.expected_departs_at) || minutesBetween(leg.arrives_at, leg.expected_arrives_at))
-// A new catalog version has moved the train since the page was loaded.
+// The train is early, or a new catalog version has moved it since the page was loaded.
 const isRetimed = computed(() => leg.status === 'scheduled' && (leg.expected_departs_at !== leg.departs_at || leg.expected_arrives_at !== leg.arrives_at))
 </script>
 
@@ -22,7 +23,7 @@ const isRetimed = computed(() => leg.status === 'scheduled' && (leg.expected_dep
       {{ $t('leg.badges.cancelled') }}
     </span>
     <template v-if="leg.status === 'delayed' || isRetimed">
-      <span v-if="!isRetimed" class="rounded-full bg-warn-soft px-2.5 py-0.5 font-semibold text-warn">{{ $t('journey.late', { delay: duration(delay) }) }}</span>
+      <span v-if="!isRetimed || delay < 0" class="rounded-full bg-warn-soft px-2.5 py-0.5 font-semibold text-warn">{{ delayText(delay) }}</span>
       <span class="text-warn">
         {{ $t('journey.expected', { times: `${clockTime(leg.expected_departs_at)}–${clockTime(leg.expected_arrives_at)}` }) }}
       </span>

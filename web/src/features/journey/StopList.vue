@@ -3,10 +3,11 @@ import { computed, shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Departure, Leg } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { clockTime, duration, minutesBetween } from '@/i18n/format'
+import { clockTime, minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
+import { delayText } from './delayText'
 import { riddenStops } from './riddenStops'
 
 const { leg } = defineProps<{ leg: Leg }>()
@@ -50,7 +51,7 @@ const stops = computed(() => {
         <span class="flex flex-wrap items-baseline gap-x-2 wrap-break-word break-keep max-sm:text-sm">
           <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
           <span v-if="stop.status === 'cancelled'" class="text-sm text-danger">{{ $t('leg.badges.cancelled') }}</span>
-          <span v-else-if="stop.status === 'delayed'" class="text-sm text-warn">{{ $t('journey.late', { delay: duration(stop.delay) }) }}</span>
+          <span v-else-if="stop.delay" class="text-sm text-warn">{{ delayText(stop.delay) }}</span>
           <span v-if="stop.platform" class="text-sm text-muted">{{ $t('journey.platform', { mode: leg.mode, platform: stop.platform }) }}</span>
         </span>
       </li>

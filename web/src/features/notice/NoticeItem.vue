@@ -21,8 +21,9 @@ const order = computed(() => {
   return legs.map(({ service, from, to }) => `${service} ${placeName(from)} → ${placeName(to)}`).join(' · ') || t('notice.order')
 })
 const details = computed(() => {
+  const early = notice.early_minutes && t('notice.early', { delay: duration(notice.early_minutes) })
   const delay = notice.delay_minutes ? t('notice.late', { delay: duration(notice.delay_minutes) }) : t('notice.onTime')
-  return [notice.kind === 'delayed' && delay, notice.fee_free && t('leg.feeFree')].filter(Boolean).join(' ')
+  return [notice.kind === 'delayed' && (early || delay), notice.fee_free && t('leg.feeFree')].filter(Boolean).join(' ')
 })
 </script>
 

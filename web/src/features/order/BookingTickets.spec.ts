@@ -36,6 +36,12 @@ it('leads to the new time, and shows what was booked beside it', () => {
   expect(view.find('article').text()).toMatch(/05:20\s*Booked 06:15/)
 })
 
+it('says that a train leaves early', () => {
+  const early = { expected_departs_at: '2026-12-31T06:00:00+08:00' }
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({ journeys: [sampleJourney({ legs: [sampleJourneyLeg(early)] })] }, [sampleTicket(1, early)]) } })
+  expect(view.find('[role=status]').text()).toMatch(/15 min early.*06:00–11:40/)
+})
+
 it('says what to do when a refund would leave a child alone', async () => {
   const problem = { code: 'child_alone', status: 422, text: { zh: '儿童须与成人同行', en: 'A child travels with an adult' }, field: 'ticket_ids' }
   vi.spyOn(api, 'refundQuote').mockRejectedValue(new ApiError(problem))

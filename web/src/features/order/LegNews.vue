@@ -6,7 +6,7 @@ import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
-import { delayMinutes } from './orderLegs'
+import { delayMinutes, earlyMinutes } from './orderLegs'
 
 // What has changed on one leg since the sale. Shows nothing if nothing has. `isOpen`: it has tickets to give back.
 const { leg, isOpen } = defineProps<{ leg: JourneyLeg; isOpen: boolean }>()
@@ -17,7 +17,8 @@ const now = computed(() => asItRuns(leg))
 const cancelled = computed(() => leg.status === 'cancelled')
 const missed = computed(() => leg.state === 'missed' || leg.state === 'unreachable')
 const isFree = computed(() => leg.fee_free && isOpen)
-const upset = computed(() => leg.status !== 'scheduled' || leg.schedule_change || missed.value || isFree.value)
+const early = computed(() => earlyMinutes(leg))
+const upset = computed(() => leg.status !== 'scheduled' || early.value || leg.schedule_change || missed.value || isFree.value)
 
 const times = ({ departs_at, arrives_at }: Times) =>
   departs_at && arrives_at ? `${dayText(dayOf(departs_at))} ${clockTime(departs_at)}–${clockTime(arrives_at)}` : ''
@@ -31,7 +32,8 @@ const times = ({ departs_at, arrives_at }: Times) =>
     </p>
     <p v-if="cancelled">{{ $t('leg.cancelled', { mode: leg.mode }) }}</p>
     <template v-else>
-      <p v-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delayMinutes(leg)), times: times(now) }) }}</p>
+      <p v-if="early">{{ $t('leg.early', { delay: duration(early), times: times(now) }) }}</p>
+      <p v-else-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delayMinutes(leg)), times: times(now) }) }}</p>
       <p v-if="leg.departure_platform">{{ $t('leg.platform', { mode: leg.mode, platform: leg.departure_platform }) }}</p>
       <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { mode: leg.mode, platform: leg.arrival_platform }) }}</p>
     </template>

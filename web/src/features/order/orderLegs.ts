@@ -10,5 +10,8 @@ export function delayMinutes(leg: OrderLeg): number {
   return Math.max(...(['departs_at', 'arrives_at'] as const).map((end) => minutesBetween(scheduled[end] ?? '', expected[end] ?? '') || 0))
 }
 
+// By how much a leg leaves before its scheduled time; 0 if it does not.
+export const earlyMinutes = (leg: OrderLeg): number => Math.max(0, minutesBetween(leg.expected_departs_at ?? '', (leg.schedule_change ?? leg).departs_at ?? '') || 0)
+
 // The legs an order goes over, as they run now, or the wishes while it waits for seats.
 export const orderLegs = ({ legs, waits_for }: Order) => (legs.length ? legs.map(asItRuns) : (waits_for?.wishes ?? []))

@@ -20,7 +20,7 @@ const format = useFormat()
 function departsText({ origin: { departs_at: at = '' } }: BoardDeparture) {
   return dayOf(at) === dayOf(asOf) ? clockTime(at) : `${dayText(dayOf(at))} ${clockTime(at)}`
 }
-const isDisrupted = (row: BoardDeparture) => row.status !== 'runs' || row.delay_minutes > 0 || row.sales_closed || Boolean(row.skipped_stops)
+const isDisrupted = (row: BoardDeparture) => row.status !== 'runs' || row.delay_minutes > 0 || Boolean(row.early_minutes) || row.sales_closed || Boolean(row.skipped_stops)
 const columns = computed<Column<BoardDeparture>[]>(() => [
   { id: 'service', header: t('c.dashboard.departures.train'), text: serviceTitle },
   { id: 'departs', header: t('c.dashboard.departures.departs') },

@@ -19,6 +19,7 @@ defineProps<{ departure: BoardDeparture }>()
       <StatusTag v-if="departure.status === 'shortened'" tone="warn">{{ $t('c.departures.board.states.shortened') }}</StatusTag>
       <StatusTag v-if="departure.skipped_stops" tone="warn">{{ $t('c.departures.skipsStops', { count: departure.skipped_stops }, departure.skipped_stops) }}</StatusTag>
       <StatusTag v-if="departure.delay_minutes" tone="warn">{{ $t('journey.late', { delay: duration(departure.delay_minutes) }) }}</StatusTag>
+      <StatusTag v-else-if="departure.early_minutes" tone="warn">{{ $t('journey.early', { delay: duration(departure.early_minutes) }) }}</StatusTag>
       <span v-else-if="departure.phase === 'scheduled' && departure.status === 'runs' && !departure.sales_closed && !departure.skipped_stops" class="text-base font-normal text-muted">
         {{ $t('c.departures.onTime') }}
       </span>

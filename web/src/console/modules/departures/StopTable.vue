@@ -59,6 +59,7 @@ const columns = computed((): Column<(typeof rows.value)[number]>[] => [
     <template #delay="{ row }">
       <StatusTag v-if="!row.served || row.skipped" tone="danger">{{ $t('c.departures.notServed') }}</StatusTag>
       <StatusTag v-else-if="row.delay_minutes" tone="warn">+{{ duration(row.delay_minutes) }}</StatusTag>
+      <StatusTag v-else-if="row.early_minutes" tone="warn">{{ $t('journey.early', { delay: duration(row.early_minutes) }) }}</StatusTag>
       <span v-else class="text-muted">{{ $t('c.departures.onTime') }}</span>
     </template>
     <template #actions="{ row }">

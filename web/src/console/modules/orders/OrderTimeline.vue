@@ -22,7 +22,7 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
     amount && (returning.includes(kind) ? t('c.orders.timeline.back', { amount: money(amount) }) : money(amount)),
     fee && t('c.orders.timeline.fee', { amount: money(fee) }),
     method && t(`statement.methods.${method}`),
-    delay && t('c.orders.timeline.delay', { delay: duration(Math.round(delay / 60)) }),
+    delay && t(delay < 0 ? 'journey.early' : 'c.orders.timeline.delay', { delay: duration(Math.round(Math.abs(delay) / 60)) }),
     cause && t(`c.orders.timeline.${cause === 'waived' && fee?.amount ? 'partial' : cause}`),
     reason && t(`c.orders.waiver.reasons.${reason}`),
   ].filter(Boolean).join(' · ')
