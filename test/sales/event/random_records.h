@@ -115,7 +115,7 @@ class random_events {
   }
   departure_status status() {
     auto out = departure_status{some(small()), some(text()), flag()};
-    if (flag()) out.by_staff = {some(small()), some(small()), some(text())};
+    if (flag()) out.by_staff = staff_announcement{some(small()), some(small()), some(text())};
     out.reopened = some(stop());
     return out;
   }

@@ -162,9 +162,9 @@ departure_status get_status(byte_reader& in) {
     out.skipped = get_list(in, get_stop);
   }
   if ((flags & kByStaffFlag) != 0) {
-    out.by_staff = {.delays_s = get_list(in, get_delay),
-                    .arrival_delays_s = get_list(in, get_delay),
-                    .platforms = get_strings(in)};
+    out.by_staff = staff_announcement{.delays_s = get_list(in, get_delay),
+                                      .arrival_delays_s = get_list(in, get_delay),
+                                      .platforms = get_strings(in)};
   }
   if ((flags & kReopenedFlag) != 0) {
     out.reopened = get_list(in, get_stop);
