@@ -293,6 +293,9 @@ actions:
   sellOnBoard:
     en: "{sell/sold} tickets on board {path.0:departure}[ for {result.total:money}, booking {booking}]"
     zh: "在 {path.0:departure} 车上售票[，预订 {booking}，金额 {result.total:money}]"
+  getOnBoardBarcodes: {en: "{show/showed} the barcodes of booking {booking} on board", zh: "在车上出示预订 {booking} 的车票条码"}
+  printOnBoardTickets: {en: "{print/printed} the tickets of booking {booking} on board", zh: "在车上打印预订 {booking} 的车票"}
+  recordPassRide: {en: "{admit/admitted} a pass without a reservation on {path.0:departure}", zh: "在 {path.0:departure} 登记未预订座位的通票乘车"}
   payOutOnBoard:
     en: "{pay/paid} out a refund on board {path.0:departure}[, booking {booking}]"
     zh: "在 {path.0:departure} 车上退还应退款[，预订 {booking}]"

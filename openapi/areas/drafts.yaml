@@ -1294,6 +1294,7 @@ schemas:
       rides: {type: integer}
       valid_days: {type: integer}
       refund_fee_percent: {type: integer}
+      without_reservation: {type: boolean}
       kinds: {type: array, items: {type: string}}
       numbers: {type: array, items: {type: string}}
       classes: {type: array, items: {type: string}}

@@ -143,6 +143,58 @@ operations:
       200: {description: What to hand over., schema: CounterResult}
     errors: *errors
 
+  getOnBoardBarcodes:
+    route: GET /api/v1/admin/driver/orders/{id}/barcodes
+    summary: Get the barcodes of the caller's sale on board
+    permission: {zh: 出示自己在车上所售车票的条码, en: Show the barcodes of one's own sales on board, roles: [driver]}
+    priority: order_read
+    audit: status_only
+    pool: console
+    parameters: [OrderId]
+    responses:
+      200: {description: One for each ticket that can be used., schema: OnBoardBarcodes}
+    errors: *read_errors
+
+  printOnBoardTickets:
+    route: GET /api/v1/admin/driver/orders/{id}/tickets.pdf
+    summary: Print the tickets and receipt of the caller's sale on board
+    permission: {zh: 打印自己在车上售出的车票, en: Print one's own sales on board, roles: [driver]}
+    priority: order_read
+    audit: status_only
+    pool: printers
+    parameters:
+      - OrderId
+      - name: lang
+        in: query
+        required: false
+        description: Language of the document; the operator's default if absent.
+        schema: {type: string, enum: [zh, en, de, fr, es]}
+      - name: paper
+        in: query
+        required: false
+        description: An 80 mm roll, or A4 sheets.
+        schema: {type: string, enum: [a4, roll], default: roll}
+    responses:
+      200:
+        description: The PDF.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  recordPassRide:
+    route: POST /api/v1/admin/driver/departures/{id}/pass-rides
+    summary: Record the ride of a pass without a reservation
+    description: >-
+      Issues a free ticket on a free place and checks it in, if the pass's product has `without_reservation` (else `pass_not_reserved`).
+      If the pass has a reservation on the departure, that is checked in instead. It needs no shift, and is accepted until the
+      departure is closed. After a failure or a lost response, repeat the request with the same key.
+    permission: {zh: 登记未预订座位的通票乘车, en: Admit passes without a reservation, roles: [driver]}
+    audit: without_bodies
+    parameters: [DepartureId, IdempotencyKey]
+    body: PassRide
+    responses:
+      200: {description: It is recorded., schema: RecordedPassRide}
+    errors: *errors
+
 schemas:
   DriverAssignment:
     type: object
@@ -220,6 +272,71 @@ schemas:
       voidable_sales: {type: array, items: {$ref: VoidableSale}, description: "The caller's, newest first."}
       displaced: {type: array, items: {$ref: DisplacedPassenger}, description: Those whom the departure can no longer carry.}
       refunds_due: {type: array, items: {$ref: OnBoardRefund}, description: On the caller's sales to them.}
+      pass_boarding: {$ref: PassBoarding}
+
+  PassBoarding:
+    type: object
+    description: The passes that may board without a reservation, at most 5,000, and the room for them. Absent if there are none.
+    required: [groups, free]
+    properties:
+      groups: {type: array, items: {$ref: PassGroup}}
+      free: {type: array, items: {$ref: FreePlaces}}
+
+  PassGroup:
+    type: object
+    description: Passes that are valid for the same rides. Those that are blocked, refunded or used up are left out.
+    required: [class, boards, alights, passes]
+    properties:
+      class: {type: string}
+      boards: {type: array, items: {type: integer}, description: Indices into `stops`.}
+      alights: {type: array, items: {type: integer}, description: Indices into `stops`.}
+      passes: {type: array, items: {$ref: ListedPass}}
+
+  ListedPass:
+    type: object
+    required: [pass_id]
+    properties:
+      pass_id: {type: string}
+      rides_left: {type: integer, description: Absent if there is no limit.}
+
+  FreePlaces:
+    type: object
+    required: [class, from, counts]
+    properties:
+      class: {type: string}
+      from: {type: integer, description: Index into `stops`.}
+      counts: {type: array, items: {type: integer}, description: Seats and standing places to each later stop.}
+
+  PassRide:
+    type: object
+    required: [barcode, from, to, class]
+    properties:
+      barcode: {type: string, maxLength: 1024, x-max-bytes: 1024}
+      from: {<<: *code, description: Station code.}
+      to: {<<: *code, description: Station code.}
+      class: *code
+      seen_at: {type: string, format: date-time, description: "When the holder boarded, if not now."}
+
+  RecordedPassRide:
+    type: object
+    required: [ticket_id, coach, seat]
+    properties:
+      ticket_id: {type: string}
+      coach: {type: string}
+      seat: {type: string, description: Empty for a standing place.}
+
+  OnBoardBarcodes:
+    type: object
+    required: [tickets]
+    properties:
+      tickets:
+        type: array
+        items:
+          type: object
+          required: [ticket_id, svg]
+          properties:
+            ticket_id: {type: string}
+            svg: {type: string, description: The Aztec code.}
 
   DisplacedPassenger:
     type: object

@@ -265,6 +265,7 @@ schemas:
       rides: {type: [integer, "null"], description: "Of a pass, like the next two. Null: any number."}
       valid_days: {type: integer}
       refund_fee_percent: {type: integer, description: Of what is left of its price.}
+      without_reservation: {type: boolean, description: Of a pass. A driver admits it without a reservation while seats are free.}
 
   Products:
     type: object

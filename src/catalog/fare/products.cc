@@ -54,6 +54,11 @@ product const* product_book::find(std::string_view code, product_kind kind) cons
   return found == products.end() ? nullptr : &*found;
 }
 
+bool product_book::boards_without_reservation(std::string_view pass_code) const {
+  auto const* const pass = find(pass_code, product_kind::pass);
+  return pass != nullptr && pass->pass.boards_without_reservation;
+}
+
 void product_book::bind(timetable const& schedule, tariff const& prices) {
   for (auto& each : products) {
     auto& rides = each.conditions.rides;

@@ -38,6 +38,7 @@ struct pass_rules {
   std::uint16_t rides = 0;  // 0: any number
   std::int32_t valid_days = 0;
   std::uint8_t refund_fee_percent = 0;  // of what is left of its price
+  bool boards_without_reservation = false;
 };
 
 struct product {
@@ -78,6 +79,8 @@ struct product_book {
   product const& default_fare() const { return products[default_index]; }
   // Null when no product of this kind has the code.
   product const* find(std::string_view code, product_kind) const;
+  // Whether a driver may admit passes with this code so. It also holds for those already sold.
+  bool boards_without_reservation(std::string_view pass_code) const;
   // Whether the standard fare is all there is, without discounts.
   bool is_plain() const {
     return products.size() == 1 && !has_own_default && return_percent == 0 && groups.empty();

@@ -113,7 +113,8 @@ void check_keys_of_kind(toml_reader const& e, product_kind kind) {
     forbid_keys(e, {"category", "per_ticket_max", "seats"}, "is only for an extra");
   }
   if (kind != product_kind::pass) {
-    forbid_keys(e, {"rides", "valid_days", "refund_fee_percent"}, "is only for a pass");
+    forbid_keys(e, {"rides", "valid_days", "refund_fee_percent", "without_reservation"},
+                "is only for a pass");
   }
   if (kind == product_kind::pass || kind == product_kind::gift_card) {
     forbid_keys(e, {"percent", "capacity"}, "is only for a fare or an extra");
@@ -146,16 +147,37 @@ void read_extra(toml_reader const& e, product& out) {
 }
 
 product read_product(toml_reader const& e) {
-  e.allow_keys({"code",       "kind",           "name_zh",
-                "name_en",    "description_zh", "description_en",
-                "default",    "on_sale",        "percent",
-                "amount",     "capacity",       "discounts",
-                "category",   "per_ticket_max", "seats",
-                "rides",      "valid_days",     "refund_fee_percent",
-                "kinds",      "numbers",        "classes",
-                "stations",   "areas",          "passenger_types",
-                "channels",   "days_ahead_min", "sold_from",
-                "sold_until", "travel_from",    "travel_until"});
+  e.allow_keys({"code",
+                "kind",
+                "name_zh",
+                "name_en",
+                "description_zh",
+                "description_en",
+                "default",
+                "on_sale",
+                "percent",
+                "amount",
+                "capacity",
+                "discounts",
+                "category",
+                "per_ticket_max",
+                "seats",
+                "rides",
+                "valid_days",
+                "refund_fee_percent",
+                "kinds",
+                "numbers",
+                "classes",
+                "stations",
+                "areas",
+                "passenger_types",
+                "channels",
+                "days_ahead_min",
+                "sold_from",
+                "sold_until",
+                "travel_from",
+                "travel_until",
+                "without_reservation"});
   using enum product_kind;
   auto const named = [](product_kind each) { return std::pair{kind_name(each), each}; };
   auto const kind =
@@ -182,7 +204,8 @@ product read_product(toml_reader const& e) {
         .rides = static_cast<std::uint16_t>(e.number("rides", 1, 1000, 0)),
         .valid_days =
             static_cast<std::int32_t>(e.required_number("valid_days", 1, kProductDaysMax)),
-        .refund_fee_percent = static_cast<std::uint8_t>(e.number("refund_fee_percent", 0, 100, 0))};
+        .refund_fee_percent = static_cast<std::uint8_t>(e.number("refund_fee_percent", 0, 100, 0)),
+        .boards_without_reservation = e.get("without_reservation", false)};
   }
   if ((kind == pass || kind == gift_card) && out.amount == minor_units{}) {
     e.fail("amount must be more than 0");

@@ -117,6 +117,8 @@ struct hold_seats {
   bool is_dry_run = false;
   // Sold by the crew, who may still be at a stop after its time.
   bool on_board = false;
+  // With on_board: the crew has admitted them already, and may report it until the run is closed.
+  bool has_boarded = false;
 };
 
 // Until when a request may get its seats.

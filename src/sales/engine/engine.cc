@@ -8,6 +8,7 @@
 #include "sales/booking/after_sale/ticket_actions.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/departures/departure_views.h"
+#include "sales/booking/departures/find_boarding_passes.h"
 #include "sales/booking/departures/pass_ticket.h"
 #include "sales/booking/disruptions/booking_remedies.h"
 #include "sales/booking/money/money_views.h"
@@ -185,6 +186,12 @@ std::optional<ticket_id> engine::find_pass_ticket(order_id pass,
                                                   std::optional<departure_id> departure,
                                                   instant at) const {
   return chepiao::find_pass_ticket(state_->book, state_->rules().schedule, pass, departure, at);
+}
+
+std::vector<boarding_passes> engine::find_boarding_passes(departure_id departure,
+                                                          bool accepts_test_passes) const {
+  return chepiao::find_boarding_passes(state_->book, state_->rules(), departure,
+                                       accepts_test_passes);
 }
 
 std::vector<promo_code_view> engine::find_promo_codes(

@@ -13,6 +13,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 #include "sales/booking/catalog_changes/changed_departures.h"
+#include "sales/command/boarding_passes.h"
 #include "sales/command/catalog_impact.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
@@ -101,6 +102,8 @@ class engine {
   std::vector<order_view> find_passes(account_id) const;
   // As in sales/booking/departures/pass_ticket.h.
   std::optional<ticket_id> find_pass_ticket(order_id, std::optional<departure_id>, instant) const;
+  // As in sales/booking/departures/find_boarding_passes.h.
+  std::vector<boarding_passes> find_boarding_passes(departure_id, bool accepts_test_passes) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.

@@ -41,7 +41,8 @@ hold_seats make_hold(pipeline const& engine, order_source source, order_request 
           .instead_of = request.instead_of,
           .promo = std::move(request.promo),
           .is_dry_run = request.is_dry_run,
-          .on_board = request.on_board};
+          .on_board = request.on_board,
+          .has_boarded = request.has_boarded};
 }
 
 }  // namespace

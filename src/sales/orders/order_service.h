@@ -24,6 +24,7 @@ struct order_request {
   std::optional<promo_claim> promo{};
   bool is_dry_run = false;
   bool on_board = false;
+  bool has_boarded = false;
 };
 
 // What else an account may ask about its orders. A hold is deliberately not among them.

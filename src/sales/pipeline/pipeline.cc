@@ -328,6 +328,12 @@ void pipeline::find_pass_ticket(order_id pass,
   impl_->read({urgency::money}, std::move(done),
               [=](engine const& e, instant) { return e.find_pass_ticket(pass, departure, at); });
 }
+void pipeline::find_boarding_passes(departure_id departure, on_boarding_passes done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [departure, accepts_test = accepts_test_money()](engine const& e, instant) {
+                return e.find_boarding_passes(departure, accepts_test);
+              });
+}
 void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes done) {
   // A leaked code must be found and switched off during a rush.
   impl_->read(

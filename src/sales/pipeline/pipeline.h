@@ -17,6 +17,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 #include "platform/runtime/urgency.h"
+#include "sales/command/boarding_passes.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 #include "sales/command/sale_limits.h"
@@ -201,6 +202,9 @@ class pipeline {
   // As engine::find_pass_ticket.
   using on_pass_ticket = std::move_only_function<void(result<std::optional<ticket_id>>)>;
   void find_pass_ticket(order_id pass, std::optional<departure_id>, instant at, on_pass_ticket);
+  // As engine::find_boarding_passes.
+  using on_boarding_passes = std::move_only_function<void(result<std::vector<boarding_passes>>)>;
+  void find_boarding_passes(departure_id, on_boarding_passes);
   // That promo code, if it exists; without one, all of them in alphabetical order.
   using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
   void find_promo_codes(std::optional<std::string> code, on_promo_codes);

@@ -53,6 +53,7 @@ contract::Product product_json(public_context const& c, product const& what) {
     out.rides.emplace(contract::only_if(what.pass.rides > 0, contract::integer{what.pass.rides}));
     out.valid_days = what.pass.valid_days;
     out.refund_fee_percent = what.pass.refund_fee_percent;
+    out.without_reservation = contract::only_if(what.pass.boards_without_reservation, true);
   }
   return out;
 }

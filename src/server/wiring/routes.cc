@@ -136,6 +136,8 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_driver_boarding_endpoints(table);
   console::add_driver_departure_endpoints(table);
   console::add_driver_sale_endpoints(table);
+  console::add_driver_ticket_endpoints(table);
+  console::add_driver_pass_endpoints(table);
   console::add_catalog_export_endpoints(table);
   console::add_catalog_version_endpoints(table);
   console::add_count_correction_endpoints(table);

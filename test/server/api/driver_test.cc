@@ -30,7 +30,16 @@ kind = "pass"
 name_en = "One trip"
 amount = 800
 rides = 1
-valid_days = 30)",
+valid_days = 30
+
+[[product]]
+code = "hop"
+kind = "pass"
+name_en = "Hop on"
+amount = 1500
+rides = 2
+valid_days = 30
+without_reservation = true)",
                                        "products.toml");
     out.products.bind(out.schedule, out.prices);
     return out;
@@ -104,6 +113,30 @@ valid_days = 30)",
     buyer = world.sign_in("buyer");
   }
 
+  value sold_pass(char const* product) {
+    auto const holder = boost::json::parse(passenger(900 + passes_sold++));
+    auto pass = staff_post("counter/card-orders",
+                           {{"card", object{{"product", product}, {"holder", holder}}}});
+    staff_post(order_path(pass) + "/payments", {{"method", "counter"}});
+    return pass;
+  }
+  object pass_ride(value const& pass) {
+    return {{"barcode", world.seal().seal_pass(*parse_order_id(at(pass, "/order_id")))},
+            {"from", "Aton"},
+            {"to", "Bton"},
+            {"class", "second"},
+            {"seen_at", to_rfc3339(world.time.now(), seconds{0})}};
+  }
+  std::string admit(object const& body) {
+    return outcome_of(send("POST", own("/pass-rides"), body, dora));
+  }
+  std::string shift_g1() {
+    return at(
+        staff_post("departures/" + g1 + "/shift", {{"departs_at", "2026-11-23T08:20:00+08:00"}}),
+        "/departure_id");
+  }
+
+  int passes_sold = 0;
   std::string g1 = at(ride("G1"), "/departure_id");
   std::string dora = world.hire("dora", {.username = {}, .role = "driver"});
   std::string emil = world.hire("emil", {.username = {}, .role = "driver"});
@@ -404,6 +437,84 @@ TEST_F(driver, takes_a_pass_without_a_reservation) {
   }
   rider["pass"] = buy({ride("G2")}).at("reference");
   EXPECT_EQ(outcome_of(sell(body)), "unknown_pass");
+}
+
+TEST_F(driver, lists_only_the_passes_that_may_board_without_a_reservation) {
+  auto const plain = sold_pass("one");
+  EXPECT_EQ(at(shown(), "/pass_boarding"), "absent");
+  EXPECT_EQ(admit(pass_ride(plain)), "pass_not_reserved");
+  auto const pass = sold_pass("hop");
+  auto const returned = sold_pass("hop");
+  staff_post("counter/" + order_path(returned) + "/refunds", {});
+  auto const run = shown();
+  expect_schema(run, "DriverDeparture");
+  EXPECT_EQ(each_of(run, "/pass_boarding/groups/0/passes", "/pass_id"), at(pass, "/order_id"));
+  EXPECT_EQ(at(run, "/pass_boarding/groups/0/passes/0/rides_left"), "2");
+  EXPECT_EQ(at(run, "/pass_boarding/groups/0/boards/0"), "0");
+  EXPECT_EQ(at(run, "/pass_boarding/groups/0/alights/0"), "1");
+  EXPECT_EQ(admit(pass_ride(returned)), "unknown_pass");
+  auto forged = pass_ride(pass);
+  forged["barcode"] = pass.at("reference");
+  EXPECT_EQ(admit(forged), "ticket_invalid");
+}
+
+TEST_F(driver, records_the_ride_of_a_pass_once_and_hours_later) {
+  auto const pass = sold_pass("hop");
+  go_to_departure_plus(hours{0});
+  auto const boarded = pass_ride(pass);
+  go_to_departure_plus(hours{4});
+  auto const recorded = accepted(with_key("/pass-rides", boarded));
+  EXPECT_EQ(accepted(with_key("/pass-rides", boarded)), recorded);
+  EXPECT_EQ(admit(boarded), "already_checked_in") << "from another phone";
+  auto const run = shown();
+  EXPECT_EQ(each_of(run, "/passengers", "/ticket/ticket_id"), at(recorded, "/ticket_id"));
+  EXPECT_EQ(at(run, "/passengers/0/ticket/checked_in"), "true");
+  EXPECT_EQ(at(run, "/pass_boarding/groups/0/passes/0/rides_left"), "1");
+  EXPECT_EQ(outcome_of(sell(sale(1))), "driver_shift_required") << "it has opened no shift";
+}
+
+TEST_F(driver, gives_a_pass_no_seat_that_was_sold_meanwhile) {
+  auto const boarded = pass_ride(sold_pass("hop"));
+  auto const free = [&] { return std::stoi(at(shown(), "/pass_boarding/free/0/counts/0")); };
+  open_shift();
+  for (auto left = free(); left > 0; --left) {
+    accepted(sell(sale(1)));
+  }
+  EXPECT_EQ(free(), 0);
+  EXPECT_EQ(admit(boarded), "sold_out");
+  EXPECT_EQ(at(shown(), "/pass_boarding/groups/0/passes/0/rides_left"), "2");
+}
+
+TEST_F(driver, repeats_and_uploads_under_an_id_that_was_replaced) {
+  open_shift();
+  auto const order = buy({ride("G1")});
+  auto const sold = accepted(with_key("/sales", sale(1)));
+  auto const moved = shift_g1();
+  ASSERT_NE(moved, g1);
+  EXPECT_EQ(at(accepted(with_key("/sales", sale(1))), "/order_id"), at(sold, "/order_id"));
+  EXPECT_EQ(at(accepted(with_key("/checkins", barcode(order))), "/departure_id"), moved);
+  accepted(with_key("/voids", {{"order_id", sold.at("order_id")}}));
+  accepted(assign(moved, {{"this_day", list{"emil"}}}));
+  EXPECT_EQ(outcome_of(sell(sale(1))), "not_assigned");
+}
+
+TEST_F(driver, shows_and_prints_the_tickets_of_their_own_sale_only) {
+  open_shift();
+  auto const sold = accepted(sell(sale(2)));
+  auto const of = [&](value const& order, char const* what) {
+    return send("GET", "admin/driver/" + order_path(order) + what, {}, dora);
+  };
+  auto const barcodes = accepted(of(sold, "/barcodes"));
+  EXPECT_EQ(each_of(barcodes, "/tickets", "/ticket_id"), each_of(sold, "/tickets", "/ticket_id"));
+  EXPECT_TRUE(at(barcodes, "/tickets/1/svg").contains("<svg"));
+  EXPECT_TRUE(of(sold, "/tickets.pdf?lang=en").body.starts_with("%PDF"));
+  auto const others = buy({ride("G1")});
+  EXPECT_EQ(mark(others, "check_in"), "ok");
+  EXPECT_EQ(outcome_of(of(others, "/barcodes")), "unknown_order");
+  EXPECT_EQ(outcome_of(of(others, "/tickets.pdf")), "unknown_order");
+  accepted(with_key("/voids", {{"order_id", sold.at("order_id")}}));
+  EXPECT_EQ(at(accepted(of(sold, "/barcodes")), "/tickets"), "[]");
+  EXPECT_EQ(outcome_of(of(sold, "/tickets.pdf")), "unknown_ticket");
 }
 
 TEST_F(driver, leaves_the_rest_of_a_party_their_remedies_for_a_delay) {

@@ -3397,6 +3397,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/driver/departures/{id}/pass-rides": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record the ride of a pass without a reservation
+         * @description Issues a free ticket on a free place and checks it in, if the pass's product has `without_reservation` (else `pass_not_reserved`). If the pass has a reservation on the departure, that is checked in instead. It needs no shift, and is accepted until the departure is closed. After a failure or a lost response, repeat the request with the same key.
+         */
+        post: operations["recordPassRide"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/driver/departures/{id}/payouts": {
         parameters: {
             query?: never;
@@ -3468,6 +3488,40 @@ export interface paths {
          * @description Voids it by the rules of the counter, and undoes its check-ins in the same step.
          */
         post: operations["voidOnBoardSale"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/driver/orders/{id}/barcodes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the barcodes of the caller's sale on board */
+        get: operations["getOnBoardBarcodes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/driver/orders/{id}/tickets.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Print the tickets and receipt of the caller's sale on board */
+        get: operations["printOnBoardTickets"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -12066,6 +12120,7 @@ export interface components {
             /** Format: date */
             travel_until?: string;
             valid_days?: number;
+            without_reservation?: boolean;
         };
         /** @description `product-order` */
         DraftProductOrder: {
@@ -12290,6 +12345,7 @@ export interface components {
             departure_id: string;
             /** @description Those whom the departure can no longer carry. */
             displaced: components["schemas"]["DisplacedPassenger"][];
+            pass_boarding?: components["schemas"]["PassBoarding"];
             /** @description Those that need no identity document, and so are sold on board. */
             passenger_types: components["schemas"]["ProductName"][];
             /** @description By seat. */
@@ -12638,6 +12694,13 @@ export interface components {
                 name: string;
                 seats: number;
             }[];
+        };
+        FreePlaces: {
+            class: string;
+            /** @description Seats and standing places to each later stop. */
+            counts: number[];
+            /** @description Index into `stops`. */
+            from: number;
         };
         GetTaskRequest: {
             leases?: string[];
@@ -13132,6 +13195,11 @@ export interface components {
             /** @description It stays when the line gets another name or route id. */
             id: string;
             name: string;
+        };
+        ListedPass: {
+            pass_id: string;
+            /** @description Absent if there is no limit. */
+            rides_left?: number;
         };
         LogbookCheckpoint: {
             /** @description `CL1-NUMBER-HASH-SIGNATURE`: the number of the newest entry, its chain hash, which covers all earlier entries, and an Ed25519 signature of everything before the last dash. */
@@ -13867,6 +13935,13 @@ export interface components {
             /** @description Why the last attempt failed. */
             error?: string;
         };
+        OnBoardBarcodes: {
+            tickets: {
+                /** @description The Aztec code. */
+                svg: string;
+                ticket_id: string;
+            }[];
+        };
         OnBoardQuote: {
             /** @description In the order of their passengers. */
             passes: components["schemas"]["ShownPass"][];
@@ -14293,6 +14368,11 @@ export interface components {
             /** @description The order that bought it. */
             pass_id: string;
         };
+        /** @description The passes that may board without a reservation, at most 5,000, and the room for them. Absent if there are none. */
+        PassBoarding: {
+            free: components["schemas"]["FreePlaces"][];
+            groups: components["schemas"]["PassGroup"][];
+        };
         Passenger: {
             /** @description With all but its ends masked; empty without a document, or when it was erased. */
             document_number: string;
@@ -14344,6 +14424,28 @@ export interface components {
             proof_en?: string;
             /** @description From 1 October on. 0: any number. */
             trips_per_year: number;
+        };
+        /** @description Passes that are valid for the same rides. Those that are blocked, refunded or used up are left out. */
+        PassGroup: {
+            /** @description Indices into `stops`. */
+            alights: number[];
+            /** @description Indices into `stops`. */
+            boards: number[];
+            class: string;
+            passes: components["schemas"]["ListedPass"][];
+        };
+        PassRide: {
+            barcode: string;
+            class: string;
+            /** @description Station code. */
+            from: string;
+            /**
+             * Format: date-time
+             * @description When the holder boarded, if not now.
+             */
+            seen_at?: string;
+            /** @description Station code. */
+            to: string;
         };
         PasswordChange: {
             /** @description The present one. */
@@ -14653,6 +14755,8 @@ export interface components {
              */
             travel_until?: string;
             valid_days?: number;
+            /** @description Of a pass. A driver admits it without a reservation while seats are free. */
+            without_reservation?: boolean;
         };
         /** @enum {string} */
         ProductKind: "fare" | "extra" | "pass" | "gift_card";
@@ -14886,6 +14990,12 @@ export interface components {
             expires_at: string;
             /** @description Send it together with the code from the email; the email's link does not need it. */
             receipt: string;
+        };
+        RecordedPassRide: {
+            coach: string;
+            /** @description Empty for a standing place. */
+            seat: string;
+            ticket_id: string;
         };
         Recovery: {
             /** @description Username or email address. */
@@ -24102,6 +24212,45 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    recordPassRide: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PassRide"];
+            };
+        };
+        responses: {
+            /** @description It is recorded. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordedPassRide"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     payOutOnBoard: {
         parameters: {
             query?: never;
@@ -24251,6 +24400,66 @@ export interface operations {
             409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOnBoardBarcodes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One for each ticket that can be used. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OnBoardBarcodes"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    printOnBoardTickets: {
+        parameters: {
+            query?: {
+                /** @description Language of the document; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
+                /** @description An 80 mm roll, or A4 sheets. */
+                paper?: "a4" | "roll";
+            };
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The PDF. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };

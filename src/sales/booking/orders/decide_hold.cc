@@ -42,8 +42,9 @@ result<leg_places> check_legs(book const& b, point_of_sale const& at, hold_seats
   auto places = leg_places{};
   places.reserve(asked.legs.size());
   // Never beyond the departure's closing, after which its sold seats are forgotten.
-  auto const grace =
-      asked.on_board ? std::min(kOnBoardGrace, at.rules.limits.close_after) : seconds{};
+  auto const longest = at.rules.limits.close_after;
+  auto const on_board_grace = asked.has_boarded ? longest : std::min(kOnBoardGrace, longest);
+  auto const grace = asked.on_board ? on_board_grace : seconds{};
   for (auto i = std::size_t{0}; i < asked.legs.size(); ++i) {
     auto const& leg = asked.legs[i];
     places.push_back(TRY(

@@ -24,7 +24,7 @@ namespace {
 
 async_result<check_in_response> scan_on_board(request_context const& c,
                                               result<contract::OnBoardScan> const& input) {
-  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const departure = TRY(followed_departure(c, c.path()));
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
   return check_barcode_in(c, key, {.barcode = body.barcode, .departure_id = to_text(departure.id)});
@@ -91,7 +91,7 @@ result<contract::MarkedTicket> mark_boarding(request_context const& c,
   if (id->index >= order.tickets.size()) return refuse(refusal_code::unknown_ticket, "ticket_id");
   auto const seen_at = body.seen_at ? std::optional{body.seen_at->at} : std::nullopt;
   auto const departure = order.tickets[id->index].departure;
-  TRY(assigned_departure(c, to_text(departure), seen_at));
+  TRY(followed_departure(c, to_text(departure), seen_at));
   auto const done = is_past ? result<void>{refuse((order.refunded >> id->index & 1U) != 0
                                                       ? refusal_code::already_refunded
                                                       : refusal_code::check_in_closed)}

@@ -1,10 +1,13 @@
 #include "server/console/driver/driver_access.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "back_office/departure_board/departure_rows.h"
 #include "back_office/drivers/driver_assignments.h"
 #include "back_office/drivers/refusals.h"
+#include "catalog/timetable/lasting_keys.h"
+#include "catalog/timetable/position.h"
 #include "platform/base/await_result.h"
 #include "sales/command/check_in_window.h"
 #include "server/common/caller.h"
@@ -13,16 +16,6 @@
 
 namespace chepiao::api::console {
 namespace {
-
-bool is_in_check_in_window(timetable const& schedule,
-                           known_departure const& departure,
-                           instant at) {
-  auto const& run = *departure.run;
-  auto const day = departure.id.day;
-  return schedule.departs_at(run, day, stop_index{0}) - kCheckInOpens <= at &&
-         at < schedule.arrives_at(run, day, static_cast<stop_index>(run.segments())) +
-                  kCheckInCloses;
-}
 
 bool has_run_under_earlier_timetable(request_context const& c, std::string_view text) {
   auto const id = parse_departure_id(text);
@@ -34,7 +27,28 @@ bool has_run_under_earlier_timetable(request_context const& c, std::string_view 
   });
 }
 
+// The train that has the lasting key of one that no longer runs, as its drivers do.
+std::optional<departure_id> replacement_of(timetable const& schedule, departure_id former) {
+  if (schedule.runs(former) || position(former.service) >= schedule.services.size()) return {};
+  auto const key = lasting_key_of(schedule.services[position(former.service)], former.day);
+  auto const found = std::ranges::find_if(schedule.services, [&](service const& each) {
+    return lasting_key_of(each, former.day) == key && schedule.runs({each.id, former.day});
+  });
+  if (found == schedule.services.end()) return {};
+  return departure_id{found->id, former.day};
+}
+
 }  // namespace
+
+bool is_in_check_in_window(timetable const& schedule,
+                           known_departure const& departure,
+                           instant at) {
+  auto const& run = *departure.run;
+  auto const day = departure.id.day;
+  return schedule.departs_at(run, day, stop_index{0}) - kCheckInOpens <= at &&
+         at < schedule.arrives_at(run, day, static_cast<stop_index>(run.segments())) +
+                  kCheckInCloses;
+}
 
 result<known_departure> assigned_departure(request_context const& c,
                                            std::string_view id,
@@ -50,6 +64,15 @@ result<known_departure> assigned_departure(request_context const& c,
     return refuse(refusal_code::not_assigned);
   }
   return departure;
+}
+
+result<known_departure> followed_departure(request_context const& c,
+                                           std::string_view id,
+                                           std::optional<instant> done_at) {
+  auto const former = parse_departure_id(id);
+  auto const current = former ? replacement_of(c.schedule, *former) : std::nullopt;
+  if (!current || has_run_under_earlier_timetable(c, id)) return assigned_departure(c, id, done_at);
+  return assigned_departure(c, to_text(*current), done_at);
 }
 
 std::vector<passenger_category> on_board_passenger_types(catalog_snapshot const& catalog) {

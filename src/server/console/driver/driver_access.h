@@ -22,6 +22,15 @@ result<known_departure> assigned_departure(request_context const&,
                                            std::string_view id,
                                            std::optional<instant> done_at = {});
 
+// The same for what a phone may send late or again: an id that an import or a shift has replaced
+// stands for the departure that took its place.
+result<known_departure> followed_departure(request_context const&,
+                                           std::string_view id,
+                                           std::optional<instant> done_at = {});
+
+// By the timetable.
+bool is_in_check_in_window(timetable const&, known_departure const&, instant);
+
 // Nobody gives a name or a document on board, so these are the types that need none.
 std::vector<passenger_category> on_board_passenger_types(catalog_snapshot const&);
 

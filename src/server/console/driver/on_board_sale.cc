@@ -1,3 +1,5 @@
+#include "server/console/driver/on_board_sale.h"
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -39,9 +41,10 @@ namespace {
 
 result<traveller> on_board_traveller(catalog_snapshot const& catalog,
                                      std::string const& type,
-                                     std::size_t index) {
+                                     std::size_t index,
+                                     bool is_repeat) {
   auto const is_it = [&](passenger_category const& each) { return each.name.code == type; };
-  if (std::ranges::none_of(on_board_passenger_types(catalog), is_it)) {
+  if (!is_repeat && std::ranges::none_of(on_board_passenger_types(catalog), is_it)) {
     return refuse(is_type_offered(catalog.prices(), type) ? refusal_code::document_required
                                                           : refusal_code::invalid_field,
                   fmt::format("passengers[{}].type", index));
@@ -56,12 +59,17 @@ result<traveller> on_board_traveller(catalog_snapshot const& catalog,
   return who;
 }
 
+// A repeat was accepted before, under a catalog that may have had other passenger types and times.
 result<v1::new_order> read_on_board_ride(request_context const& c,
                                          known_departure departure,
-                                         contract::OnBoardRide const& ride) {
-  auto leg = TRY(v1::resolve_leg(c.schedule, {c.path(), ride.from, ride.to, ride.class_}, ""));
+                                         contract::OnBoardRide const& ride,
+                                         bool is_repeat = false) {
+  auto const id = to_text(departure.id);
+  auto leg = TRY(v1::resolve_leg(c.schedule, {id, ride.from, ride.to, ride.class_}, ""));
   auto const departs = c.schedule.departs_at(*departure.run, departure.id.day, leg.from);
-  if (c.time.now() < departs - kCheckInOpens) return refuse(refusal_code::on_board_sale_too_early);
+  if (!is_repeat && c.time.now() < departs - kCheckInOpens) {
+    return refuse(refusal_code::on_board_sale_too_early);
+  }
   leg.standing = standing_choice::if_no_seat;
   leg.product = ride.product.value_or("");
   auto order = v1::new_order{};
@@ -71,7 +79,7 @@ result<v1::new_order> read_on_board_ride(request_context const& c,
   order.legs.push_back(std::move(leg));
   for (auto const& each : ride.passengers) {
     order.travellers.push_back(
-        TRY(on_board_traveller(c.catalog, each.type, order.travellers.size())));
+        TRY(on_board_traveller(c.catalog, each.type, order.travellers.size(), is_repeat)));
     auto& choices = order.choices.emplace_back();
     choices.on_lap = each.on_lap.value_or(false);
     if (each.pass) choices.pass = TRY(find_shown_pass(c, *each.pass));
@@ -115,64 +123,23 @@ result<contract::OnBoardQuote> quote_on_board_sale(request_context const& c,
   return out;
 }
 
-result<void> check_new_on_board_sale(request_context const& c, sales::order_request const& hold) {
-  if (!c.counter.shifts.open_shift_of(c.caller)) return refuse(refusal_code::driver_shift_required);
-  TRY(try_on_board_hold(c, hold));
-  return {};
-}
-
-result<reply> hold_on_board(request_context const& c,
-                            v1::new_order const& order,
-                            minor_units total) {
-  auto const key = TRY(idempotency_key(c.request));
-  auto const meaning = TRY(body_meaning(c));
-  auto const guest = c.accounts.guests().id_for(c.caller, key);
-  auto hold = TRY(on_board_hold(c, guest, order));
-  hold.quoted = quoted_cost{.to_pay = total, .valid_until = instant::max()};
-  // A refused sale stores no guest. A repeat has one and goes on: its own seats may be in its way.
-  auto const checked = check_new_on_board_sale(c, hold);
-  if (!checked && !c.accounts.customers().find(guest)) return std::unexpected{checked.error()};
-  TRY(await_result<account_id>([&](auto done) {
-    c.accounts.guests().create(
-        c.caller, key, {.email = {}, .phone = {}, .language = default_language()}, std::move(done));
-  }));
-  TRY(await_result<std::vector<known_traveller>>(
-      [&](auto done) { c.accounts.remember(guest, order.travellers, std::move(done)); }));
-  auto held = TRY(await_result<reply>([&](auto done) {
-    counter_orders(c).place(std::move(hold), request_key_of(key, c.request, meaning),
-                            std::move(done));
-  }));
-  record_clerk(c, held);
-  return held;
-}
-
-// The money is taken by now, so only a failure that a repeat can mend is passed on.
-result<void> check_sale_in(request_context const& c, order_view const& order) {
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    auto const done =
-        submit_boarding_command(c, check_in{order.order, static_cast<std::uint8_t>(i), c.caller},
-                                fmt::format("check in {}", i));
-    if (done) continue;
-    auto const& reason = row_of(done.error().code);
-    if (reason.http_status >= 500) return std::unexpected{done.error()};
-    spdlog::warn("order {} was sold on board but not checked in: {}", to_text(order.order),
-                 reason.wire_code);
-  }
-  return {};
-}
-
 result<order_response> sell_on_board(request_context const& c,
                                      result<contract::OnBoardSale> const& input) {
-  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const departure = TRY(followed_departure(c, c.path()));
   auto const body = TRY(input);
-  auto const order = TRY(read_on_board_ride(c, departure, body.ride));
+  auto const is_repeat = TRY(is_repeated_on_board(c));
+  auto const order = TRY(read_on_board_ride(c, departure, body.ride, is_repeat));
   auto const total = body.total.as<minor_units>();
   auto const payment =
       std::vector<contract::TenderShare>{{.code = body.tender, .amount = body.total}};
-  auto const guest = c.accounts.guests().id_for(c.caller, TRY(idempotency_key(c.request)));
-  auto const former = tenders_for_repeat(c, c.accounts.customers().find(guest).has_value());
+  auto const former = tenders_for_repeat(c, is_repeat);
   auto tenders = TRY(tender_shares(c, contract::only_if(total > minor_units{}, payment), former));
-  auto const held = TRY(hold_on_board(c, order, total));
+  if (!is_repeat && !c.counter.shifts.open_shift_of(c.caller)) {
+    return refuse(refusal_code::driver_shift_required);
+  }
+  // What could not be sold today is only answered if it was sold then.
+  auto const is_on_sale = !is_repeat || read_on_board_ride(c, departure, body.ride).has_value();
+  auto const held = TRY(hold_on_board(c, order, is_on_sale ? exact_cost(total) : kRepeatOnly));
   // A replayed hold looks unpaid, and paying for that would open a new shift after a closed one.
   auto const before = TRY(load_staff_order(c, held.order.order));
   auto const paid = TRY(take_counter_payment(c, before.order, std::move(tenders)));
@@ -183,7 +150,7 @@ result<order_response> sell_on_board(request_context const& c,
 
 result<order_view> on_board_order_in(request_context const& c,
                                      result<contract::OnBoardVoid> const& input) {
-  auto const departure = TRY(assigned_departure(c, c.path()));
+  auto const departure = TRY(followed_departure(c, c.path()));
   auto const body = TRY(input);
   auto const id = parse_order_id(body.order_id);
   if (!id) return refuse(refusal_code::invalid_field, "order_id");
@@ -214,6 +181,52 @@ result<order_response> void_on_board_sale(request_context const& c,
 }
 
 }  // namespace
+
+result<bool> is_repeated_on_board(request_context const& c) {
+  auto const guest = c.accounts.guests().id_for(c.caller, TRY(idempotency_key(c.request)));
+  return c.accounts.customers().find(guest).has_value();
+}
+
+result<reply> hold_on_board(request_context const& c,
+                            v1::new_order const& order,
+                            quoted_cost cost,
+                            bool has_boarded) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const meaning = TRY(body_meaning(c));
+  auto const guest = c.accounts.guests().id_for(c.caller, key);
+  auto hold = TRY(on_board_hold(c, guest, order));
+  hold.has_boarded = has_boarded;
+  hold.quoted = cost;
+  // A refused sale stores no guest. A repeat has one and goes on: its own seats may be in its way.
+  auto const checked = try_on_board_hold(c, hold);
+  if (!checked && !TRY(is_repeated_on_board(c))) return std::unexpected{checked.error()};
+  TRY(await_result<account_id>([&](auto done) {
+    c.accounts.guests().create(
+        c.caller, key, {.email = {}, .phone = {}, .language = default_language()}, std::move(done));
+  }));
+  TRY(await_result<std::vector<known_traveller>>(
+      [&](auto done) { c.accounts.remember(guest, order.travellers, std::move(done)); }));
+  auto held = TRY(await_result<reply>([&](auto done) {
+    counter_orders(c).place(std::move(hold), request_key_of(key, c.request, meaning),
+                            std::move(done));
+  }));
+  record_clerk(c, held);
+  return held;
+}
+
+result<void> check_sale_in(request_context const& c, order_view const& order, instant seen_at) {
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const done = submit_boarding_command(
+        c, check_in{order.order, static_cast<std::uint8_t>(i), c.caller, seen_at},
+        fmt::format("check in {}", i));
+    if (done) continue;
+    auto const& reason = row_of(done.error().code);
+    if (reason.http_status >= 500) return std::unexpected{done.error()};
+    spdlog::warn("order {} was sold on board but not checked in: {}", to_text(order.order),
+                 reason.wire_code);
+  }
+  return {};
+}
 
 void add_driver_sale_endpoints(endpoint_table& table) {
   table.add<op::quoteOnBoardSale>(quote_on_board_sale);

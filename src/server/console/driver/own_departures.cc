@@ -25,6 +25,7 @@
 #include "server/console/departures/day_commands.h"
 #include "server/console/driver/displaced_passengers.h"
 #include "server/console/driver/driver_access.h"
+#include "server/console/driver/pass_rides.h"
 #include "server/console/endpoints.h"
 #include "server/console/staff_access.h"
 #include "server/contract/money.h"
@@ -206,6 +207,7 @@ result<contract::DriverDeparture> get_driver_departure(request_context const& c,
                                 .voidable_sales = voidable_sales_json(c, orders),
                                 .displaced = {},
                                 .refunds_due = {}};
+  out.pass_boarding = TRY(pass_boarding_json(c, departure));
   TRY(add_displaced_passengers(c, departure.id, out));
   return out;
 }

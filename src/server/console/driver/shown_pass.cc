@@ -12,7 +12,6 @@
 #include "server/console/orders/order_json.h"
 
 namespace chepiao::api::console {
-namespace {
 
 result<card_view> load_shown_pass(request_context const& c, order_id id) {
   auto found = load_staff_order(c, id);
@@ -23,8 +22,6 @@ result<card_view> load_shown_pass(request_context const& c, order_id id) {
   if (!card || card->terms.kind != product_kind::pass) return refuse(refusal_code::unknown_pass);
   return *card;
 }
-
-}  // namespace
 
 result<order_id> find_shown_pass(request_context const& c, std::string_view text) {
   constexpr auto kSameReferenceMax = std::size_t{8};
