@@ -2,7 +2,9 @@
 // src/console/modules/gate/offlinePage.ts fills. API requests pass it untouched.
 const cacheName = 'chepiao-gate'
 const offlinePaths = ['/console/gate', '/console/driver']
-const networkTimeoutMs = 4000
+// The network comes first, so that a new release shows. Other pages get longer, because they cannot be shown from here.
+const ownPageTimeoutMs = 1000
+const otherPageTimeoutMs = 4000
 
 const cached = (url) => caches.match(url, { cacheName, ignoreVary: true })
 
@@ -12,10 +14,12 @@ async function openPage(request) {
   const path = offlinePaths[pages.indexOf(page)]
   const fresh = fetch(request)
   if (!page) return fresh
-  if (new URL(request.url).pathname !== path) return fresh.catch(() => Response.redirect(path))
-  // A weak signal, or a proxy without its server, is as bad as no network.
-  const late = new Promise((resolve) => setTimeout(resolve, networkTimeoutMs, page))
-  return Promise.race([fresh.then((response) => (response.status < 500 ? response : page), () => page), late])
+  const isOwn = new URL(request.url).pathname === path
+  const stored = isOwn ? page : Response.redirect(path)
+  // A weak signal, or a proxy without its server, is as bad as no network. A connection can also stall after the headers.
+  const whole = fresh.then(async (response) => (await response.clone().arrayBuffer(), isOwn && response.status >= 500 ? page : response))
+  const late = new Promise((resolve) => setTimeout(resolve, isOwn ? ownPageTimeoutMs : otherPageTimeoutMs, stored))
+  return Promise.race([whole.catch(() => stored), late])
 }
 
 self.addEventListener('install', () => self.skipWaiting())

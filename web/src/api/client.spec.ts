@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { connectChallenges, connectSession, get, post, remove, url } from './client'
+import { silenceFor, silenceMs } from './deadline'
+import { followEvents } from './eventStream'
 import { ApiError, asProblem } from './problem'
 
 const fetched = vi.fn<typeof fetch>()
@@ -168,4 +170,57 @@ it('solves a challenge and asks again with the answer', async () => {
   await expect(post('/orders', newOrder)).resolves.toEqual({ ok: true })
   const [, again] = asked.mock.calls.map(([, init]) => (init as RequestInit).headers as Record<string, string>)
   expect(again).toMatchObject({ 'challenge-answer': 'TOKEN 1.2', 'idempotency-key': 'key-1' })
+})
+
+describe('a stalled connection', () => {
+  const never = () => new Promise<Response>(() => undefined)
+  const outcomeOf = (call: Promise<unknown>) => {
+    const outcome = vi.fn()
+    call.then(outcome, (error: unknown) => outcome(asProblem(error)))
+    return outcome
+  }
+
+  it('ends a read at its deadline, and frees the connection', async () => {
+    fetched.mockImplementation(never)
+    const outcome = outcomeOf(get('/settings'))
+    await vi.advanceTimersByTimeAsync(silenceMs.usual - 1)
+    expect(outcome).not.toHaveBeenCalled()
+    await vi.advanceTimersByTimeAsync(1)
+    expect(outcome).toHaveBeenCalledWith(expect.objectContaining({ code: 'network_failure', status: 0, timeout: 'read' }))
+    expect(fetched.mock.calls.map(([, init]) => init?.signal?.aborted)).toEqual([true])
+  })
+
+  it('says that a write may have taken effect', async () => {
+    fetched.mockImplementation(never)
+    expect(await problemOf(post('/orders', newOrder))).toMatchObject({ status: 0, timeout: 'write' })
+  })
+
+  it('lets a slow body go on, and ends one that stops', async () => {
+    let body!: ReadableStreamDefaultController<Uint8Array>
+    fetched.mockResolvedValue(new Response(new ReadableStream({ start: (controller) => void (body = controller) })))
+    const outcome = outcomeOf(get('/settings'))
+    for (let part = 0; part < 5; ++part) {
+      await vi.advanceTimersByTimeAsync(silenceMs.usual - 1)
+      body.enqueue(new TextEncoder().encode(' '))
+    }
+    expect(outcome).not.toHaveBeenCalled()
+    await vi.advanceTimersByTimeAsync(silenceMs.usual + 1)
+    expect(outcome).toHaveBeenCalledWith(expect.objectContaining({ timeout: 'read' }))
+  })
+
+  it('gives jobs and documents longer, but not the driver', () => {
+    const paths = ['/admin/driver/departures', '/orders/a/tickets.pdf', '/admin/orders', '/admin/catalog/drafts/d/activation', '/admin/order-export']
+    expect(paths.map(silenceFor)).toEqual([silenceMs.usual, silenceMs.slow, silenceMs.slow, silenceMs.job, silenceMs.job])
+  })
+
+  it('connects again to a public stream that falls silent, until it is refused', async () => {
+    const event = new TextEncoder().encode('event: availability\ndata: 1\n\n')
+    fetched.mockResolvedValueOnce(new Response(new ReadableStream({ start: (body) => body.enqueue(event) }))).mockResolvedValue(answer(404))
+    const onEvent = vi.fn()
+    const ended = followEvents('/stream', new AbortController().signal, onEvent)
+    await vi.runAllTimersAsync()
+    await ended
+    expect(onEvent.mock.calls).toEqual([[{ name: 'availability', data: '1' }]])
+    expect(fetched).toHaveBeenCalledTimes(2)
+  })
 })

@@ -3,6 +3,7 @@
 import { createFinalURL, defaultPathSerializer } from 'openapi-fetch'
 import { noteServerDate } from './clock'
 import type { Method, OptionsArgument, Path, RequestOptions, Result, StreamPath, UrlOptions } from './contract'
+import { fetchInTime, silenceFor, silenceMs, timeoutError } from './deadline'
 import { ApiError, isTakeoverProblem, networkProblem, problemOf, unexpectedProblem } from './problem'
 
 interface SendOptions {
@@ -21,6 +22,7 @@ interface Call extends SendOptions {
   query?: Record<string, unknown>
   body?: unknown
   answer?: string // to a challenge
+  isStream?: boolean
 }
 
 const root = '/api/v1'
@@ -116,7 +118,7 @@ export async function getBlob<P extends Path>(path: P, ...[options]: OptionsArgu
 
 // The body of a response that goes on, such as an event stream.
 export async function getStream(path: StreamPath, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
-  const { body } = await send('GET', path, { signal })
+  const { body } = await send('GET', path, { signal, isStream: true })
   if (!body) throw new ApiError(unexpectedProblem)
   return body
 }
@@ -134,18 +136,27 @@ interface Upload extends Pick<SendOptions, 'ifMatch' | 'signal'> {
 // Sends a file with PUT. fetch cannot report how much of a body has been sent.
 export async function putFile<P extends Path<'put'>>(path: P, file: Blob, upload: UrlOptions<P, 'put'> & Upload, isSecondTry = false): Promise<Result<P, 'put'>> {
   const bearer = await session.token()
+  let timer: ReturnType<typeof setTimeout> | undefined
   const response = await new Promise<Response>((resolve, reject) => {
     const xhr = new XMLHttpRequest()
+    function allow(ms: number): void {
+      clearTimeout(timer)
+      timer = setTimeout(() => (reject(timeoutError('PUT')), xhr.abort()), ms)
+    }
     xhr.open('PUT', urlOf(path, upload))
     const headers = { ...headersOf(upload, bearer), 'content-type': file.type || 'application/octet-stream' }
     for (const [name, value] of Object.entries(headers)) xhr.setRequestHeader(name, value)
-    xhr.upload.onprogress = ({ loaded, total }) => upload.onProgress(total ? loaded / total : 0)
+    xhr.upload.onprogress = ({ loaded, total }) => {
+      allow(loaded < total ? silenceMs.slow : silenceFor(path))
+      upload.onProgress(total ? loaded / total : 0)
+    }
     xhr.onload = () => resolve(new Response(xhr.responseText || null, { status: xhr.status }))
     xhr.onerror = () => reject(new ApiError(networkProblem))
     xhr.onabort = () => reject(upload.signal?.reason)
     upload.signal?.addEventListener('abort', () => xhr.abort())
+    allow(silenceMs.slow)
     xhr.send(file)
-  })
+  }).finally(() => clearTimeout(timer))
   if (response.ok) return read(response.json())
   const problem = await problemOf(response)
   const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
@@ -153,7 +164,7 @@ export async function putFile<P extends Path<'put'>>(path: P, file: Blob, upload
   throw new ApiError(problem)
 }
 
-// For what the browser requests itself: links, images and EventSource.
+// For what the browser requests itself: links, images and public streams.
 export const url = <P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>): string => urlOf(path, options)
 
 function urlOf(template: string, params: Call = {}): string {
@@ -171,7 +182,7 @@ async function read<Body>(body: Promise<Body>, signal?: AbortSignal): Promise<Bo
   try {
     return await body
   } catch (error) {
-    if (signal?.aborted) throw error
+    if (signal?.aborted || error instanceof ApiError) throw error
     throw new ApiError(error instanceof SyntaxError ? unexpectedProblem : networkProblem)
   }
 }
@@ -181,7 +192,7 @@ async function send(method: string, template: string, call: Call = {}, isSecondT
   const guest = path === '/challenges' ? challengedGuest : guests?.tokenFor(method, path)
   const bearer = call.anonymous ? undefined : (guest ?? (await session.token()))
   const repeatable = !('ifMatch' in call) && (method !== 'POST' || call.key !== undefined)
-  const response = await reach(urlOf(template, call), request(method, call, bearer), repeatable)
+  const response = await reach(urlOf(template, call), request(method, call, bearer), repeatable, call.isStream ? silenceMs.stream : silenceFor(path))
   noteServerDate(response.headers.get('date'))
   const created = response.headers.get('location')?.match(/\/orders\/([^/]+)$/)?.[1]
   if (guest && created) guests?.created(guest, created)
@@ -219,17 +230,17 @@ function headersOf({ body, key, answer, ifMatch }: Call, bearer: string | undefi
   return headers
 }
 
-// Resolves to the first response that is no 503.
-async function reach(address: string, init: RequestInit, repeatable: boolean): Promise<Response> {
+// Resolves to the first response that is no 503. A timeout is not repeated: the user has waited long enough.
+async function reach(address: string, init: RequestInit, repeatable: boolean, ms: number): Promise<Response> {
   let isInDoubt = false
   for (let attempt = 0; ; ++attempt) {
     let problem = networkProblem
     try {
-      const response = await fetch(address, init)
+      const response = await fetchInTime(address, init, ms)
       if (response.status !== 503) return response
       problem = await problemOf(response)
     } catch (error) {
-      if (init.signal?.aborted) throw error
+      if (init.signal?.aborted || error instanceof ApiError) throw error
     }
     const isTakeover = isTakeoverProblem(problem)
     isInDoubt ||= init.method !== 'GET' && (problem === networkProblem || problem.code === 'outcome_unknown')

@@ -1,29 +1,41 @@
 import { getStream } from './client'
 import type { StreamPath } from './contract'
+import { fetchInTime, silenceMs } from './deadline'
 
 export interface ServerEvent {
   name: string
   data: string
 }
 
-// The server sends a heartbeat every 15 seconds. A connection that dies without a word ends here.
-const silenceMs = 40_000
+type Listener = (event: ServerEvent) => void
 
-// Reads server-sent events until the stream ends. EventSource cannot send the bearer token.
-export async function readEvents(path: StreamPath, signal: AbortSignal, onEvent: (event: ServerEvent) => void): Promise<void> {
-  const reader = (await getStream(path, signal)).getReader()
-  const read = (): ReturnType<typeof reader.read> => {
-    const timer = setTimeout(() => void reader.cancel(), silenceMs)
-    return reader.read().finally(() => clearTimeout(timer))
-  }
+const reconnectMs = 3000
+
+async function parseEvents(body: ReadableStream<Uint8Array>, onEvent: Listener): Promise<void> {
+  const reader = body.getReader()
   const decoder = new TextDecoder()
   let rest = ''
-  for (let part = await read(); !part.done; part = await read()) {
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
     const blocks = (rest + decoder.decode(part.value, { stream: true })).split('\n\n')
     rest = blocks.pop() ?? ''
     for (const block of blocks) {
       const name = /^event: ?(.*)$/m.exec(block)?.[1]
       if (name) onEvent({ name, data: /^data: ?(.*)$/m.exec(block)?.[1] ?? '{}' })
     }
+  }
+}
+
+// Reads the user's server-sent events until the stream ends. EventSource can neither send the bearer token nor notice a dead connection.
+export async function readEvents(path: StreamPath, signal: AbortSignal, onEvent: Listener): Promise<void> {
+  await parseEvents(await getStream(path, signal), onEvent)
+}
+
+// Reads a public stream, and connects again when it ends or falls silent. Resolves once it is refused or aborted.
+export async function followEvents(address: string, signal: AbortSignal, onEvent: Listener): Promise<void> {
+  while (!signal.aborted) {
+    const response = await fetchInTime(address, { signal, headers: { accept: 'text/event-stream' } }, silenceMs.stream).catch(() => undefined)
+    if (response && !response.ok) return
+    if (response?.body) await parseEvents(response.body, onEvent).catch(() => undefined)
+    if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, reconnectMs))
   }
 }

@@ -6,6 +6,8 @@ export interface Problem {
   status: number
   text: { zh: string; en: string } | undefined
   field: string | undefined
+  // Of a network failure: the server was silent for too long. A write may have taken effect.
+  timeout?: 'read' | 'write'
   // For a station that is unknown or ambiguous.
   suggestions?: PlaceMatch[]
   // The members that only some codes have, such as the `users` of `entity_in_use`.

@@ -1,28 +1,27 @@
 import { computed, onScopeDispose, reactive, toValue, watch, type MaybeRefOrGetter } from 'vue'
 import { api } from '@/api/endpoints'
+import { followEvents } from '@/api/eventStream'
 import type { AvailabilityEvent, ClassOffer, Journey, Leg } from '@/api/types'
 import { legOffers } from '@/features/journey/legOffers'
 
 // The classes of each leg of a journey and its status, which follow the sale while `journey` is given.
 export function useLiveAvailability(journey: MaybeRefOrGetter<Journey | undefined>) {
   const latest = reactive(new Map<number, AvailabilityEvent>())
-  let streams: EventSource[] = []
+  let streams: AbortController | undefined
 
   function close() {
-    for (const stream of streams) stream.close()
-    streams = []
+    streams?.abort()
     latest.clear()
   }
 
   function follow(next: Journey | undefined) {
     close()
-    streams = (next?.legs ?? []).map(({ departure_id, from, to }, index) => {
-      const stream = new EventSource(api.availabilityUrl(departure_id, { from: from.code, to: to.code }))
-      stream.addEventListener('availability', (event) => {
-        latest.set(index, JSON.parse((event as MessageEvent<string>).data) as AvailabilityEvent)
+    streams = new AbortController()
+    for (const [index, { departure_id, from, to }] of (next?.legs ?? []).entries()) {
+      void followEvents(api.availabilityUrl(departure_id, { from: from.code, to: to.code }), streams.signal, ({ name, data }) => {
+        if (name === 'availability') latest.set(index, JSON.parse(data) as AvailabilityEvent)
       })
-      return stream
-    })
+    }
   }
 
   const legKey = () => toValue(journey)?.legs.map(({ departure_id, from, to }) => `${departure_id}:${from.code}-${to.code}`).join('+')

@@ -6,7 +6,8 @@ import { reasonText } from '@/i18n/serverTexts'
 export function useProblemText() {
   const { t, te } = useI18n()
   return (problem: Problem) => {
-    const { code, text, field } = problem
+    const { code, text, field, timeout } = problem
+    if (timeout) return t(timeout === 'read' ? 'problem.timeout' : 'problem.timeoutOfWrite')
     // The API states the rule; for a refund or a change the page also says what to do.
     if (code === 'child_alone' && field === 'ticket_ids') return t('problem.childLeftBehind')
     // A watch job that matches no train: the field says which criterion is in the way.

@@ -1,5 +1,6 @@
 // Downloads the catalogs of one language with the operator's rewordings, which are stored for later and offline visits.
 import { get } from '@/api/client'
+import { fetchInTime } from '@/api/deadline'
 import { ApiError, networkProblem } from '@/api/problem'
 import { addTexts } from '.'
 import { baseKey, flatten, type Catalog, type Texts } from './catalog'
@@ -29,7 +30,7 @@ function once<Key, Result>(download: (key: Key) => Promise<Result>): (key: Key) 
 }
 
 const fetchCatalog = once(async (name: `${Language}/${Part}`): Promise<Texts> => {
-  const response = await fetch(urls[`../../../locales/${name}.json`]!)
+  const response = await fetchInTime(urls[`../../../locales/${name}.json`]!)
   if (!response.ok) throw new Error(response.statusText)
   return flatten((await response.json()) as Catalog)
 })

@@ -73,7 +73,9 @@ export const useSessionStore = defineStore('session', () => {
     if (stored.token !== current.value.token && isFresh(stored)) return set(stored)
     if (!stored.refreshToken) return set(undefined)
     try {
-      open(stored.username, await api.refreshSession(stored.refreshToken))
+      const refresh = api.refreshSession.bind(api, stored.refreshToken)
+      // The server may have replaced the token, and repeats its answer only for a short while.
+      open(stored.username, await refresh().catch((error: unknown) => (error instanceof ApiError && error.problem.timeout ? refresh() : Promise.reject(error))))
     } catch (error) {
       // Without a network one is still signed in.
       if (error instanceof ApiError && error.problem.status === 401) set(undefined)

@@ -1,5 +1,6 @@
 // Client of the watch console's routes (src/cli/watch/watch_console.cc). The token lasts as long as the tab.
 import { ref } from 'vue'
+import { fetchInTime, silenceMs } from '@/api/deadline'
 import { ApiError, networkProblem, unexpectedProblem } from '@/api/problem'
 import type { Stations } from '@/api/types'
 import type { Account, AccountInput, Channel, ChannelInput, ChannelKind, Host, Job, JobOrder, JobSettings, LogLine, Message, Person, ServerInfo, WatchNode } from './types'
@@ -18,12 +19,14 @@ function setToken(next: string | null): void {
 async function call<Result = void>(method: string, path: string, body?: object, { signal, version }: { signal?: AbortSignal; version?: string } = {}): Promise<Result> {
   const sent = token.value
   const headers = { ...(sent && { authorization: `Bearer ${sent}` }), ...(body && { 'content-type': 'application/json' }), ...(version && { 'if-match': `"${version}"` }) }
-  const response = await fetch(path, { method, headers, body: body && JSON.stringify(body), signal, cache: 'no-store' }).catch(() => {
-    throw new ApiError(networkProblem)
+  // These wait for another server.
+  const ms = /\/(test|passengers)$/.test(path) ? silenceMs.slow : silenceMs.usual
+  const response = await fetchInTime(path, { method, headers, body: body && JSON.stringify(body), signal, cache: 'no-store' }, ms).catch((error: unknown) => {
+    throw error instanceof ApiError ? error : new ApiError(networkProblem)
   })
   if (response.status === 204) return undefined as Result
-  const json: unknown = await response.json().catch(() => {
-    throw new ApiError(unexpectedProblem)
+  const json: unknown = await response.json().catch((error: unknown) => {
+    throw error instanceof ApiError ? error : new ApiError(unexpectedProblem)
   })
   if (response.ok) return json as Result
   if (response.status === 401 && sent && sent === token.value) {

@@ -29,7 +29,8 @@ const menuIsOpen = ref(false)
 const headerItems = modules.flatMap(({ header }) => (header ? [defineAsyncComponent(header)] : []))
 const banners = modules.flatMap(({ banner }) => (banner ? [defineAsyncComponent(banner)] : []))
 const allowed = computed(() => !route.meta.needs || access.may(route.meta.needs))
-const ready = computed(() => access.known && (store.settings !== undefined || store.problem !== undefined))
+// A page that works offline must not wait for a stalled connection.
+const ready = computed(() => access.known && (route.meta.offline || store.settings !== undefined || store.problem !== undefined))
 
 watchEffect(() => {
   const first = entries.value[0]

@@ -1,21 +1,22 @@
 import { onScopeDispose, shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
+import { followEvents } from '@/api/eventStream'
 import type { DeviceSignIn } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useSessionStore } from '@/stores/session'
 
-// Should the stream of events be cut or refused.
+// Should the stream of events be refused.
 const askAgainMs = 3_000
 
 // Asks another device to sign this one in, and waits for its answer.
 export function useDeviceSignIn(done: () => void) {
   const session = useSessionStore()
   const asked = shallowRef<DeviceSignIn>()
-  let events: EventSource | undefined
+  let events: AbortController | undefined
   let timer: ReturnType<typeof setInterval> | undefined
 
   function stop() {
-    events?.close()
+    events?.abort()
     clearInterval(timer)
   }
 
@@ -40,12 +41,10 @@ export function useDeviceSignIn(done: () => void) {
     asked.value = undefined
     refusal.value = undefined
     asked.value = await api.askDevice()
-    events = new EventSource(api.deviceEventsUrl(asked.value.sign_in_id))
-    events.addEventListener('answered', () => void claim())
-    events.onerror = () => events?.close()
-    timer = setInterval(() => {
-      if (events?.readyState === EventSource.CLOSED) void claim()
-    }, askAgainMs)
+    const { signal } = (events = new AbortController())
+    void followEvents(api.deviceEventsUrl(asked.value.sign_in_id), signal, ({ name }) => name === 'answered' && void claim()).then(() => {
+      if (!signal.aborted) timer = setInterval(() => void claim(), askAgainMs)
+    })
   })
 
   onScopeDispose(stop)

@@ -1,6 +1,7 @@
 import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
+import * as eventStream from '@/api/eventStream'
 import { ApiError } from '@/api/problem'
 import { lapInfant } from '@/features/passenger/passengerKind'
 import { useDraftStore } from '@/stores/draft'
@@ -13,9 +14,7 @@ const journey = { legs: [sampleLeg()], classes, duration_minutes: 325, fares_ass
 
 // Submits a return trip that the server refuses, and returns what then has the focus.
 async function focusAfter(code: string, field: string): Promise<Element> {
-  vi.stubGlobal('EventSource', class extends EventTarget {
-    close() {}
-  })
+  vi.spyOn(eventStream, 'followEvents').mockResolvedValue()
   sessionStorage.clear()
   await signInWith()
   const refusal = new ApiError({ code, field, status: 409, text: { zh: '原因', en: 'The reason' } })

@@ -2,9 +2,9 @@ import { computed, watch, type ComputedRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { NewPassenger, OrderCard } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { passHolder } from '@/features/card/passHolder'
 import { isHolder, isValidOn, ridesLeft } from '@/features/card/passRules'
 import { riddenStops } from '@/features/journey/riddenStops'
-import { defaultDocument } from '@/features/passenger/defaultDocument'
 import { isBlank } from '@/features/passenger/passengerRules'
 import { useDraftStore } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
@@ -58,11 +58,6 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
   })
   watch(() => needsStops.value && legs().map(({ leg }) => `${leg.departure_id} ${leg.from.code} ${leg.to.code}`).join(), stops.load)
 
-  function holderOf(card: OrderCard): NewPassenger | undefined {
-    const known = card.holder?.document_number ? data.value?.travellers.find((each) => isHolder(card, each)) : card.holder
-    return known && { name: known.name, document_type: known.document_type ?? defaultDocument(), document_number: known.document_number, type: known.type }
-  }
-
   const isSearched = (id: string): boolean => id === draft.searchedParty.passId
   const usable = computed(() =>
     [...(data.value?.orders ?? [])].sort((a, b) => Number(isSearched(b.order_id)) - Number(isSearched(a.order_id))).flatMap(({ order_id: id, card }): UsablePass | [] => {
@@ -70,7 +65,7 @@ export function useBookingPasses(legs: () => readonly BookingLeg[], heldRides: (
       const legKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode, stops.data.value?.get(leg.departure_id)) ? key : []))
       const wholeLegKeys = legs().flatMap(({ key, leg, classCode }) => (isValidOn(card, leg, classCode) ? key : []))
       const rides = ridesLeft(card) + heldRides(id)
-      return legKeys.length && rides ? { id, card, legKeys, wholeLegKeys, hasRides: rides >= legKeys.length, holder: holderOf(card) } : []
+      return legKeys.length && rides ? { id, card, legKeys, wholeLegKeys, hasRides: rides >= legKeys.length, holder: passHolder(card, data.value?.travellers ?? []) } : []
     }),
   )
 

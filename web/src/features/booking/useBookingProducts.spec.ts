@@ -2,6 +2,7 @@ import { createPinia, setActivePinia } from 'pinia'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { effectScope, type EffectScope } from 'vue'
 import { api } from '@/api/endpoints'
+import * as eventStream from '@/api/eventStream'
 import { ApiError } from '@/api/problem'
 import type { ClassOffer, Departure, Journey, NewOrder, NewPassenger, OrderCard, Settings } from '@/api/types'
 import { useDraftStore } from '@/stores/draft'
@@ -21,10 +22,7 @@ let passes: OrderCard[]
 
 beforeEach(async () => {
   vi.useFakeTimers()
-  vi.stubGlobal('EventSource', class {
-    addEventListener() {}
-    close() {}
-  })
+  vi.spyOn(eventStream, 'followEvents').mockResolvedValue()
   passes = []
   vi.stubGlobal('fetch', async (url: string) => {
     const orders = passes.map((card, index) => sampleOrder({ order_id: `pass${index}`, card }))

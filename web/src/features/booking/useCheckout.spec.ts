@@ -2,6 +2,7 @@ import { createPinia, setActivePinia } from 'pinia'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { effectScope, type EffectScope } from 'vue'
 import { api } from '@/api/endpoints'
+import * as eventStream from '@/api/eventStream'
 import { ApiError, networkProblem } from '@/api/problem'
 import type { ClassOffer, OrderQuote, Settings } from '@/api/types'
 import { guestApi } from '@/features/guest/guestApi'
@@ -26,11 +27,8 @@ let sendAvailability: (event: { data: string }) => void // to the last leg
 
 beforeEach(async () => {
   vi.useFakeTimers()
-  vi.stubGlobal('EventSource', class {
-    addEventListener(type: string, listener: typeof sendAvailability) {
-      if (type === 'availability') sendAvailability = listener
-    }
-    close() {}
+  vi.spyOn(eventStream, 'followEvents').mockImplementation(async (_address, _signal, onEvent) => {
+    sendAvailability = ({ data }) => onEvent({ name: 'availability', data })
   })
   sessionStorage.clear()
   localStorage.clear()

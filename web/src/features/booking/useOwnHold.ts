@@ -1,8 +1,8 @@
 import { computed, shallowRef, type ComputedRef, type Ref } from 'vue'
 import { api } from '@/api/endpoints'
-import { newKey } from '@/api/key'
 import { ApiError, type Problem } from '@/api/problem'
 import type { Order } from '@/api/types'
+import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { guestApi } from '@/features/guest/guestApi'
 import { useGuestStore } from '@/features/guest/guestStore'
 import { useDraftStore } from '@/stores/draft'
@@ -61,9 +61,11 @@ export function useOwnHold(): OwnHold {
     conflict.value = order && { order, canReplace: !store.settings || !isLastCancellation(order, recent, store.settings) }
   }
 
+  const cancelKey = useIdempotencyKey()
+
   async function cancel({ order_id }: Order): Promise<void> {
     try {
-      await orders.cancel(order_id, newKey())
+      await orders.cancel(order_id, cancelKey.keyFor(order_id))
     } catch (error) {
       if (!(error instanceof ApiError) || error.problem.code !== 'hold_expired') throw error
     }

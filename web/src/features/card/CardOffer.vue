@@ -20,6 +20,7 @@ defineProps<{ product: Product; heading: 'h2' | 'h3' }>()
       <li>{{ product.rides ? pt('card.rides', { count: product.rides }) : pt('card.unlimited') }} · {{ pt('card.validDays', { count: product.valid_days }) }}</li>
       <li v-for="row in scopeRows(product.scope)" :key="row.label">{{ pt('card.row', row) }}</li>
       <li v-if="product.passenger_types.length">{{ pt('card.onlyFor', { types: product.passenger_types.map(typeName).join(' · ') }) }}</li>
+      <li v-if="product.without_reservation">{{ pt('card.withoutReservation') }}</li>
       <li>{{ refundText(product) }}</li>
     </ul>
     <p v-else-if="!descriptionOf(product)" class="text-sm text-muted">{{ pt('card.giftHint') }}</p>

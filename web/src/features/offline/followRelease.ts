@@ -1,8 +1,9 @@
 import type { Router } from 'vue-router'
+import { fetchInTime } from '@/api/deadline'
 
 async function hasNewRelease(): Promise<boolean> {
   const entry = document.querySelector('script[type=module][src^="/assets/"]')?.getAttribute('src')
-  const page = entry ? await fetch('/', { headers: { accept: 'text/html' } }) : undefined
+  const page = entry ? await fetchInTime('/', { headers: { accept: 'text/html' } }) : undefined
   return !!entry && !!page?.ok && !(await page.text()).includes(entry)
 }
 

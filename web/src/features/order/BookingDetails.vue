@@ -24,6 +24,7 @@ import { isUnpaid } from './orderLegs'
 import { useBooking } from './useBooking'
 
 const CardDetails = defineAsyncComponent(() => import('@/features/card/CardDetails.vue'))
+const RepeatRides = defineAsyncComponent(() => import('@/features/card/RepeatRides.vue'))
 const OrderVoucher = defineAsyncComponent(() => import('@/features/voucher/OrderVoucher.vue'))
 
 const { id } = defineProps<{ id: string }>()
@@ -49,6 +50,7 @@ const credits = computed(() =>
     return orders[0] ? { order: orders[0], key: [isTest, ...orders.map((order) => order.refunded_as_credit?.amount)].join() } : []
   }),
 )
+const passTickets = computed(() => (booking.value ? ticketedOrders(booking.value) : []).flatMap(({ tickets }) => tickets.filter(({ pass, status }) => pass && status === 'TICKETED')))
 const endedText = computed(() => booking.value && endedOrderText(booking.value))
 </script>
 
@@ -82,6 +84,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
       <CardDetails v-if="card" :order="firstOrder(booking)" :card="card" :no-credit="booking.money.no_credit" />
       <template v-else>
         <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />
+        <RepeatRides v-if="passTickets.length && !isGuest" :tickets="passTickets" />
         <BookingTickets :booking="booking" />
       </template>
       <BookingPayments :booking="booking" />

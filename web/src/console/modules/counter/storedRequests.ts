@@ -29,6 +29,10 @@ export function findRequest<Body>(name: string, keptMs = (useSettingsStore().set
   return undefined
 }
 
+// The names that start so.
+export const storedRequestNames = (start: string): string[] =>
+  Object.keys(sessionStorage).flatMap((key) => (key.startsWith(storageKey(start)) ? key.slice(storageKey('').length) : []))
+
 export function forgetRequestsOnSignOut() {
   const session = useSessionStore()
   const isOthers = (key: string) => key.startsWith(prefix) && !key.startsWith(storageKey(''))

@@ -14,7 +14,7 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { extrasText } from '../counter/productLines'
 import type { Chart, ChartTicket, PassengerNames } from './api'
 import OrderLink from './OrderLink.vue'
-import { searchKey } from './searchKey'
+import { matchesSearch } from './passengerSearch'
 import { rangeText, stopName } from './stops'
 import { useChartText } from './useChartText'
 
@@ -33,9 +33,9 @@ const shownMax = ref(rowsAtOnce)
 
 const sold = computed(() => chart.tickets.filter(({ status, lost }) => status !== 'held' && !lost))
 const matching = computed(() => {
-  const wanted = searchKey(search.value)
-  const texts = ({ reference, booking_reference, coach, seat, ticket_id }: ChartTicket) => [reference, booking_reference, coach + seat, names?.get(ticket_id)?.name ?? '']
-  return sold.value.filter((ticket) => (!boardsAt.value || String(ticket.from) === boardsAt.value) && texts(ticket).some((text) => searchKey(text).includes(wanted)))
+  const isFound = ({ reference, booking_reference, coach, seat, ticket_id }: ChartTicket) =>
+    matchesSearch(search.value, { name: names?.get(ticket_id)?.name ?? '', references: [reference, booking_reference], seat: coach + seat })
+  return sold.value.filter((ticket) => (!boardsAt.value || String(ticket.from) === boardsAt.value) && isFound(ticket))
 })
 const checkedIn = computed(() => matching.value.filter(({ status }) => status === 'checked_in').length)
 const noShows = computed(() => matching.value.filter(({ no_show }) => no_show).length)

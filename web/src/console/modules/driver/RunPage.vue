@@ -22,7 +22,7 @@ import DisplacedPassengers from './DisplacedPassengers.vue'
 import RecentSales from './RecentSales.vue'
 import RefundsDue from './RefundsDue.vue'
 import SaleDialog from './SaleDialog.vue'
-import { hasUnfinishedSale } from './saleRequest'
+import { unfinishedSale } from './saleRequest'
 import ScanDialog from './ScanDialog.vue'
 import ShiftPanel from './ShiftPanel.vue'
 import StopPassengers from './StopPassengers.vue'
@@ -37,8 +37,8 @@ const access = useAccessStore()
 const offline = useOfflineStore()
 const { list, passengers, download } = useRun(id)
 const run = computed(() => list.value?.run)
-const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(hasUnfinishedSale(id) ? 'sale' : undefined)
-watch(() => offline.isOnline, (isOnline) => isOnline && hasUnfinishedSale(id) && (dialog.value ??= 'sale'))
+const dialog = ref<'scan' | 'sale' | 'delay' | undefined>(unfinishedSale() ? 'sale' : undefined)
+watch(() => offline.isOnline, (isOnline) => isOnline && unfinishedSale() && (dialog.value ??= 'sale'))
 
 const scannedPass = ref<string>()
 watch(dialog, (now) => now !== 'sale' && (scannedPass.value = undefined))
@@ -86,7 +86,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
       </div>
       <StopPassengers v-model="stopIndex" :stops="run.stops" :passengers="passengers" />
       <RecentSales v-if="run.voidable_sales.length && offline.isOnline && access.may('voidOnBoardSale')" :run="run" @voided="download.reload" />
-      <ScanDialog v-if="dialog === 'scan'" :run="run" @pass="(scannedPass = $event), (dialog = 'sale')" @close="dialog = undefined" />
+      <ScanDialog v-if="dialog === 'scan'" :run="run" :stop-index="stopIndex" @pass="(scannedPass = $event), (dialog = 'sale')" @close="dialog = undefined" />
       <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" :scanned-pass="scannedPass" @changed="download.reload" @close="dialog = undefined" />
       <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="lateMinutes" @changed="download.reload" @close="dialog = undefined" />
     </template>

@@ -14,7 +14,8 @@ import { useOwnShift } from '../counter/useOwnShift'
 import type { DriverDeparture } from '../gate/api'
 import { confirmVoid } from './confirmVoid'
 import SaleForm from './SaleForm.vue'
-import { useSaleRequest } from './saleRequest'
+import { unfinishedSale, useSaleRequest } from './saleRequest'
+import SoldTickets from './SoldTickets.vue'
 
 const { run } = defineProps<{ run: DriverDeparture; stopIndex: number; scannedPass?: string }>()
 const emit = defineEmits<{ changed: []; close: [] }>()
@@ -22,7 +23,7 @@ const emit = defineEmits<{ changed: []; close: [] }>()
 const placeText = usePlaceText()
 const access = useAccessStore()
 const shift = useOwnShift()
-const { send, retry, finish, result: sold, pending, problem, isResumed, isUncertain } = useSaleRequest(run.departure_id)
+const { send, retry, finish, result: sold, pending, problem, isResumed, isUncertain } = useSaleRequest(unfinishedSale() ?? run.departure_id)
 
 watch(sold, (order) => {
   emit('changed')
@@ -33,7 +34,7 @@ watch(problem, (now) => now?.code === 'driver_shift_required' && shift.reload())
 onBeforeUnmount(() => sold.value && finish())
 
 async function voidSale() {
-  if (!(await confirmVoid(run.departure_id, sold.value!))) return
+  if (!(await confirmVoid(sold.value!.tickets[0]!.departure_id, sold.value!))) return
   emit('changed')
   emit('close')
 }
@@ -47,7 +48,8 @@ async function voidSale() {
         <p class="text-2xl font-semibold">{{ sold.tickets.map((ticket) => placeText(ticket)).join(' · ') }}</p>
         <p class="font-mono text-lg" data-reference>{{ sold.reference }}</p>
       </div>
-      <div class="flex gap-2">
+      <SoldTickets :order-id="sold.order_id" :reference="sold.reference" />
+      <div class="sticky bottom-0 flex gap-2 bg-card py-2">
         <UiButton v-if="access.may('voidOnBoardSale')" variant="danger" @click="voidSale">{{ $t('c.driver.sale.void') }}</UiButton>
         <UiButton variant="primary" class="min-h-14 grow" @click="$emit('close')">{{ $t('c.driver.sale.finish') }}</UiButton>
       </div>

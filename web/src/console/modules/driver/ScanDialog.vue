@@ -1,31 +1,45 @@
 <script setup lang="ts">
 // The gate's camera and verdict, for one departure and with the passenger's name.
 import { computed, onMounted } from 'vue'
+import { networkProblem } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import type { DriverDeparture } from '../gate/api'
 import CameraScanner from '../gate/CameraScanner.vue'
 import { signalVerdict, unlockSound } from '../gate/feedback'
+import { listedPass, type ListedPass } from '../gate/listedPass'
 import { useOfflineStore } from '../gate/offlineStore'
+import { verifyTicket } from '../gate/ticketSignature'
 import { useGate } from '../gate/useGate'
 import VerdictPanel from '../gate/VerdictPanel.vue'
+import PassBoarding from './PassBoarding.vue'
 
-const { run } = defineProps<{ run: DriverDeparture }>()
+const { run } = defineProps<{ run: DriverDeparture; stopIndex: number }>()
 defineEmits<{ close: []; pass: [barcode: string] }>()
 
 const access = useAccessStore()
 const offline = useOfflineStore()
-const { scans, scan, admit } = useGate(() => run.departure_id, (verdict) => signalVerdict(verdict, true), { onBoard: true })
+const { scans, scan, admit } = useGate(() => run.departure_id, (verdict): void => signalVerdict(boardingPass.value ? { kind: 'unchecked', problem: networkProblem } : verdict, true), { onBoard: true })
 const name = computed(() => {
   const verdict = scans.value[0]?.verdict
   const scanned = verdict?.kind === 'unchecked' ? undefined : verdict?.ticket
   return run.passengers.find(({ ticket }) => ticket.ticket_id === scanned?.ticket_id)?.name
 })
 
-const mayTakePass = computed(() => {
+const isUnreserved = computed((): boolean => {
   const verdict = scans.value[0]?.verdict
-  return verdict?.kind === 'refuse' && verdict.problem.code === 'pass_not_reserved' && offline.isOnline && access.may('sellOnBoard')
+  return verdict?.kind === 'refuse' && verdict.problem.code === 'pass_not_reserved'
+})
+const mayTakePass = computed(() => isUnreserved.value && offline.isOnline && access.may('sellOnBoard'))
+
+// Such a pass is not refused: it gets the tones that ask the driver to look. It stays shown when its last ride takes it off the list.
+const boardingPass = computed<(ListedPass & { number: number }) | undefined>((shown) => {
+  const last = scans.value[0]
+  if (!last || !isUnreserved.value || !access.may('recordPassRide')) return undefined
+  const pass = listedPass(verifyTicket(last.barcode, offline.lists.at(-1)?.keys ?? []), run)
+  if (pass) return { ...pass, number: last.number }
+  return shown?.number === last.number ? shown : undefined
 })
 
 onMounted(unlockSound)
@@ -36,8 +50,11 @@ onMounted(unlockSound)
     <div class="space-y-3">
       <CameraScanner @scan="scan" />
       <p v-if="name" class="text-2xl font-semibold wrap-anywhere"><bdi>{{ name }}</bdi></p>
-      <UiButton v-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
-      <VerdictPanel :scan="scans[0]" @admit="admit(scans[0]!)" />
+      <PassBoarding v-if="boardingPass" :key="boardingPass.number" :run="run" :stop-index="stopIndex" :pass="boardingPass" :barcode="scans[0]!.barcode">
+        <UiButton v-if="mayTakePass" class="w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.other') }}</UiButton>
+      </PassBoarding>
+      <UiButton v-else-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
+      <VerdictPanel v-if="!boardingPass" :scan="scans[0]" @admit="admit(scans[0]!)" />
     </div>
   </UiDialog>
 </template>

@@ -5,7 +5,7 @@ import { ChevronRight } from 'lucide-vue-next'
 import { clockTime } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
-import { searchKey } from '../departures/searchKey'
+import { matchesSearch } from '../departures/passengerSearch'
 import type { DriverDeparture } from '../gate/api'
 import PassengerList from './PassengerList.vue'
 import type { PassengerRow } from './useRun'
@@ -21,10 +21,7 @@ const next = computed(() => served.value.find(({ index }) => index > stop.value)
 const boarding = computed(() => passengers.filter(({ from }) => from === stop.value))
 const alighting = computed(() => passengers.filter(({ to, state }) => to === stop.value && state !== 'no_show'))
 const checkedIn = computed(() => passengers.filter(({ state, from, to }) => state === 'checked_in' && from <= stop.value && stop.value < to))
-const matching = computed(() => {
-  const words = search.value.split(/\s+/).map(searchKey)
-  return passengers.filter(({ name, reference, ticket }) => words.every((word) => [name, reference, ticket.seat].some((text) => searchKey(text).includes(word))))
-})
+const matching = computed(() => passengers.filter(({ name, reference, ticket }) => matchesSearch(search.value, { name, references: [reference], seat: ticket.seat })))
 </script>
 
 <template>

@@ -1,4 +1,5 @@
-import { get, post, put } from '@/api/client'
+import { get, getBlob, post, put } from '@/api/client'
+import type { Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
 
 export type Passenger = Schemas['DriverPassenger']
@@ -14,6 +15,8 @@ export const driverApi = {
   delay: (id: string, body: Schemas['DelayRun']) => post('/admin/driver/departures/{id}/delay', { path: { id }, body }),
   quote: (id: string, body: Ride, signal: AbortSignal) => post('/admin/driver/departures/{id}/quotes', { path: { id }, body, signal }),
   sell: (id: string, body: Sale, key: string) => post('/admin/driver/departures/{id}/sales', { path: { id }, body, key }),
+  barcodes: async (id: string, signal: AbortSignal) => (await get('/admin/driver/orders/{id}/barcodes', { path: { id }, signal })).tickets,
+  ticketsPdf: (id: string, query: Query<'/admin/driver/orders/{id}/tickets.pdf'>) => getBlob('/admin/driver/orders/{id}/tickets.pdf', { path: { id }, query }),
   payOut: (id: string, order_id: string, key: string) => post('/admin/driver/departures/{id}/payouts', { path: { id }, body: { order_id }, key }),
   voidSale: (id: string, order_id: string, key: string) => post('/admin/driver/departures/{id}/voids', { path: { id }, body: { order_id }, key }),
 }

@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ApiError, networkProblem } from '@/api/problem'
 import type { Order } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
@@ -8,8 +8,10 @@ import { mountPage } from '@/test-console'
 import { sampleBoarding } from '@/test-samples'
 import { storeRequest } from '../counter/storedRequests'
 import { gateApi, type DriverDeparture } from '../gate/api'
+import CameraScanner from '../gate/CameraScanner.vue'
 import { gateStorage, type BoardingList, type StoredScan } from '../gate/gateStorage'
 import { useOfflineStore } from '../gate/offlineStore'
+import * as signature from '../gate/ticketSignature'
 import { driverApi } from './api'
 import DriverPage from './DriverPage.vue'
 
@@ -140,6 +142,63 @@ it('returns to an unanswered sale after a long dead zone, and does not show a vo
   expect(sell.mock.calls).toEqual([[run.departure_id, { total: 900 }, 'first']])
   expect(view.find('dialog').exists()).toBe(false)
   expect(sessionStorage).toHaveLength(0)
+})
+
+it('repeats an unanswered sale under its own id after the departure has got another', async () => {
+  const sell = vi.spyOn(driverApi, 'sell').mockRejectedValue(new ApiError(networkProblem))
+  storeRequest('on-board/7-20261231', { key: 'first', body: { total: 900 }, sentAt: Date.parse(at('09:00')) })
+  await (await opened()).press('Try again')
+  expect(sell.mock.calls).toEqual([['7-20261231', { total: 900 }, 'first']])
+  sessionStorage.clear()
+})
+
+describe('a pass without a reservation', () => {
+  const passes = ['p1', 'p2'].map((pass_id) => ({ pass_id }))
+  const pass_boarding = { groups: [{ class: 'second', boards: [0, 1], alights: [1, 2], passes }], free: [{ class: 'second', from: 1, counts: [1] }] }
+
+  async function scanning() {
+    await signInWith('markBoarding', 'scanOnBoard', 'recordPassRide')
+    vi.spyOn(gateStorage, 'saveScan').mockImplementation(async (scan) => void scans.set(scan.ticket.ticket_id, structuredClone(scan)))
+    vi.spyOn(gateStorage, 'addScan').mockImplementation(async (scan) => void scans.set(scan.ticket.ticket_id, structuredClone(scan)))
+    vi.spyOn(signature, 'verifyTicket').mockImplementation((passId) => ({ passId }))
+    // The connection stalls.
+    vi.spyOn(gateApi, 'scanOnBoard').mockReturnValue(new Promise(() => undefined))
+    const page = await opened({ pass_boarding })
+    await page.press('Scan')
+    async function scan(barcode: string) {
+      page.view.getComponent(CameraScanner).vm.$emit('scan', barcode)
+      await vi.advanceTimersByTimeAsync(1000)
+    }
+    return { ...page, scan, record: vi.spyOn(gateApi, 'passRide') }
+  }
+
+  it('boards offline once, and only while the list has a place', async () => {
+    const { view, button, press, scan, record } = await scanning()
+    await scan('p1')
+    await press('Porto · 1 free')
+    expect(view.text()).toContain('The ride is recorded when there is a connection')
+    await scan('p1')
+    expect(view.text()).toContain('Already on board')
+    await scan('p2')
+    expect(button('Porto · Full')!.element.disabled).toBe(true)
+    await scan('blocked')
+    expect(view.get('[data-verdict]').attributes('data-verdict')).toBe('refuse')
+    record.mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValue({ ticket_id: 'new-1', coach: '', seat: '7' })
+    for (let round = 0; round < 3; ++round) await useOfflineStore().merge()
+    const request = [run.departure_id, { barcode: 'p1', from: 'Coimbra', to: 'Porto', class: 'second', seen_at: expect.any(String) }, record.mock.calls[0]![2]]
+    expect(record.mock.calls).toEqual([request, request])
+  })
+
+  it('shows a conflict if the place was sold meanwhile', async () => {
+    const { view, press, scan, record } = await scanning()
+    await scan('p1')
+    await press('Porto · 1 free')
+    record.mockRejectedValue(refusal('sold_out'))
+    await useOfflineStore().merge()
+    await flushPromises()
+    expect(view.get('[data-pass-boarding]').text()).toBe('The last place was sold meanwhile')
+    expect(view.text()).toMatch(/Conflicts.*Pass without a reservation, Coimbra → Porto/)
+  })
 })
 
 it.each([

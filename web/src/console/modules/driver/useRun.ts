@@ -31,6 +31,8 @@ export function useRun(id: string) {
     },
     { watch: () => offline.conflicts.length, refreshMs: 30_000 },
   )
+  // The list gets the ticket of a pass once its ride is recorded.
+  watch(() => offline.unsent.filter(({ passStops }) => passStops).length, (now, before) => now < before && download.reload())
   watch(() => offline.isOnline, (isOnline) => isOnline && download.reload())
 
   const passengers = computed((): PassengerRow[] => {

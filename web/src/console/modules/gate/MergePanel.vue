@@ -36,10 +36,10 @@ const dismiss = (scan: StoredScan) =>
       <li v-for="scan in offline.conflicts" :key="scan.ticket.ticket_id" class="flex items-center justify-between gap-3 px-4 py-2">
         <div class="min-w-0">
           <p class="font-medium text-danger">{{ text.conflict(scan.conflict!) }}</p>
-          <p>{{ text.train(scan.ticket) }} · {{ text.place(scan.ticket) }}</p>
+          <p>{{ text.train(scan.ticket) }} · {{ scan.passStops ? t('c.gate.passRide', { route: text.route(scan.ticket) }) : text.place(scan.ticket) }}</p>
           <p class="text-sm text-muted">{{ t('c.gate.scannedHere', { time: text.time(scan.seenAt) }) }}</p>
-          <RouterLink v-if="access.may('getAnyBooking')" :to="orderPath(scan)" class="link font-mono text-sm wrap-anywhere">{{ scan.reference ?? scan.ticket.ticket_id }}</RouterLink>
-          <p v-else class="font-mono text-sm wrap-anywhere text-muted">{{ scan.reference ?? scan.ticket.ticket_id }}</p>
+          <RouterLink v-if="access.may('getAnyBooking')" :to="orderPath(scan)" class="link font-mono text-sm wrap-anywhere">{{ scan.reference ?? scan.ticket.pass_id ?? scan.ticket.ticket_id }}</RouterLink>
+          <p v-else-if="!scan.passStops" class="font-mono text-sm wrap-anywhere text-muted">{{ scan.reference ?? scan.ticket.ticket_id }}</p>
         </div>
         <UiButton variant="quiet" @click="dismiss(scan)">{{ t('c.gate.dismiss') }}</UiButton>
       </li>

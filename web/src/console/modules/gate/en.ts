@@ -25,6 +25,7 @@ export default {
   reduced: '{type}: check the document',
   proof: '{type}: check {proof}',
   pass: 'Pass: {name}',
+  passRide: 'Pass without a reservation, {route}',
   asListed: 'By the offline list of {time}. If the seat was reserved later, scan its ticket.',
   scannedHere: 'Scanned on this device, {time}',
   notListed: 'Genuine, but not on the list of {time}: bought later, or refunded or changed.',
@@ -63,6 +64,8 @@ export default {
   conflicts: 'Conflicts',
   conflictsText: 'These passengers were admitted offline, but the server later refused their tickets.',
   conflictReasons: {
+    sold_out: 'The last place was sold meanwhile',
+    unknown_pass: 'The pass was refunded or voided meanwhile',
     already_checked_in: 'Also scanned at another gate',
     already_refunded: 'Refunded or changed meanwhile',
     check_in_closed: 'Not valid at that time, or uploaded too late',

@@ -3,7 +3,7 @@ import { createStore, del, delMany, entries, set, update, values } from 'idb-key
 import type { Problem } from '@/api/problem'
 import type { StationRef } from '@/api/types'
 import { userCache } from '@/stores/userCache'
-import type { BoardingAction, BoardingTicket, DriverDeparture, TicketKey } from './api'
+import type { BoardingAction, BoardingTicket, DriverDeparture, PassRide, TicketKey } from './api'
 
 export interface DepartureSummary {
   id: string
@@ -42,8 +42,13 @@ export interface StoredScan {
   reference?: string
   // Absent: checked in.
   state?: 'expected' | 'no_show'
-  // Until the server has answered: a gate's scan, or a driver's marks in order.
-  unsent?: { barcode: string; key: string; marks?: never } | { driver: string | undefined; marks: Mark[]; barcode?: never }
+  // Of a pass that a driver admitted without a reservation: indices into the run's stops. `ticket` then stands in for the one that the server issues.
+  passStops?: { from: number; to: number }
+  // Until the server has answered: a gate's scan, a driver's marks in order, or the ride of such a pass.
+  unsent?:
+    | { barcode: string; key: string; marks?: never; ride?: never }
+    | { driver: string | undefined; marks: Mark[]; barcode?: never; ride?: never }
+    | { driver: string | undefined; ride: PassRide; key: string; barcode?: never; marks?: never }
   // The server's refusal, until someone dismisses it.
   conflict?: Problem
 }

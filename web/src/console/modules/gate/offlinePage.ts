@@ -1,4 +1,6 @@
 // Keeps the files of one page, the gate's or the driver's, in the cache that public/console-worker.js serves without a network.
+import { fetchInTime } from '@/api/deadline'
+
 const cacheName = 'chepiao-gate'
 
 const loaded = new Set<string>()
@@ -16,7 +18,7 @@ export async function cachePage(path: string): Promise<boolean> {
   await navigator.serviceWorker.register('/console-worker.js', { scope: '/console/' })
   // What the page may still need: the camera's decoder, and the page that follows a sign-out.
   const [{ wasmUrl }] = await Promise.all([import('./decoder'), import('../../shell/SignInPage.vue')])
-  const page = await fetch(path, { headers: { accept: 'text/html' } })
+  const page = await fetchInTime(path, { headers: { accept: 'text/html' } })
   const entry = document.querySelector('script[type=module]')?.getAttribute('src')
   // After an upgrade of the server, its page no longer fits the files of this one.
   if (!page.ok || !entry || !(await page.clone().text()).includes(entry)) return false

@@ -10,7 +10,7 @@ import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import { toast } from '../../composables/toast'
-import { gateApi, type BoardingAction, type BoardingTicket } from './api'
+import { gateApi, type BoardingAction, type BoardingTicket, type PassRide } from './api'
 import { gateStorage, type BoardingList, type Mark, type StoredScan } from './gateStorage'
 import { gateList } from './listSources'
 
@@ -125,6 +125,16 @@ export const useOfflineStore = defineStore('gate', () => {
       return { ticket, reference, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
     }
     remember(await gateStorage.updateScan(ticket.ticket_id, withMark))
+    mergeSoon()
+  }
+
+  // Likewise for a pass without a reservation.
+  async function admitPass(ticket: BoardingTicket, passStops: StoredScan['passStops'], ride: PassRide) {
+    await addScan({ ticket, seenAt: new Date(now()).toISOString(), passStops, unsent: { driver: session.username, ride, key: newKey() } })
+    mergeSoon()
+  }
+
+  function mergeSoon() {
     hasNewMarks = true
     if (isOnline.value) void merge()
   }
@@ -145,17 +155,28 @@ export const useOfflineStore = defineStore('gate', () => {
     }
   }
 
+  // A refused ride does not count, so the pass can be scanned again.
+  async function sendRide({ ticket, seenAt, passStops }: StoredScan, ride: PassRide, key: string) {
+    let place = {}
+    const conflict = await send(async (seen_at) => {
+      const { coach, seat } = await gateApi.passRide(ticket.departure_id, { ...ride, seen_at }, key)
+      place = { coach, seat, place: seat ? 'seat' : 'standing' }
+    }, seenAt)
+    if (conflict?.code !== 'change_pending') await saveScan({ ticket: { ...ticket, ...place }, seenAt, passStops, conflict, state: conflict && 'expected' })
+  }
+
   async function sendScan(scan: StoredScan) {
     const { ticket, seenAt } = scan
     const request = scan.unsent!
     if (request.marks) return sendMarks(scan, request.marks)
+    if (request.ride) return sendRide(scan, request.ride, request.key)
     const conflict = await send((seen_at) => gateApi.checkIn({ barcode: request.barcode, seen_at, ticket_id: ticket.pass_id && ticket.ticket_id }, request.key), seenAt)
     // An unpaid change is soon paid or expires, and the ticket can be judged then.
     if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
   }
 
   // The server would refuse a driver's marks from the next driver on this device.
-  const maySend = ({ unsent: request }: StoredScan) => (request?.marks ? request.driver?.toLowerCase() === session.username?.toLowerCase() : access.may('checkIn'))
+  const maySend = ({ unsent: request }: StoredScan) => (request && 'driver' in request ? request.driver?.toLowerCase() === session.username?.toLowerCase() : access.may('checkIn'))
 
   async function merge() {
     if (isMerging.value || !navigator.onLine || !mayMerge.value || (isOnline.value && unsent.value.length === 0)) return
@@ -200,5 +221,5 @@ export const useOfflineStore = defineStore('gate', () => {
     },
   )
 
-  return { lists, scans, admitted, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, mark, merge, dismiss }
+  return { lists, scans, admitted, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, mark, admitPass, merge, dismiss }
 })

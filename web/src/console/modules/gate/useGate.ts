@@ -3,6 +3,7 @@ import { promiseTimeout } from '@vueuse/core'
 import { newKey } from '@/api/key'
 import { ApiError, asProblem, networkProblem } from '@/api/problem'
 import { gateApi, type BoardingTicket } from './api'
+import { isSettledByList } from './listedPass'
 import { isRefusal, useOfflineStore, wasReached } from './offlineStore'
 import { verifyTicket } from './ticketSignature'
 import { judgeOffline, refusal, reservationOf, type Verdict } from './verdict'
@@ -20,6 +21,8 @@ const unsentMax = 10_000
 const barcodeMax = 1024
 // With a list at hand, a passenger waits no longer than this for the server.
 const serverTimeoutMs = 3000
+// And at the door of a bus no longer than this, if the list can decide.
+const onBoardTimeoutMs = 1000
 
 const failure = (code: string): Verdict => ({ kind: 'unchecked', problem: { ...networkProblem, code } })
 
@@ -51,7 +54,8 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
 
   async function askServer({ barcode, key }: Scan): Promise<Verdict> {
     const request = onBoard ? gateApi.scanOnBoard(served()!, barcode, key) : gateApi.checkIn({ barcode, departure_id: served() }, key)
-    const timeout = async () => promiseTimeout(serverTimeoutMs).then(() => Promise.reject(new ApiError(networkProblem)))
+    const waitMs = onBoard && isSettledByList(claimsOf(barcode), state()) ? onBoardTimeoutMs : serverTimeoutMs
+    const timeout = async () => promiseTimeout(waitMs).then(() => Promise.reject(new ApiError(networkProblem)))
     try {
       const ticket = await (offline.lists.length > 0 ? Promise.race([request, timeout()]) : request)
       offline.isOnline = true
@@ -61,6 +65,8 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     } catch (error) {
       const problem = asProblem(error)
       offline.isOnline = wasReached(problem)
+      // A connection that was only slow is used again as soon as it answers.
+      if (!offline.isOnline) request.then(offline.merge, (late: unknown) => (wasReached(asProblem(late)) ? offline.merge() : undefined)).catch(console.error)
       return { kind: isRefusal(problem) ? 'refuse' : 'unchecked', problem }
     }
   }

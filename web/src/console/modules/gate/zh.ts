@@ -23,6 +23,7 @@ export default {
   reduced: '{type}票：请核验证件',
   proof: '{type}：请核验{proof}',
   pass: '通票：{name}',
+  passRide: '未预订座位的通票，{route}',
   asListed: '依据 {time} 下载的离线名单。如果是之后预订的，请扫描其车票。',
   scannedHere: '{time} 在本设备检票',
   notListed: '签名有效，但不在 {time} 下载的名单上：可能是之后购买的，也可能已退票或改签。',
@@ -61,6 +62,8 @@ export default {
   conflicts: '冲突',
   conflictsText: '这些旅客已离线放行，但服务器随后拒绝了他们的车票。',
   conflictReasons: {
+    sold_out: '最后的座位已在此期间售出',
+    unknown_pass: '该通票已在此期间退款或作废',
     already_checked_in: '已在其他检票口检票',
     already_refunded: '期间已退票或改签',
     check_in_closed: '不在检票时间内，或上传太晚',

@@ -259,6 +259,8 @@ export default {
     seatsHint: 'With commas, such as 1B, 1C. Others get them last',
     rides: 'Rides',
     validDays: 'Days of validity',
+    withoutReservation: 'Boards without a reservation',
+    withoutReservationHint: 'Drivers admit it while seats are free, also offline. This applies to passes already sold, too.',
     passFee: 'Pass refund fee (%)',
     passFeeHint: 'Of its unused part; 100 for no refund',
     descriptionZh: 'Chinese description',

@@ -246,6 +246,8 @@ export default {
     seatsHint: '用逗号分隔，如 1B, 1C。其他座位售完后才卖给其他乘客',
     rides: '乘车次数',
     validDays: '有效天数',
+    withoutReservation: '无需预订即可上车',
+    withoutReservationHint: '有空位时司机即可放行，离线时也可以。对已售出的通票同样适用。',
     passFee: '通票退款手续费（%）',
     passFeeHint: '按未使用部分计算；100 表示不可退',
     descriptionZh: '中文说明',

@@ -2,6 +2,7 @@
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { addDays, dayText } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -41,8 +42,10 @@ const columns = computed<Column<Schedule>[]>(() => [
   { id: 'actions', header: t('c.ui.actions'), numeric: true },
 ])
 
+const sendKey = useIdempotencyKey()
 const sending = useAsyncAction(async ({ schedule_id }: Schedule) => {
-  const { from, until } = await reportsApi.sendNow(schedule_id)
+  const { from, until } = await reportsApi.sendNow(schedule_id, sendKey.keyFor(schedule_id))
+  sendKey.done()
   toast(t('c.reports.schedules.sent', { days: from === until ? dayText(from) : `${dayText(from)} – ${dayText(until)}` }))
   await list.reload()
 })

@@ -1,6 +1,5 @@
 import { get, post, put, remove } from '@/api/client'
 import type { Query } from '@/api/contract'
-import { newKey } from '@/api/key'
 import type { Schemas } from '@/api/types'
 import { download } from '../../ui/download'
 import type { ReportName } from './reportKinds'
@@ -17,5 +16,5 @@ export const reportsApi = {
   schedules: (signal?: AbortSignal) => get('/admin/report-schedules', { signal }),
   putSchedule: (id: string, body: NewSchedule) => put('/admin/report-schedules/{id}', { path: { id }, body }),
   deleteSchedule: (id: string) => remove('/admin/report-schedules/{id}', { path: { id } }),
-  sendNow: (id: string) => post('/admin/report-schedules/{id}/send', { path: { id }, key: newKey() }),
+  sendNow: (id: string, key: string) => post('/admin/report-schedules/{id}/send', { path: { id }, key }),
 }

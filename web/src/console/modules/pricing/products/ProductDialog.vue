@@ -35,10 +35,11 @@ const isCard = kind === 'pass' || kind === 'gift_card'
 const isSeatFee = computed(() => value.value.category === 'seat_choice')
 
 // The file leaves out a flag that has its usual value.
-const flag = (name: 'default' | 'on_sale' | 'discounts', usual: boolean) =>
+const flag = (name: 'default' | 'on_sale' | 'discounts' | 'without_reservation', usual: boolean) =>
   computed({ get: () => value.value[name] ?? usual, set: (next) => (value.value[name] = next === usual ? undefined : next) })
 const isDefault = flag('default', false)
 const isOnSale = flag('on_sale', true)
+const boardsUnreserved = flag('without_reservation', false)
 const takesDiscounts = flag('discounts', true)
 
 // Without what the form hides.
@@ -75,6 +76,7 @@ function save() {
         <NumberInput v-model="value.refund_fee_percent" path="refund_fee_percent" :label="$t('c.pricing.products.passFee')" :hint="$t('c.pricing.products.passFeeHint')" :max="100" />
       </template>
     </div>
+    <CheckField v-if="kind === 'pass'" v-model="boardsUnreserved" :label="$t('c.pricing.products.withoutReservation')" :hint="$t('c.pricing.products.withoutReservationHint')" />
     <template v-if="kind === 'fare'">
       <CheckField v-model="isDefault" :label="$t('c.pricing.products.makeDefault')" :hint="$t('c.pricing.products.defaultHint')" />
       <div v-if="!isDefault" class="grid gap-3 sm:grid-cols-3">
