@@ -58,7 +58,7 @@ export const extras = {
 }
 export const pass = {
   code: 'rides', refund: [[0, 0]], change: 0,
-  product: { amount: 6000, rides: 5, valid_days: 30, numbers: ['1#'], kinds: ['line:main'], stations: ['ALD', 'BIR', 'CED'] },
+  product: { amount: 6000, rides: 5, valid_days: 30, without_reservation: true, numbers: ['1#'], kinds: ['line:main'], stations: ['ALD', 'BIR', 'CED'] },
 }
 /** The kilometres of a ride that the pass pays for. It ends one stop short of the main line's end. */
 export const passDistance = ({ service, from, to }) => (service.startsWith('1') ? distance(...[from, to].map((stop) => (stop === 'DAM' ? 'CED' : stop))) : 0)

@@ -10,8 +10,9 @@ import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
 import { operator } from './operator.mjs'
+import { passes } from './passes.mjs'
 import { reading } from './reading.mjs'
 import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }
+export const operations = { ...buying, ...passes, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }
