@@ -64,7 +64,7 @@ export default async function ({ open, step, t, server }) {
     await page.locator('[data-tender=cash]').click()
     await visible(page.locator('[data-barcode] svg'))
     await driver.inspect('sold')
-    await holdToCamera(await office.context.newPage(), await page.locator('[data-barcode] svg').evaluate((svg) => svg.outerHTML))
+    await holdToCamera(await office.context.newPage(), await page.locator('[data-barcode] svg').evaluate((svg) => new XMLSerializer().serializeToString(svg)))
     await page.bringToFront()
     const [pdf] = await Promise.all([page.waitForResponse('**/tickets.pdf*'), button(t('c.ui.print')).click()])
     assert.equal(pdf.headers()['content-type'], 'application/pdf')

@@ -58,7 +58,7 @@ function resultText(result: DayResult): string {
               :disabled="pending || ['reserved', 'unanswered'].includes(results.get(day)?.kind ?? '')"
               @change="chosen.delete(day) || chosen.add(day)"
             />
-            {{ dayText(day) }}
+            {{ dayText(day, 'long') }}
           </label>
           <template v-for="result in results.has(day) ? [results.get(day)!] : []" :key="result.kind">
             <RouterLink v-if="result.kind === 'reserved'" :to="{ name: 'order', params: { id: result.order.order_id } }" class="block ps-8 pb-2 text-sm text-rail underline underline-offset-4">

@@ -24,7 +24,7 @@ const { print, pending, problem } = usePrinter(() => reference, (query) => drive
     <UiProblem :problem="barcodes.problem" :retry="barcodes.reload" />
     <p v-if="barcodes.data?.length" class="text-center text-muted">{{ $t('c.driver.sale.photograph') }}</p>
     <figure v-for="({ ticket_id, svg }, index) in barcodes.data" :key="ticket_id" class="text-center" data-barcode>
-      <CodePicture :svg="svg" :label="$t('c.driver.sale.barcode', { number: index + 1, count: barcodes.data!.length })" class="mx-auto size-52 rounded-xl p-3" />
+      <CodePicture :svg="svg" :label="$t('c.driver.sale.barcode', { number: index + 1, count: barcodes.data!.length })" class="mx-auto size-64 rounded-xl p-2" />
       <figcaption v-if="barcodes.data!.length > 1" class="text-sm text-muted">{{ index + 1 }} / {{ barcodes.data!.length }}</figcaption>
     </figure>
     <div v-if="access.may('printOnBoardTickets')" class="flex flex-wrap gap-2">
