@@ -73,7 +73,7 @@ export default {
     full: 'Full',
     boarded: 'On board',
     boardedBefore: 'Already on board since {time}',
-    toBeSent: 'Any free seat. The ride is recorded when there is a connection.',
+    toBeSent: 'Any seat that nobody has booked. The ride is recorded when there is a connection.',
     ridesLeft: 'Rides left: {count}',
   },
   displaced: {

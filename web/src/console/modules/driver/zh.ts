@@ -71,7 +71,7 @@ export default {
     full: '已满',
     boarded: '已上车',
     boardedBefore: '已于 {time} 上车',
-    toBeSent: '请坐任意空位。联网后将登记本次乘车。',
+    toBeSent: '请坐无人预订的座位。联网后将登记本次乘车。',
     ridesLeft: '剩余 {count} 次',
   },
   displaced: {
