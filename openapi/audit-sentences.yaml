@@ -91,6 +91,9 @@ actions:
   settlePayout:
     en: "{record/recorded} refund {path.0} as paid by hand[, reference “{request.reference}”]"
     zh: "将退款 {path.0} 登记为人工退款[，凭证“{request.reference}”]"
+  claimAnyCompensation: {en: "{claim/claimed} compensation for a delay in booking {booking}", zh: "为预订 {booking} 领取晚点补偿"}
+  setCompensationScheme: {en: "{change/changed} the compensation scheme", zh: "修改晚点补偿方案"}
+  setDepartureCause: {en: "{record/recorded} the cause of the delay of {path.0:departure}", zh: "登记 {path.0:departure} 的晚点原因"}
   createPromoCode: {en: "{create/created} [the promo code {result.code}|a promo code]", zh: "创建优惠码[ {result.code}]"}
   editPromoCode: {en: "{change/changed} the promo code {path.0}", zh: "修改优惠码 {path.0}"}
   disablePromoCode: {en: "{switch/switched} off the promo code {path.0}", zh: "停用优惠码 {path.0}"}
@@ -363,6 +366,11 @@ routine:
   getFareMatrix: {en: "{view/viewed} the fares of service {path.1}", zh: "查看班次 {path.1} 的票价表"}
   getOperatorSettings: {en: "{view/viewed} the settings", zh: "查看设置"}
   getSettingsHistory: {en: "{view/viewed} the history of the settings", zh: "查看设置的修改记录"}
+  getAnyCompensation: {en: "{view/viewed} the compensation of booking {booking}", zh: "查看预订 {booking} 的晚点补偿"}
+  getAnyDelayCertificate: {en: "{print/printed} a delay certificate of booking {booking}", zh: "打印预订 {booking} 的晚点证明"}
+  listCompensationClaims: {en: "{view/viewed} the compensation claims", zh: "查看晚点补偿列表"}
+  getCompensationScheme: {en: "{view/viewed} the compensation scheme", zh: "查看晚点补偿方案"}
+  getDepartureCause: {en: "{view/viewed} the cause of the delay of {path.0:departure}", zh: "查看 {path.0:departure} 的晚点原因"}
   listPromoCodes: {en: "{view/viewed} the promo codes", zh: "查看优惠码"}
 
 terms:

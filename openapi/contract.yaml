@@ -75,6 +75,7 @@ areas:
   - shop
   - wording
   - promo_codes
+  - compensation
   - sales
   - finance
   - approvals

@@ -9,7 +9,7 @@
 // and waiting rooms, and sim/catalog covers catalog versions and operations on the day, and
 // sim/products covers extras, cards, vouchers and promo codes.
 // Refunds of orders that have left the engine need the order store, and are in the walk.
-// So do corrections of tenders.
+// So do corrections of tenders, and compensation.
 // Undoing a check-in is in no simulator, but in test/scenario/on_board.txt.
 
 namespace chepiao::sim {
@@ -47,6 +47,7 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
  void_sale,
  return_fee,
                                          refund_past_order,
+                                         compensate_tickets,
                                          correct_tender,
                                          follow_catalog>;
 template <typename Event>
@@ -79,6 +80,7 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
  sale_voided,
  fee_returned,
                                           order_recalled,
+                                          tickets_compensated,
                                           tender_corrected,
                                           promo_code_defined>;
 

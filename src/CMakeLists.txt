@@ -170,6 +170,10 @@ chepiao_library(back_office/settings
 chepiao_library(back_office/order_notes
   PUBLIC back_office/records identity/accounts
   EXTERNAL spdlog::spdlog)
+chepiao_library(back_office/compensation
+  PUBLIC retail/order_notices
+  PRIVATE back_office/departure_board back_office/order_index back_office/records
+  EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/reports
   PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents
     sales/live_catalog back_office/reporting
@@ -227,7 +231,7 @@ chepiao_library(server/health
   PRIVATE platform/crypto platform/text
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/v1
-  PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/endpoint
+  PUBLIC back_office/compensation identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE back_office/order_index back_office/order_notes back_office/voucher_register
     planning/catalog_versions platform/render retail/order_notices
   EXTERNAL Boost::json)

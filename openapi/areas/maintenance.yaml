@@ -299,6 +299,7 @@ schemas:
             staff_invitation,
             order_link,
             departure_message,
+            compensation_due,
             email_changed,
             booking_email_changed,
             refund_failed,

@@ -546,6 +546,7 @@ schemas:
             discount_returned,
             voided,
             fee_returned,
+            compensated,
             extras_requested,
             extras_changed,
             extras_completed

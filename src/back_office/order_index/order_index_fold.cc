@@ -147,6 +147,14 @@ class order_indexer final : public reporting_fold {
                   .reason = e.reason});
   }
 
+  void on(tickets_compensated const& e) {
+    log(e.order, {.kind = timeline_kind::compensated,
+                  .amount = e.amount(),
+                  .staff = e.staff,
+                  .tickets = listed_tickets(e.tickets),
+                  .delay = e.delay});
+  }
+
   void on(voucher_redeemed const& e) {
     if (auto* const row =
             log(e.order, {.kind = timeline_kind::voucher_redeemed, .amount = e.amount})) {

@@ -48,6 +48,7 @@ std::string_view name_of(timeline_kind kind) {
                                                            "voided",
                                                            "fee_returned",
                                                            "check_in_undone",
+                                                           "compensated",
                                                            "name_corrected",
                                                            "email_corrected",
                                                            "message_sent",

@@ -51,6 +51,7 @@ enum class timeline_kind : std::uint8_t {
   voided,
   fee_returned,
   check_in_undone,
+  compensated,
   name_corrected,  // these four are not from the journal either
   email_corrected,
   message_sent,

@@ -269,13 +269,35 @@ CREATE TABLE tender_correction_reasons (
 CREATE INDEX staff_commands_by_seq ON staff_commands (seq);
 )sql";
 
+constexpr auto kCompensationTables = R"sql(
+CREATE TABLE compensation_schemes (
+  version INTEGER PRIMARY KEY,
+  since INTEGER NOT NULL,
+  terms BLOB NOT NULL) STRICT;
+CREATE TABLE delay_causes (
+  day INTEGER NOT NULL,
+  service INTEGER NOT NULL,
+  cause INTEGER NOT NULL,
+  PRIMARY KEY (day, service)) STRICT, WITHOUT ROWID;
+CREATE TABLE reviewed_departures (
+  day INTEGER NOT NULL,
+  service INTEGER NOT NULL,
+  PRIMARY KEY (day, service)) STRICT, WITHOUT ROWID;
+CREATE TABLE compensation_claims (
+  claim_no INTEGER PRIMARY KEY,
+  booking TEXT NOT NULL UNIQUE,
+  at INTEGER NOT NULL,
+  earned INTEGER NOT NULL) STRICT;  -- as far as its buyer has been notified or paid
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
   return {
       .name = "back_office.db",
       .postgres_name = "back_office",
-      .loss = "order notes, cash shifts and report schedules, and the go-live settings",
+      .loss =
+          "order notes, cash shifts, report schedules, and the compensation and go-live settings",
       .has_personal_data = true,
       .backup = backup_phase::before_journal,
       .migrations = {{1, kBackOfficeTables},
@@ -289,8 +311,9 @@ store_definition back_office_store() {
                      {9, kCorrectionAndMessageTables},
                      {10, kTransferAndFeeTables},
                      {11, kOfflineBoardingTables},
-                     {12, kLimitAndCountTables}},
-      .additive_migrations = {{3, 12}, {9, 12}, {11, 12}},
+                     {12, kLimitAndCountTables},
+                     {13, kCompensationTables}},
+      .additive_migrations = {{3, 13}, {9, 13}, {11, 13}, {12, 13}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -303,9 +326,10 @@ store_definition back_office_store() {
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
       .plain_blobs = {"departure_messages.request", "order_notes.request", "order_resends.request",
-                      "shop_images.file"},
+                      "shop_images.file", "compensation_schemes.terms"},
       .expiring = {"departure_messages", "order_corrections", "no_shows", "order_notes",
-                   "order_resends", "refused_check_ins", "staff_commands", "limit_entries"},
+                   "order_resends", "refused_check_ins", "staff_commands", "limit_entries",
+                   "compensation_claims"},
       .exempt = {
           {"the cash reconciliation of a past day needs its shifts",
            {"cash_shifts", "count_corrections", "shift_counts", "shift_transfers",
@@ -317,6 +341,9 @@ store_definition back_office_store() {
           {"those of single days are deleted after a year", {"driver_assignments"}},
           {"those of past days are deleted at the next assignment", {"former_drivers"}},
           {"one row for each role that was given limits", {"role_limits"}},
+          {"a claim needs the terms and causes of its time",
+           {"compensation_schemes", "delay_causes"}},
+          {"those older than a week are deleted at the next review", {"reviewed_departures"}},
           {"deleted with their message", {"message_bookings"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
           {"configuration",

@@ -21,6 +21,8 @@ expiry_result delete_expired_order_records(back_office_db& records, expiry_reque
           " (SELECT correction_no FROM order_corrections WHERE order_id < ?1 AND at < ?2 LIMIT ?3)",
           "DELETE FROM refused_check_ins WHERE (order_id, ticket) IN (SELECT order_id, ticket"
           " FROM refused_check_ins WHERE order_id < ?1 AND seen_at < ?2 LIMIT ?3)",
+          "DELETE FROM compensation_claims WHERE claim_no IN"
+          " (SELECT claim_no FROM compensation_claims WHERE booking < ?1 AND at < ?2 LIMIT ?3)",
           "DELETE FROM order_resends WHERE (staff, request) IN"
           " (SELECT staff, request FROM order_resends WHERE order_id < ?1 AND at < ?2 LIMIT ?3)"}) {
       run_once(db, statement, first_kept, request.cutoff, request.limit);

@@ -55,6 +55,13 @@ void product_sums::add(service_day day, sales_key const& key, sold_products cons
   }
 }
 
+void product_sums::deduct(service_day day, sales_key const& key, sold_products const& sold) {
+  for (auto const& line : sold.lines) {
+    days_.add({key.money, day.days, key.channel, key.method, line.kind, line.code, sold.passenger},
+              {0, -line.amount});
+  }
+}
+
 void product_sums::flush() {
   days_.flush();
   for (auto const& [key, name] : pending_names_) {

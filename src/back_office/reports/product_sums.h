@@ -46,6 +46,8 @@ class product_sums {
   sold_products split(card_terms const&);
   // `sign` is 1 for a sale, and -1 for what is given back.
   void add(service_day, sales_key const&, sold_products const&, int sign);
+  // Lowers the amounts, and not the units.
+  void deduct(service_day, sales_key const&, sold_products const&);
   void flush();
 
  private:

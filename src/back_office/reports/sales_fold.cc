@@ -1,5 +1,6 @@
 #include "back_office/reports/sales_fold.h"
 
+#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <utility>
@@ -246,6 +247,29 @@ class sales_sums final : public reporting_fold {
                          .amount = e.amount,
                          .cause = refund_cause::waived,
                          .refunded_to = e.refunded_to});
+  }
+
+  // It lowers what the fare has earned, then the extras. The tickets still count as sold.
+  void on(tickets_compensated const& e) {
+    auto* const order = orders_.find(e.order);
+    if (order == nullptr) return;
+    for (auto const& [index, amount] : e.tickets) {
+      auto& ticket = order->tickets.at(index);
+      auto part = ticket.products;
+      auto rest = count(amount);
+      for (auto& line : part.lines) {
+        line.amount = std::min(line.amount, rest);
+        rest -= line.amount;
+      }
+      part.lines.at(0).amount += rest;  // of a ride on a pass
+      auto const key = key_of(*order, std::to_underlying(ticket.place_class),
+                              std::to_underlying(refund_cause::disruption));
+      products_.deduct(now_.day, key, part);
+      days_.add(now_, key, {.refunded = count(amount)}, part.lines, -1);
+      journeys_.add_sale(ticket.journey, order->money, now_.day, {0, 0, -count(amount)});
+    }
+    pay_back(*order, e.amount(), e.refunded_to, e.voucher);
+    if (auto const past = std::exchange(recalled_, std::nullopt)) orders_.erase(*past);
   }
 
   void on(order_recalled const& e) {

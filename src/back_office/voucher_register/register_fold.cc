@@ -81,6 +81,9 @@ class register_fold final : public reporting_fold {
     credit(e.voucher, {.amount = e.amount, .order = e.order, .staff = e.staff});
   }
   void on(discount_returned const& e) { credit(e.voucher, {.amount = e.amount, .order = e.order}); }
+  void on(tickets_compensated const& e) {
+    credit(e.voucher, {.amount = e.amount(), .order = e.order, .staff = e.staff});
+  }
 
   void on(voucher_redeemed const& e) {
     log(e.voucher, {.step = register_step::redeemed, .amount = e.amount, .order = e.order});

@@ -52,8 +52,9 @@ enum class letter_kind : std::uint8_t {
   email_changed,          // username
   booking_email_changed,  // bookings: a guest's references
   refund_failed,          // order, amount: it came back from the buyer's bank
+  compensation_due,       // a late journey can be claimed
 };
-constexpr auto kLastLetterKind = letter_kind::refund_failed;
+constexpr auto kLastLetterKind = letter_kind::compensation_due;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

@@ -168,6 +168,10 @@ headline headline_for(draft const& d, order_news const& news) {
       (news.kind == letter_kind::order_ticketed || news.is_refund())) {
     return card_headline(d, news, card->terms);
   }
+  if (news.is_compensation) {
+    return {d.say("email.subject.compensated", {{"amount", d.money(returned_by(d.update))}}),
+            d.say("email.news.compensated", {{"reference", reference}})};
+  }
   if (std::ranges::all_of(d.update.news, &order_news::is_fee_return)) {
     return {d.say("email.subject.refunded", {{"amount", d.money(returned_by(d.update))}}),
             d.say("email.news.fee_returned", {{"reference", reference}})};
@@ -222,6 +226,7 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::agency_notice:
     case letter_kind::staff_invitation:
     case letter_kind::departure_message:
+    case letter_kind::compensation_due:
     case letter_kind::email_changed:
     case letter_kind::booking_email_changed:
       break;

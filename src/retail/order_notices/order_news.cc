@@ -86,6 +86,14 @@ class reader_of_news {
                      .amount = e.amount,
                      .fee = minor_units{} - e.amount});
   }
+  void operator()(tickets_compensated const& e) {
+    news_.push_back({.kind = letter_kind::order_refunded,
+                     .order = e.order,
+                     .tickets = 0,
+                     .amount = e.amount(),
+                     .credit = e.voucher,
+                     .is_compensation = true});
+  }
   void operator()(card_issued const& e) {
     news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
   }

@@ -39,6 +39,7 @@ struct order_news {
   std::vector<former_seat> former_seats{};
   bool is_partial = false;  // as in tickets_refunded
   bool is_swap = false;     // of schedule_changed: only the vehicle is another
+  bool is_compensation = false;  // of a refund of no ticket: it is for a delay
 
   // Whether its order has just got its tickets, or its card.
   bool is_sale() const {
@@ -46,7 +47,7 @@ struct order_news {
                         kind == outbound::letter_kind::order_moved ||
                         kind == outbound::letter_kind::seats_found);
   }
-  // Goodwill, which is a refund of no ticket.
+  // Goodwill or compensation, which is a refund of no ticket.
   bool is_fee_return() const {
     return kind == outbound::letter_kind::order_refunded && tickets == 0;
   }

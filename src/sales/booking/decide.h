@@ -30,6 +30,7 @@ result<outcome> decide(book const&, sale const&, void_voucher const&, instant no
 result<outcome> decide(book const&, sale const&, void_sale const&, instant now);
 result<outcome> decide(book const&, sale const&, return_fee const&, instant now);
 result<outcome> decide(book const&, sale const&, refund_past_order const&, instant now);
+result<outcome> decide(book const&, sale const&, compensate_tickets const&, instant now);
 result<outcome> decide(book const&, sale const&, correct_tender const&, instant now);
 
 // For who had these seats, was let in to their sale, and paid a little late.

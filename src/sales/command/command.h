@@ -323,6 +323,7 @@ struct past_order {
   // Providers' payments, which may include some of other bookings, and their archived copies.
   std::vector<payment_id> payments{};
   std::vector<archive_entry> archived{};
+  ticket_amounts compensated{};
 };
 
 // Staff refund tickets, a pass or fees of such an order. Refusals: not_refundable, unknown_ticket,
@@ -333,6 +334,24 @@ struct refund_past_order {
   std::vector<std::uint8_t> tickets{};  // indices; empty: all that are left
   bool of_fees = false;                 // instead of tickets
   bool as_credit = false;
+};
+
+// Compensation for tickets of one order. They are all rides on a pass, which get credit, or none
+// is.
+struct compensation_claim {
+  order_id order;
+  ticket_amounts totals;  // what each ticket is to have got in all; the difference is paid
+  seconds delay{};
+  std::shared_ptr<past_order const> past{};  // used if the order has left the engine
+};
+
+// Pays all claims or none. No two are of one booking. Refusals: unknown_order (`past` is needed),
+// unknown_ticket, already_refunded, change_pending, already_compensated, refund_exceeds_payment,
+// invalid_field, and those of refund_past_order.
+struct compensate_tickets {
+  static constexpr auto kClaimsMax = std::size_t{32};
+  std::vector<compensation_claim> claims;
+  account_id staff{};
 };
 
 // Staff correct the tender of an order's counter payments. Refusals: tender_not_held, refund_due,
@@ -572,6 +591,7 @@ using command_body = std::variant<hold_seats,
                                   void_sale,
                                   return_fee,
                                   refund_past_order,
+                                  compensate_tickets,
                                   correct_tender,
                                   follow_catalog>;
 

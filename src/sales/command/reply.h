@@ -123,6 +123,7 @@ struct order_view {
   std::optional<card_view> card{};  // then it has no tickets
   voucher_amounts vouchers{};
   minor_units returnable_fees{};  // by return_fee; 0 once the order has left the engine
+  ticket_amounts compensated{};   // for delays; a part of `returned`
 
   order_id booking() const { return replaces ? replaces->booking : order; }
 };

@@ -24,7 +24,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{15};
+constexpr auto kSnapshotVersion = std::uint32_t{16};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
@@ -35,6 +35,7 @@ constexpr auto kFirstWithArchivedPayments = std::uint32_t{12};
 constexpr auto kFirstWithProducts = std::uint32_t{13};
 constexpr auto kFirstWithPriceLists = std::uint32_t{14};
 constexpr auto kFirstWithCorrections = std::uint32_t{15};
+constexpr auto kFirstWithCompensation = std::uint32_t{16};
 
 result<quote_view> with_route(book const& b, order_id order, result<quote_view> cost) {
   if (cost && cost->to_return > minor_units{}) {
@@ -311,7 +312,8 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = payments.has_corrections()            ? kFirstWithCorrections
+  auto const version = state_->book.has_compensation()       ? kFirstWithCompensation
+                       : payments.has_corrections()          ? kFirstWithCorrections
                        : state_->book.has_price_list_state() ? kFirstWithPriceLists
                        : state_->book.has_product_state()    ? kFirstWithProducts
                        : payments.archive_number() > 0       ? kFirstWithArchivedPayments
@@ -347,6 +349,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithCorrections) {
     payments.save_corrections(out);
+  }
+  if (version >= kFirstWithCompensation) {
+    state_->book.save_compensation(out);
   }
   return saved;
 }
@@ -398,6 +403,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithCorrections) {
     fresh.load_corrections(in);
+  }
+  if (version >= kFirstWithCompensation) {
+    fresh.load_compensation(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

@@ -20,6 +20,7 @@
 #include "sales/event/refund_route.h"
 #include "sales/event/reversal.h"
 #include "sales/event/tender.h"
+#include "sales/event/ticket_amount.h"
 #include "sales/event/ticket_offer.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
@@ -716,8 +717,22 @@ struct fee_returned {
   friend bool operator==(fee_returned const&, fee_returned const&) = default;
 };
 
-// The facts of an order that has left the engine. The record ends with one tickets_refunded,
-// card_refunded or fee_returned of it.
+// Money goes back for a late journey. The tickets stay valid, but can no longer be refunded or
+// changed.
+struct tickets_compensated {
+  order_id order;
+  ticket_amounts tickets{};  // what each gets, beyond any earlier compensation
+  seconds delay{};
+  account_id staff{};    // who claimed for the passenger; 0: nobody
+  voucher_id voucher{};  // as in tickets_refunded; for rides on a pass
+  refund_route refunded_to{};
+
+  minor_units amount() const { return total_amount(tickets); }
+  friend bool operator==(tickets_compensated const&, tickets_compensated const&) = default;
+};
+
+// The facts of an order that has left the engine. One tickets_refunded, card_refunded or
+// fee_returned of it ends the record, or one tickets_compensated of it follows.
 struct order_recalled {
   order_id order;
   std::uint64_t number = 0;   // counts these events and tender_corrected, from 1
@@ -806,6 +821,7 @@ using event = std::variant<departure_opened,
                            fee_returned,
                            check_in_undone,
                            order_recalled,
+                           tickets_compensated,
                            tender_corrected>;
 
 }  // namespace chepiao

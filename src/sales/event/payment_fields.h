@@ -30,6 +30,19 @@ void list_fields(auto const& codec, is<fee_returned> auto& v) {
         repeated<w::kRefundedToFieldNumber>(v.refunded_to));
 }
 
+void list_fields(auto const& codec, is<ticket_amount> auto& v) {
+  using w = wire::TicketsCompensated::Ticket;
+  codec(varint<w::kIndexFieldNumber>(v.ticket), varint<w::kAmountFieldNumber>(v.amount));
+}
+
+void list_fields(auto const& codec, is<tickets_compensated> auto& v) {
+  using w = wire::TicketsCompensated;
+  codec(order<w::kOrderFieldNumber>(v.order), repeated<w::kTicketsFieldNumber>(v.tickets),
+        varint<w::kDelaySFieldNumber>(v.delay), fixed64<w::kStaffFieldNumber>(v.staff),
+        fixed64<w::kVoucherFieldNumber>(v.voucher),
+        repeated<w::kRefundedToFieldNumber>(v.refunded_to));
+}
+
 void list_fields(auto const& codec, is<tender_corrected> auto& v) {
   using w = wire::TenderCorrected;
   codec(order<w::kOrderFieldNumber>(v.order), varint<w::kNumberFieldNumber>(v.number),

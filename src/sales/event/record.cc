@@ -85,6 +85,7 @@ using event_kinds =
                  kind<wire::MoneyMoved::kSaleVoidedFieldNumber, sale_voided>,
                  kind<wire::MoneyMoved::kFeeReturnedFieldNumber, fee_returned>,
                  kind<wire::MoneyMoved::kOrderRecalledFieldNumber, order_recalled>,
+                 kind<wire::MoneyMoved::kCompensatedFieldNumber, tickets_compensated>,
                  kind<wire::MoneyMoved::kTenderCorrectedFieldNumber, tender_corrected>>,
            keyed_group<wire::Event::kHallChangedFieldNumber,
                        sale_key,

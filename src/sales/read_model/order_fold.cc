@@ -345,6 +345,15 @@ void order_fold::on(instant at, fee_returned const& e) {
   on(at, discount_returned{.order = e.order, .amount = e.amount, .refunded_to = e.refunded_to});
 }
 
+void order_fold::on(instant at, tickets_compensated const& e) {
+  auto const back = tickets_refunded{.order = e.order,
+                                     .tickets = {},
+                                     .amount = e.amount(),
+                                     .voucher = e.voucher,
+                                     .refunded_to = e.refunded_to};
+  add_amounts_to(add_refund(at, back, {}).compensated, e.tickets);
+}
+
 // One notice an order; whoever is left without a place hears what becomes of that later.
 void order_fold::on(instant at, departure_restocked const& e) {
   auto heard = std::unordered_set<order_id>{};

@@ -54,6 +54,7 @@ class order_fold {
   void on(instant, tickets_refunded const&);
   void on(instant, discount_returned const&);
   void on(instant, fee_returned const&);
+  void on(instant, tickets_compensated const&);
   void on(instant, sale_voided const&) {}
   void on(instant, tickets_changed const&);
   void on(instant, order_waitlisted const&);

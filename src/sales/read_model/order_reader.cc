@@ -209,11 +209,14 @@ stored_order order_reader::order_in(order_record const& row) {
                             .routes = routes_.routes_of(row.tickets, is_over ? 0 : ~row.refunded),
                             .promo = row.promo,
                             .booking = row.id,
-                            .vouchers = row.vouchers};
+                            .vouchers = row.vouchers,
+                            .compensated = row.compensated};
   if (!row.card.empty()) {
     order.card = card_view{.terms = stored_card(row.card), .rides_used = row.rides_used};
   }
   for (auto const& ticket : row.tickets) {
+    order.was_fee_free |= std::uint64_t{ticket.fee_free} << order.tickets.size();
+    order.announced.push_back(ticket.announced);
     order.tickets.push_back(ticket.held);
   }
   if (!row.replaces.empty()) {

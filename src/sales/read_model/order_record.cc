@@ -5,7 +5,7 @@
 #include "platform/db/packed_fields.h"
 
 // A stored order is its fields in the order of visit_order. A change needs a new schema version.
-// What products add and the funding come last, and are left out if there is none.
+// What products add, the funding and delays come last, and are left out if there is none.
 
 namespace chepiao {
 namespace {
@@ -55,12 +55,26 @@ void visit_order(Row& o, Codec& codec) {
   if (codec.has_funding(o)) {
     visit_funding(o.funding, codec);
   }
+  if (codec.has_delays(o)) {
+    for (auto& t : o.tickets) {
+      codec.fields(t.announced.departure, t.announced.arrival);
+    }
+    for (auto& each : codec.length(o.compensated)) {
+      codec.fields(each.ticket, each.amount);
+    }
+  }
 }
 
 struct order_packer : field_packer {
   using field_packer::field_packer;
 
-  static bool has_funding(order_record const& o) { return o.funding != stored_funding{}; }
+  static bool has_delays(order_record const& o) {
+    auto const was_late = [](auto const& t) { return t.announced != announced_delays{}; };
+    return !o.compensated.empty() || std::ranges::any_of(o.tickets, was_late);
+  }
+  static bool has_funding(order_record const& o) {
+    return o.funding != stored_funding{} || has_delays(o);
+  }
   static bool has_products(order_record const& o) {
     return !o.card.empty() || has_funding(o) || o.vouchers != voucher_amounts{} ||
            std::ranges::any_of(o.tickets, [](auto const& t) { return !t.held.offer.empty(); });
@@ -82,6 +96,13 @@ struct order_unpacker : field_unpacker {
   }
   bool has_funding(order_record& o) const {
     o.funding = {};
+    return !at_end();
+  }
+  bool has_delays(order_record& o) const {
+    o.compensated.clear();
+    for (auto& t : o.tickets) {
+      t.announced = {};
+    }
     return !at_end();
   }
   void offer(shared_offer& value) {

@@ -9,6 +9,7 @@
 #include "platform/base/ids.h"
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
+#include "sales/read_model/announced_delays.h"
 #include "sales/read_model/money_line.h"
 #include "sales/read_model/refund_share.h"
 
@@ -24,6 +25,7 @@ struct ticket_record {
   bool not_run = false;  // it lost a stop, or its train did not run when it ended
   bool fee_free = false;
   std::vector<std::byte> alternative{};  // stored_form of a leg; empty: none
+  announced_delays announced{};
 
   friend bool operator==(ticket_record const&, ticket_record const&) = default;
 };
@@ -62,6 +64,7 @@ struct order_record {
   std::uint32_t rides_used = 0;   // of a pass
   voucher_amounts vouchers{};
   stored_funding funding{};  // read it with funding_of()
+  ticket_amounts compensated{};
 
   friend bool operator==(order_record const&, order_record const&) = default;
 };

@@ -204,6 +204,8 @@ ALTER TABLE applied ADD archive_number INTEGER NOT NULL DEFAULT 0;
 // Only the stored value grows, which an earlier release could not read.
 constexpr auto kFundingInOrders = "UPDATE applied SET seq = seq;";
 
+constexpr auto kDelaysInOrders = "UPDATE applied SET seq = seq;";
+
 constexpr auto kRecalls = R"sql(
 CREATE TABLE recalls (
   number        INTEGER PRIMARY KEY,
@@ -225,7 +227,8 @@ std::vector<migration> order_migrations() {
           {9, kBookingLinks},
           {10, kArchivedPayments},
           {11, kFundingInOrders},
-          {12, kRecalls}};
+          {12, kRecalls},
+          {13, kDelaysInOrders}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

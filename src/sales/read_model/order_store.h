@@ -15,6 +15,7 @@
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
+#include "sales/read_model/announced_delays.h"
 #include "sales/read_model/money_line.h"
 #include "sales/read_model/notice.h"
 #include "sales/read_model/provider_move.h"
@@ -49,6 +50,9 @@ struct stored_order {
   std::optional<card_view> card{};
   voucher_amounts vouchers{};
   stored_funding funding{};  // only in a stored_booking
+  ticket_amounts compensated{};
+  std::vector<announced_delays> announced{};  // one for each ticket
+  std::uint64_t was_fee_free = 0;             // bit i: ticket i, also if it is gone
 };
 
 // An order with all its changes and moves.

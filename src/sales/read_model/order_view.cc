@@ -23,6 +23,7 @@ order_view view_of(stored_order stored) {
   out.promo = std::move(stored.promo);
   out.card = std::move(stored.card);
   out.vouchers = stored.vouchers;
+  out.compensated = std::move(stored.compensated);
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
                                  .tickets = ticket_mask(stored.replaces->tickets),

@@ -106,23 +106,12 @@ result<refund_past_order> command_for(order_store& orders,
                                       std::uint64_t last_number) {
   auto const booking = orders.find_booking(asked.order);
   if (!booking) return refuse(refusal_code::unknown_order);
-  auto const& order = *std::ranges::find(booking->orders, asked.order, &stored_order::order);
-  if (!was_paid(order)) return refuse(refusal_code::not_refundable);
-  auto past = past_order{
-      .facts = facts_of(*booking, order, asked), .booking = {}, .is_test = order.is_test};
-  past.facts.number = last_number + 1;
+  auto past = TRY(copy_of_past_order(orders, *booking, asked, last_number));
   for (auto const& each : booking->orders) {
-    if (was_paid(each)) past.booking.push_back(each.order);
     // Earlier releases deleted the copies of old payments, but not their reversals.
     if (asked.refund.as_credit && orders.withdrawn_from(each.order) > minor_units{}) {
       return refuse(refusal_code::credit_not_available, "as_credit");
     }
-  }
-  add_sources(orders, *booking, asked.is_prepaid, past);
-  if (asked.is_buyer_erased) {
-    std::erase_if(past.sources, [](refund_source const& each) {
-      return each.left.method == payment_method::balance;
-    });
   }
   auto out = asked.refund;
   if (out.of_fees) {
@@ -136,6 +125,29 @@ result<refund_past_order> command_for(order_store& orders,
 }
 
 }  // namespace
+
+result<past_order> copy_of_past_order(order_store& orders,
+                                      stored_booking const& booking,
+                                      past_refund_request const& asked,
+                                      std::uint64_t last_number) {
+  auto const& order = *std::ranges::find(booking.orders, asked.order, &stored_order::order);
+  if (!was_paid(order)) return refuse(refusal_code::not_refundable);
+  auto past = past_order{.facts = facts_of(booking, order, asked),
+                         .booking = {},
+                         .is_test = order.is_test,
+                         .compensated = order.compensated};
+  past.facts.number = last_number + 1;
+  for (auto const& each : booking.orders) {
+    if (was_paid(each)) past.booking.push_back(each.order);
+  }
+  add_sources(orders, booking, asked.is_prepaid, past);
+  if (asked.is_buyer_erased) {
+    std::erase_if(past.sources, [](refund_source const& each) {
+      return each.left.method == payment_method::balance;
+    });
+  }
+  return past;
+}
 
 result<quote_view> past_refunds::quote(past_refund_request const& asked) const {
   return copies.with_current(0, [&](auto const& recalls) -> result<quote_view> {

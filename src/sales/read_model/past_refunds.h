@@ -22,6 +22,13 @@ struct past_refund_request {
   bool only_as_repeat = false;           // a new request is refused as not_refundable
 };
 
+// The request's order, for the engine. `last_number` is that of the last recall, and was read
+// before the booking. Blocks. Refusal: not_refundable, if it was never paid.
+result<past_order> copy_of_past_order(order_store&,
+                                      stored_booking const&,
+                                      past_refund_request const&,
+                                      std::uint64_t last_number);
+
 // Refunds of such orders, from the order store's copy. For use after the engine has refused a
 // request as unknown_order. Every call blocks, and has the refusals of refund_past_order.
 struct past_refunds {

@@ -11,7 +11,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kCachedDeparturesMax = std::size_t{400'000};  // 20 MB
+constexpr auto kCachedDeparturesMax = std::size_t{400'000};  // 26 MB
 
 // Runs a statement that returns one number.
 std::int64_t returned_number(sql::statement& query) {
@@ -23,7 +23,7 @@ std::int64_t returned_number(sql::statement& query) {
 }  // namespace
 
 route_fold::route_fold(sql::connection& db)
-    : find_{db.prepare("SELECT r.route_no, r.run_no, r.itinerary_no IS NOT NULL"
+    : find_{db.prepare("SELECT r.route_no, r.run_no, r.itinerary_no IS NOT NULL, status IS NOT NULL"
                        " FROM routes r JOIN runs USING (run_no, route_no)"
                        " WHERE service = ? AND day = ? ORDER BY r.route_no DESC LIMIT 1")},
       find_itinerary_{db.prepare("SELECT itinerary_no FROM itineraries WHERE form = ?")},
@@ -49,15 +49,14 @@ route_fold::route_fold(sql::connection& db)
                      " OR u.route_no = r.route_no AND (? < runs_from OR ? > runs_to))")},
       reader_{db} {}
 
-std::int64_t route_fold::number_of(departure_id id) {
+route_fold::found_route const& route_fold::cached(departure_id id) {
   if (auto const known = numbers_.find(id); known != numbers_.end()) {
     return known->second;
   }
   if (numbers_.size() >= kCachedDeparturesMax) {
     numbers_.clear();
   }
-  auto const found = find(id);
-  return numbers_[id] = found ? found->number : 0;
+  return numbers_[id] = find(id).value_or(found_route{});
 }
 
 void route_fold::on(departure_opened const& e) {
@@ -83,12 +82,17 @@ void route_fold::on(departure_revised const& e) {
 }
 
 ticket_record route_fold::new_ticket(held_ticket const& held) {
-  auto const route = number_of(held.departure);
-  return {.held = held,
-          .route_no = route,
-          .sold_route_no = route,
-          .sold_from = held.from,
-          .sold_to = held.to};
+  auto const route = cached(held.departure);
+  auto out = ticket_record{.held = held,
+                           .route_no = route.number,
+                           .sold_route_no = route.number,
+                           .sold_from = held.from,
+                           .sold_to = held.to};
+  if (route.has_status) {
+    auto const status = reader_.routes_of({&out, 1}, 1).front().status;
+    out.announced = {status.departure_delay, status.arrival_delay};
+  }
+  return out;
 }
 
 void route_fold::revise(ticket_record& ticket,
@@ -131,7 +135,7 @@ std::optional<route_fold::found_route> route_fold::find(departure_id id) {
     return std::nullopt;
   }
   auto out = found_route{};
-  read_row(find_, out.number, out.run, out.has_stops);
+  read_row(find_, out.number, out.run, out.has_stops, out.has_status);
   return out;
 }
 
@@ -164,6 +168,7 @@ void route_fold::set_status(departure_id id, departure_status const& status) {
   auto const form =
       status == departure_status{} ? std::nullopt : std::optional{stored_form(status)};
   fill(set_status_, form, number_of(id)).run();
+  numbers_.erase(id);
 }
 
 }  // namespace chepiao

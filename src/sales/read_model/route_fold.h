@@ -23,7 +23,7 @@ class route_fold {
   void discard() { numbers_.clear(); }
 
   // The number of the departure's present route; 0 if it was never opened.
-  std::int64_t number_of(departure_id);
+  std::int64_t number_of(departure_id id) { return cached(id).number; }
 
   void on(departure_opened const&);
   void on(departure_described const&);
@@ -44,8 +44,10 @@ class route_fold {
     std::int64_t number = 0;
     std::int64_t run = 0;
     bool has_stops = false;
+    bool has_status = false;
   };
 
+  found_route const& cached(departure_id);
   std::optional<found_route> find(departure_id);
   std::int64_t itinerary_number(itinerary const&);
   void add_route(std::optional<found_route> const& before,
@@ -65,7 +67,7 @@ class route_fold {
   sql::statement set_status_;
   sql::statement is_not_run_;
   route_reader reader_;
-  std::unordered_map<departure_id, std::int64_t> numbers_;  // spares most tickets a query
+  std::unordered_map<departure_id, found_route> numbers_;  // spares most tickets a query
 };
 
 }  // namespace chepiao

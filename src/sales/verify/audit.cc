@@ -36,9 +36,9 @@ class auditor {
   // Without the findings: only a clean state is saved.
   static auto members(auto& self) {
     auto& [report, found, seats, orders, keys, money, halls, promos, catalog, recalls, last,
-           swept_at, position] = self;
+           swept_at, position, compensation] = self;
     return std::tie(report, seats, orders, keys, money, halls, promos, catalog, recalls, last,
-                    swept_at, position);
+                    swept_at, position, compensation);
   }
 
  private:
@@ -46,11 +46,15 @@ class auditor {
   void stop_at(std::uint64_t seq, char const* code, std::string const& why);
   void sweep_if_due(instant now);
   void fold(record const&);
-  void fold_after_recall(order_recalled const&, std::span<event const>, instant at);
+  // Returns the events that are left.
+  std::span<event const> fold_after_recall(order_recalled const&,
+                                           std::span<event const>,
+                                           instant at);
   void fold(departure_opened const& e, instant) { seats_.open(e, found_); }
   void fold(order_reserved const& e, instant at) {
     orders_.reserved(e, at, seats_, found_);
     halls_.reserved(e, at, found_);
+    if (e.replaces) compensation_.given_back(e.replaces->parts(), found_);
     promos_.reserved(e, at, found_);
   }
   void fold(order_cancelled const& e, instant) {
@@ -67,7 +71,13 @@ class auditor {
     promos_.paid(e.order);
   }
   void fold(order_ticketed const& e, instant) { orders_.ticketed(e, found_); }
-  void fold(tickets_refunded const& e, instant at) { orders_.refunded(e, at, seats_, found_); }
+  void fold(tickets_refunded const& e, instant at) {
+    orders_.refunded(e, at, seats_, found_);
+    compensation_.given_back({{e.order, ticket_mask(e.tickets)}}, found_);
+  }
+  void fold(tickets_compensated const& e, instant) {
+    orders_.compensated(e, compensation_, found_);
+  }
   void fold(keys_forgotten const& e, instant at) { keys_.forget(e, at, found_); }
   void fold(departure_closed const& e, instant at) {
     seats_.close(e, at, found_);
@@ -97,7 +107,7 @@ class auditor {
     seats_.run_only(e.departure, e.from, e.to, found_);
   }
   void fold(departure_restocked const& e, instant) { orders_.restocked(e, seats_, found_); }
-  void fold(disruption_served const& e, instant) { seats_.served(e, found_); }
+  void fold(disruption_served const& e, instant) { seats_.served(e, compensation_, found_); }
   void fold(ticket_checked_in const& e, instant at) { orders_.checked_in(e, at, found_); }
   void fold(check_in_undone const& e, instant) { orders_.undone(e, found_); }
   void fold(payment_begun const& e, instant) { money_.begun(e, found_); }
@@ -174,6 +184,7 @@ class auditor {
   instant last_{instant::min()};
   instant swept_at_{};
   journal::position position_;  // of the last row read
+  compensation_check compensation_;
 };
 
 void auditor::read_to_end(journal::log& log, audit_progress const& progress) {
@@ -227,12 +238,10 @@ void auditor::fold(record const& r) {
     fold(e, r.at);
     if constexpr (requires { e.refunded_to; }) money_.routed(e.refunded_to, false, found_);
   };
-  for (auto i = std::size_t{0}; i < r.events.size(); ++i) {
-    std::visit(fold_with_route, r.events[i]);
-    if (auto const* const past = std::get_if<order_recalled>(&r.events[i])) {
-      fold_after_recall(*past, std::span{r.events}.subspan(i + 1), r.at);
-      break;
-    }
+  for (auto rest = std::span{r.events}; !rest.empty();) {
+    std::visit(fold_with_route, rest.front());
+    auto const* const past = std::get_if<order_recalled>(&rest.front());
+    rest = past != nullptr ? fold_after_recall(*past, rest.subspan(1), r.at) : rest.subspan(1);
   }
   orders_.record_ends(found_);
   money_.record_ends(found_);
@@ -245,18 +254,31 @@ void auditor::fold(record const& r) {
   sweep_if_due(r.at);
 }
 
-void auditor::fold_after_recall(order_recalled const& past,
-                                std::span<event const> rest,
-                                instant at) {
+std::span<event const> auditor::fold_after_recall(order_recalled const& past,
+                                                  std::span<event const> rest,
+                                                  instant at) {
   for (; !rest.empty() && std::holds_alternative<payment_restored>(rest.front());
        rest = rest.subspan(1)) {
     money_.restored(std::get<payment_restored>(rest.front()), at, true, found_);
   }
+  auto const* const paid = rest.empty() ? nullptr : std::get_if<tickets_compensated>(rest.data());
+  if (paid != nullptr && paid->order == past.order) {
+    compensation_.paid(*paid, past.tickets, past.gone, found_);
+    orders_.refunded(
+        past, {past.order, count(paid->amount()), 0, 0, paid->refunded_to, paid->voucher}, found_);
+    money_.routed(paid->refunded_to, true, found_);
+    return rest.subspan(1);
+  }
   auto const refund = rest.size() == 1 ? as_refund(rest.front()) : std::nullopt;
-  if (!refund) return found_.add("recalled_for_nothing", to_text(past.order));
+  if (!refund) {
+    found_.add("recalled_for_nothing", to_text(past.order));
+    return {};
+  }
+  compensation_.given_back({{past.order, refund->tickets}}, found_);
   recalls_.refunded(past, *refund, found_);
   orders_.refunded(past, *refund, found_);
   money_.routed(refund->route, true, found_);
+  return {};
 }
 
 // Sweeps follow the journal's time alone, so a resumed audit forgets exactly what one pass does.

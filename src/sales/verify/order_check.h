@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sales/event/record.h"
+#include "sales/verify/compensation_check.h"
 #include "sales/verify/findings.h"
 #include "sales/verify/forgotten_order_ids.h"
 #include "sales/verify/key_check.h"
@@ -36,6 +37,7 @@ class order_check {
   void refunded(card_refunded const&, instant at, findings&);
   void refunded(discount_returned const&, findings&);
   void refunded(fee_returned const&, findings&);
+  void compensated(tickets_compensated const&, compensation_check&, findings&);
   // The money and rides of a refund that follows its order_recalled.
   void refunded(order_recalled const&, recall_check::refund const&, findings&);
   void voided(sale_voided const&, findings&);

@@ -115,6 +115,16 @@ void order_check::refunded(fee_returned const& e, findings& out) {
   }
 }
 
+void order_check::compensated(tickets_compensated const& e,
+                              compensation_check& compensation,
+                              findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    out.demand(o->status == order_status::ticketed, "illegal_transition", e.order);
+    compensation.paid(e, o->tickets, o->refunded, out);
+    pay_back(*o, count(e.amount()), e.refunded_to, out, e.voucher);
+  }
+}
+
 void order_check::voided(sale_voided const& e, findings& out) {
   if (auto const* const o = find(e.order, out)) {
     out.demand(o->status == order_status::ticketed && (o->refunded | o->checked_in) == 0,

@@ -240,7 +240,9 @@ void seat_check::restock(departure_restocked const& e, findings& out) {
   set_blocks(there, e.departure, e.blocks, out);
 }
 
-void seat_check::served(disruption_served const& e, findings& out) {
+void seat_check::served(disruption_served const& e,
+                        compensation_check const& compensated,
+                        findings& out) {
   auto const name = "departure " + to_text(e.departure);
   auto const found = departures_.find(e.departure);
   if (found == departures_.end()) {
@@ -252,10 +254,12 @@ void seat_check::served(disruption_served const& e, findings& out) {
     return t.from < there.runs_from || there.runs_to < t.to;
   };
   for (auto const& one : there.uses.all()) {
-    out.demand(there.closed || !beyond(one), "passenger_left_behind", to_text(one.by()));
+    out.demand(there.closed || !beyond(one) || compensated.has(one.by()), "passenger_left_behind",
+               to_text(one.by()));
   }
   for (auto const& [id, ticket] : there.seatless) {
-    out.demand(there.closed || (!beyond(ticket) && ticket.place != ticket_place::none),
+    out.demand(there.closed || compensated.has(id) ||
+                   (!beyond(ticket) && ticket.place != ticket_place::none),
                "passenger_left_behind", to_text(id));
   }
 }

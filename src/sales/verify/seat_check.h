@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sales/event/event.h"
+#include "sales/verify/compensation_check.h"
 #include "sales/verify/findings.h"
 #include "sales/verify/seat_uses.h"
 
@@ -42,7 +43,7 @@ class seat_check {
   void set_status(departure_status_set const&, findings&);
   void block(seats_blocked const&, findings&);
   // Nobody is left who travels beyond what is run, or without a place.
-  void served(disruption_served const&, findings&);
+  void served(disruption_served const&, compensation_check const&, findings&);
   // Requires nothing; what does not fit is a finding and is not taken.
   void take(held_ticket const&, ticket_id, findings&);
   // As take, also for who travels where it is not run any more and was not moved yet.

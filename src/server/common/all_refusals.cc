@@ -20,6 +20,7 @@
 #include "planning/catalog_versions/refusals.h"
 #include "retail/payment/refusals.h"
 #include "retail/watch/refusals.h"
+#include "sales/command/compensation_refusals.h"
 #include "sales/command/counter_refusals.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
@@ -42,7 +43,7 @@ std::span<refusal_id const> all_refusals() {
              kSales,       kCatalogVersions, kCatalogDrafts, kCounter,     kCounterSales,
              kOrderNotes,  kPayment,         kReports,       kWatch,       kTaskActions,
              kPromo,       kProducts,        kApi,           kFollower,    kDrivers,
-             kConnections, kApprovals}) {
+             kConnections, kApprovals,       kCompensation}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

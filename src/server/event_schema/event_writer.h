@@ -34,6 +34,7 @@ struct event_writer {
   void operator()(sale_voided const&) const;
   void operator()(tender_corrected const&) const;
   void operator()(fee_returned const&) const;
+  void operator()(tickets_compensated const&) const;
   void operator()(card_closed const&) const;
   void operator()(voucher_redeemed const&) const;
   // What a departure's event does to orders, under their own keys.

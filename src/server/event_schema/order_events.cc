@@ -265,6 +265,17 @@ void event_writer::operator()(sale_voided const& e) const {
   out.add(e.order, "voided", {});
 }
 
+void event_writer::operator()(tickets_compensated const& e) const {
+  auto data =
+      boost::json::object{{"refunded", count(e.amount())},
+                          {"tickets", ticket_numbers(ticket_indices(listed_tickets(e.tickets)))},
+                          {"delay_seconds", e.delay.count()}};
+  if (e.voucher != voucher_id{}) {
+    data["credited_to"] = voucher_reference(e.voucher);
+  }
+  out.add(e.order, "compensated", std::move(data));
+}
+
 void event_writer::operator()(fee_returned const& e) const {
   out.add(e.order, "fee_returned", {{"refunded", count(e.amount)}});
 }

@@ -1,6 +1,7 @@
 #include "server/v1/invoice_maker.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -75,6 +76,15 @@ void add_ticket_lines(std::vector<invoice_line>& out,
   }
 }
 
+// From a ticket's fare first, then from its extras.
+void deduct_compensation(std::span<invoice_line> lines, minor_units amount) {
+  for (auto& line : lines) {
+    auto const part = std::min(line.gross, amount);
+    line.gross = line.gross - part;
+    amount = amount - part;
+  }
+}
+
 std::vector<invoice_line> card_lines(order_view const& o, card_terms const& card, language in) {
   auto const kept = o.total - o.returned;
   if (card.kind != product_kind::pass || kept == minor_units{}) {
@@ -145,12 +155,14 @@ std::vector<invoice_line> lines_of(order_view const& o, timetable const& schedul
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
     if (!is_set(o.refunded, i)) {
+      auto const first = out.size();
       add_ticket_lines(out, t, o.routes.at(i).sold, schedule, in);
+      deduct_compensation(std::span{out}.subspan(first), amount_for(o.compensated, i));
     } else if (!is_set(o.changed, i)) {
       given_back += t.price;
     }
   }
-  auto const kept = given_back - (o.returned - returned_at_first(o));
+  auto const kept = given_back - (o.returned - returned_at_first(o) - total_amount(o.compensated));
   if (count(kept) > 0) {
     out.push_back({.text = invoice_text("ticket.fee.refund", in), .gross = kept});
   }
@@ -250,6 +262,9 @@ std::string invoice_maker::credit_text(order_view const& order, paper_invoice co
     } else if (std::ranges::any_of(open.lines, is_its_line)) {
       rides.push_back(std::move(ride));
     }
+  }
+  if (rides.empty() && !order.compensated.empty()) {
+    return invoice_text("invoice.compensation", open.in);
   }
   auto text =
       invoice_text(order.changed != 0 ? "invoice.change_or_refund" : "invoice.refund", open.in);

@@ -7,12 +7,14 @@
 #include "platform/base/check.h"
 #include "server/agency/endpoints.h"
 #include "server/connections/endpoints.h"
+#include "server/console/compensation.h"
 #include "server/console/endpoints.h"
 #include "server/console/maintenance/clock.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/middleware_chain.h"
 #include "server/middleware/replacement_gate.h"
 #include "server/ops/ops_endpoints.h"
+#include "server/v1/compensation.h"
 #include "server/v1/endpoints.h"
 #include "server/wiring/event_metrics.h"
 #include "server/wiring/server.h"
@@ -98,6 +100,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_booking_endpoints(table, shared.promo_guesses);
   v1::add_channel_endpoints(table, s.notify.channels());
   v1::add_client_token_endpoints(table);
+  v1::add_compensation_endpoints(table, s.compensations.claims);
   v1::add_device_sign_in_endpoints(table);
   v1::add_erasure_endpoints(table);
   v1::add_guest_endpoints(table);
@@ -140,6 +143,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_driver_pass_endpoints(table);
   console::add_catalog_export_endpoints(table);
   console::add_catalog_version_endpoints(table);
+  console::add_compensation_endpoints(table, s.compensations.claims);
   console::add_count_correction_endpoints(table);
   console::add_tender_correction_endpoints(table);
   console::add_counter_after_sale_endpoints(table);

@@ -182,6 +182,7 @@ void server::start() {
   }
   space_reserve.start();
   erasures.start();
+  compensations.start();
   trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
   payments.start();
@@ -206,6 +207,7 @@ void server::stop() {
   connected.stop();
   events.stop();
   erasures.stop();
+  compensations.stop();
   store_sizes.stop();
   space_reserve.stop();
   for (auto* const each : module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &back_office,

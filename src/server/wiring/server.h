@@ -23,6 +23,7 @@
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/catalog_module.h"
 #include "server/wiring/clock_check.h"
+#include "server/wiring/compensation_module.h"
 #include "server/wiring/drafts_module.h"
 #include "server/wiring/erasure_module.h"
 #include "server/wiring/events_module.h"
@@ -122,6 +123,8 @@ class server {
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,
                           notify.mail(), agencies,         sales.writer, read_model};
+  compensation_module compensations{env,         sales.writer,     read_model,
+                                    back_office, accounts.service, notify};
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;

@@ -107,5 +107,10 @@ TEST(golden_journal, tender_corrections_decode_for_ever) {
   EXPECT_EQ(encode(test::tender_correction_events()), golden("journal-v1-tenders"));
 }
 
+TEST(golden_journal, compensation_decodes_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-compensation")), test::compensation_events());
+  EXPECT_EQ(encode(test::compensation_events()), golden("journal-v1-compensation"));
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -760,6 +760,19 @@ event take(wire::MoneyMoved const& in) {
           take(e.has_order(), e.order()), minor_units{e.amount()}, account_id{e.staff()},
           from_wire_or_first(e.reason(), waiver_reason::other), take(e.refunded_to())};
     }
+    case wire::MoneyMoved::kCompensated: {
+      auto const& e = known(in.compensated());
+      auto out = tickets_compensated{.order = take(e.has_order(), e.order()),
+                                     .delay = seconds{e.delay_s()},
+                                     .staff = account_id{e.staff()},
+                                     .voucher = voucher_id{e.voucher()},
+                                     .refunded_to = take(e.refunded_to())};
+      for (auto const& each : e.tickets()) {
+        out.tickets.push_back(
+            {narrow<std::uint8_t>(known(each).index()), minor_units{each.amount()}});
+      }
+      return out;
+    }
     case wire::MoneyMoved::kOrderRecalled:
       return take(in.order_recalled());
     case wire::MoneyMoved::kTenderCorrected: {

@@ -634,6 +634,19 @@ struct put_event {
     to->set_reason(static_cast<wire::WaiverReason>(in.reason));
     put(to->mutable_refunded_to(), in.refunded_to);
   }
+  void operator()(tickets_compensated const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_compensated();
+    put(to->mutable_order(), in.order);
+    for (auto const& each : in.tickets) {
+      auto* const ticket = to->add_tickets();
+      ticket->set_index(each.ticket);
+      ticket->set_amount(count(each.amount));
+    }
+    to->set_delay_s(in.delay.count());
+    to->set_staff(std::to_underlying(in.staff));
+    to->set_voucher(std::to_underlying(in.voucher));
+    put(to->mutable_refunded_to(), in.refunded_to);
+  }
   void operator()(payment_received const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_received();
     put(to->mutable_payment(), in.payment);

@@ -167,6 +167,18 @@ inline std::vector<record> refund_events() {
   return out;
 }
 
+inline std::vector<record> compensation_events() {
+  auto out = product_events();
+  out.front().events = {tickets_compensated{
+      .order = {7, 8},
+      .tickets = {{0, minor_units{5}}, {2, minor_units{}}},
+      .delay = seconds{3600},
+      .staff = account_id{4},
+      .voucher = voucher_id{6},
+      .refunded_to = {{{1, 2}, payment_method::counter, "cheque", {}, minor_units{5}}}}};
+  return out;
+}
+
 inline std::vector<record> tender_correction_events() {
   auto out = product_events();
   out.front().events = {tender_corrected{.order = {7, 8},

@@ -429,6 +429,8 @@ class random_events {
         return counter_events().front().events[chance_.below(3)];
       case 50:
         return tender_correction_events().front().events.front();
+      case 51:
+        return compensation_events().front().events.front();
       default:
         return keys_forgotten{moment()};
     }

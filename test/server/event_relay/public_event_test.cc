@@ -24,7 +24,7 @@ std::string events_of_every_kind() {
         test::money_and_halls(), test::reversal_events(), test::catalog_events(),
         test::promo_events(), test::booking_events(), test::product_events(),
         test::discount_events(), test::boarding_events(), test::counter_events(),
-        test::tender_correction_events(), test::refund_events()}) {
+        test::tender_correction_events(), test::refund_events(), test::compensation_events()}) {
     log.append(at, static_cast<std::uint32_t>(records.size()), encode(records));
   }
   auto schedule = timetable{};

@@ -1591,6 +1591,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/bookings/{reference}/compensation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the compensation of any booking */
+        get: operations["getAnyCompensation"];
+        /**
+         * Claim the compensation of any booking for its buyer
+         * @description It goes back the way the booking was paid; rides on a pass get a voucher. The tickets can then no longer be refunded or changed. If nothing is due, the refusal is `no_late_journey` or the journey's `refusal`.
+         */
+        put: operations["claimAnyCompensation"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/bookings/{reference}/invoices": {
         parameters: {
             query?: never;
@@ -1641,6 +1662,23 @@ export interface paths {
          * @description A quote is valid only for the caller. Refused for the caller's own booking: `own_order`.
          */
         get: operations["listAnyAlternatives"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/bookings/{reference}/journeys/{journey_id}/delay-certificate.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a delay certificate of any booking */
+        get: operations["getAnyDelayCertificate"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2261,6 +2299,47 @@ export interface paths {
         /** The cluster's leader, nodes and standbys */
         get: operations["getCluster"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/compensation/claims": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the bookings that have earned compensation
+         * @description Newest first. A booking is listed when it is claimed, or half an hour after its late arrival.
+         */
+        get: operations["listCompensationClaims"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/compensation/scheme": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the compensation scheme, and examples */
+        get: operations["getCompensationScheme"];
+        /**
+         * Replace the compensation scheme
+         * @description A journey keeps the scheme under which it was bought. If there was none, it has the one in force at its departure.
+         */
+        put: operations["setCompensationScheme"];
         post?: never;
         delete?: never;
         options?: never;
@@ -2973,6 +3052,27 @@ export interface paths {
          * @description Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
          */
         post: operations["cancelRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/cause": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the cause of a departure's delay or cancellation */
+        get: operations["getDepartureCause"];
+        /**
+         * Record the cause of a departure's delay or cancellation
+         * @description Also after the departure has closed. Compensation that was paid stays paid.
+         */
+        put: operations["setDepartureCause"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6060,6 +6160,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/bookings/{reference}/compensation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a booking's late journeys and their compensation */
+        get: operations["getCompensation"];
+        /**
+         * Take the compensation that is due
+         * @description It goes back the way the booking was paid; rides on a pass get a voucher. The tickets can then no longer be refunded or changed. If nothing is due, the refusal is `no_late_journey` or the journey's `refusal`.
+         */
+        put: operations["claimCompensation"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/bookings/{reference}/invoices": {
         parameters: {
             query?: never;
@@ -6113,6 +6234,23 @@ export interface paths {
          * @description Routes for the legs that are not travelled yet, by expected times and with seats for the whole party. Each has just been quoted, but no seats are held. The class stays the same where it has seats, and is otherwise the train's cheapest. The routes closest to the booked journey come first. Each minute between a route's arrival and the booked one counts once, each minute that it leaves earlier than booked counts twice, and each change of trains counts as an hour. At most 12 are listed, or 64 with `date`.
          */
         get: operations["listAlternatives"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/journeys/{journey_id}/delay-certificate.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download the delay certificate of a late journey */
+        get: operations["getDelayCertificate"];
         put?: never;
         post?: never;
         delete?: never;
@@ -11061,6 +11199,58 @@ export interface components {
             /** @description Coach type. */
             type: string;
         };
+        Compensation: {
+            due: components["schemas"]["Money"];
+            /** @description Those that have arrived at least five minutes late. */
+            journeys: components["schemas"]["LateJourney"][];
+            /** @description The booking's first order. */
+            order_id: string;
+            paid: components["schemas"]["Money"];
+            reference: string;
+        };
+        CompensationBand: {
+            /** @description From this delay on. */
+            minutes: number;
+            /** @description Of each ticket's price, rounded up. */
+            percent: number;
+        };
+        CompensationClaim: {
+            /** @description The amount that was shown, in minor units. Refused as `quote_outdated` if another is due. */
+            due?: number;
+        };
+        CompensationClaims: {
+            claims: components["schemas"]["Compensation"][];
+            /** @description The cursor of the next page; absent on the last. */
+            next?: string;
+        };
+        CompensationScheme: {
+            /** @description Pay without a claim. */
+            automatic: boolean;
+            /** @description By rising delay. */
+            bands: components["schemas"]["CompensationBand"][];
+            /** @description After the arrival. */
+            claim_days: number;
+            enabled: boolean;
+            /** @description Causes that earn nothing. */
+            excused_causes: components["schemas"]["DelayCause"][];
+            /** @description Deduct the delay that was announced at the purchase. */
+            ignore_announced: boolean;
+            /** @enum {string} */
+            measured_at: "arrival" | "departure";
+            /** @description Less is not paid for a passenger's journey. In minor units. */
+            minimum: number;
+            /** @description By rising days. A card with a number of rides needs none. */
+            pass_shares: components["schemas"]["PassShare"][];
+        };
+        CompensationSettings: {
+            /** @description Starting points, and no legal advice. */
+            examples: {
+                /** @enum {string} */
+                code: "eu_rail" | "eu_coach" | "delay_repay";
+                scheme: components["schemas"]["CompensationScheme"];
+            }[];
+            scheme: components["schemas"]["CompensationScheme"];
+        };
         /**
          * @description What happens to tickets that would lose their train, stop or seat. `refuse`: the version is not activated. `move`: to another train that has room, else refunded. `refund`: in full.
          * @enum {string}
@@ -11399,6 +11589,8 @@ export interface components {
              */
             until: string;
         };
+        /** @enum {string} */
+        DelayCause: "technical" | "staffing" | "traffic" | "weather" | "third_party" | "other";
         DelayRun: {
             /** @description The station from which on the delay applies, by code or name; default: the first. Earlier stops keep their delays. */
             from?: string;
@@ -11458,6 +11650,10 @@ export interface components {
             total: number;
             /** @description False while the reporting store is behind the journal, so that the latest sales may be missing. */
             up_to_date: boolean;
+        };
+        DepartureCause: {
+            /** @description Absent if none is recorded. */
+            cause?: components["schemas"]["DelayCause"];
         };
         DepartureChart: {
             blocks: {
@@ -13076,6 +13272,18 @@ export interface components {
             /** @description There are more than those listed. A search with only from, to and date has it only if it is true. */
             more?: boolean;
         };
+        JourneyTimes: {
+            /** Format: date-time */
+            actual: string;
+            /**
+             * Format: date-time
+             * @description What the passenger bought, or last chose freely.
+             */
+            booked: string;
+            /** @description Rounded down. */
+            delay_minutes: number;
+            station: components["schemas"]["StationRef"];
+        };
         KnownTraveller: {
             /** @description Not masked; empty without a document. */
             document_number: string;
@@ -13084,6 +13292,28 @@ export interface components {
             name: string;
             traveller_id: string;
             type: components["schemas"]["PassengerType"];
+        };
+        LateJourney: {
+            arrival: components["schemas"]["JourneyTimes"];
+            /** @description What is due will be paid without a claim. */
+            automatic: boolean;
+            causes: components["schemas"]["DelayCause"][];
+            /**
+             * Format: date-time
+             * @description While something is due.
+             */
+            claim_until?: string;
+            departure: components["schemas"]["JourneyTimes"];
+            due: components["schemas"]["Money"];
+            journey_id: string;
+            paid: components["schemas"]["Money"];
+            passengers: number;
+            /** @description Why nothing is due. As in `Problem`. */
+            refusal?: {
+                code: string;
+                detail: string;
+                detail_zh: string;
+            };
         };
         Leg: {
             /** @description Only where it is known. */
@@ -13156,7 +13386,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -14317,7 +14547,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "name_corrected" | "email_corrected" | "message_sent" | "check_in_refused" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "extras_requested" | "extras_changed" | "extras_completed";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "name_corrected" | "email_corrected" | "message_sent" | "check_in_refused" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "compensated" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -14681,7 +14911,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -20197,6 +20427,70 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getAnyCompensation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Compensation"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    claimAnyCompensation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompensationClaim"];
+            };
+        };
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Compensation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listAnyInvoices: {
         parameters: {
             query?: never;
@@ -20321,6 +20615,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["JourneyAlternatives"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getAnyDelayCertificate: {
+        parameters: {
+            query?: {
+                /** @description Language of the file; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
+            };
+            header?: never;
+            path: {
+                /** @description Of a late journey. */
+                journey_id: string;
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One A4 page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
                 };
             };
             401: components["responses"]["Unauthenticated"];
@@ -22068,6 +22396,89 @@ export interface operations {
             403: components["responses"]["Forbidden"];
         };
     };
+    listCompensationClaims: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the page before. */
+                cursor?: string;
+                /** @description The size of the page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompensationClaims"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getCompensationScheme: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The scheme in force. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompensationSettings"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setCompensationScheme: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompensationScheme"];
+            };
+        };
+        responses: {
+            /** @description The scheme in force. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompensationScheme"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listConnections: {
         parameters: {
             query?: never;
@@ -23442,6 +23853,68 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDepartureCause: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureCause"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setDepartureCause: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DepartureCause"];
+            };
+        };
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureCause"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -29434,6 +29907,67 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getCompensation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Compensation"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    claimCompensation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompensationClaim"];
+            };
+        };
+        responses: {
+            /** @description As it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Compensation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listBookingInvoices: {
         parameters: {
             query?: never;
@@ -29560,6 +30094,39 @@ export interface operations {
             409: components["responses"]["Conflict"];
             422: components["responses"]["Unprocessable"];
             429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDelayCertificate: {
+        parameters: {
+            query?: {
+                /** @description Language of the file; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
+            };
+            header?: never;
+            path: {
+                /** @description Of a late journey. */
+                journey_id: string;
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One A4 page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

@@ -1,6 +1,7 @@
 #include <utility>
 
 #include "sales/booking/after_sale/check_children.h"
+#include "sales/booking/after_sale/compensated_tickets.h"
 #include "sales/booking/after_sale/wanted_tickets.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/orders/own_order.h"
@@ -46,6 +47,7 @@ result<outcome> decide(book const& b, sale const& s, void_sale const& asked, ins
   auto const slot = TRY(any_order(b, asked.order));
   auto const& o = b.order(slot);
   if (now >= asked.until) return refuse(refusal_code::void_too_late);
+  TRY(check_not_compensated(b.compensated(slot), all_tickets(o)));
   if (!is_untouched_sale(b, slot) || (b.checked_in(slot) != 0 && !asked.undoes_check_ins)) {
     return refuse(refusal_code::not_voidable);
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/after_sale/compensated_tickets.h"
 #include "sales/booking/after_sale/ticket_terms.h"
 #include "sales/booking/after_sale/wanted_tickets.h"
 #include "sales/booking/disruptions/journey_rights.h"
@@ -41,6 +42,7 @@ result<std::vector<ticket_id>> named_in_booking(book const& b,
     if (order.status == order_status::reserved || order.is_abandoned()) {
       return refuse(refusal_code::not_changeable);
     }
+    TRY(check_not_compensated(b.compensated(b.slot_of(part.order)), part.tickets));
     if (b.changes().is_changing(part.order)) return refuse(refusal_code::change_pending);
   }
   return request.booking_tickets;

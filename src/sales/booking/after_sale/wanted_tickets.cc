@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "sales/booking/after_sale/compensated_tickets.h"
 #include "sales/booking/after_sale/linked_tickets.h"
 
 namespace chepiao {
@@ -39,6 +40,7 @@ result<std::uint64_t> wanted_tickets(book const& b,
     if ((mask & gone) != 0) return refuse(refusal_code::already_refunded);
   }
   mask = with_linked(b, o, mask);
+  TRY(check_not_compensated(b.compensated(order), mask));
   if ((mask & b.changes().changing_tickets(o.id)) != 0) return refuse(refusal_code::change_pending);
   return mask;
 }

@@ -41,7 +41,7 @@ std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& r
       mask |= ticket_bit(i);
     }
   }
-  return with_companions(b, slot, mask);
+  return with_companions(b, slot, mask) & ~listed_tickets(b.compensated(slot));
 }
 
 // The orders with such tickets: who bought first comes first.

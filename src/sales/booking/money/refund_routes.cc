@@ -54,6 +54,12 @@ class refund_router {
   void on(tickets_refunded& e) { unless_credit(e); }
   void on(card_refunded& e) { unless_credit(e); }
   void on(discount_returned& e) { unless_credit(e); }
+  void on(tickets_compensated& e) {
+    // That of a recalled order has its route already.
+    if (e.voucher == voucher_id{} && e.refunded_to.empty()) {
+      e.refunded_to = draw(e.order, e.amount());
+    }
+  }
 
  private:
   void unless_credit(auto& e) {

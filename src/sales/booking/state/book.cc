@@ -313,7 +313,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
   }
   // A repeat of an earlier command shows the order as it was then.
   if (!out.card && status == o.status && refunded == this->refunded(slot)) {
-    out.returned += supplement(slot).returned;
+    add_amounts_to(out.compensated, compensated(slot));
+    out.returned += supplement(slot).returned + total_amount(out.compensated);
   }
   out.tickets.reserve(o.tickets);
   out.routes.reserve(o.tickets);

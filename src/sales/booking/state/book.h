@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -130,6 +131,8 @@ class book {
   std::uint64_t refunded(std::uint32_t slot) const;
   // Bit i: somebody passed a gate with ticket i.
   std::uint64_t checked_in(std::uint32_t slot) const;
+  // What the order's tickets have got for delays.
+  std::span<ticket_amount const> compensated(std::uint32_t slot) const;
   // The tickets that went with the first `refunds` refunds of the order, and how many there are.
   std::uint64_t refunded_by(std::uint32_t slot, std::size_t refunds) const;
   std::size_t refunds(std::uint32_t slot) const;
@@ -258,6 +261,7 @@ class book {
   void apply(discount_returned const&, instant at);
   void apply(sale_voided const&, instant at);
   void apply(fee_returned const&, instant at);
+  void apply(tickets_compensated const&, instant at);
   void apply(voucher_redeemed const&, instant at);
   void apply(voucher_adjusted const&, instant at);
   void apply(order_recalled const&, instant at);
@@ -299,6 +303,10 @@ class book {
   void load_price_lists(byte_reader&);
   // Since snapshot version 15.
   void load_corrections(byte_reader& in) { till_.load_corrections(in); }
+  // Since snapshot version 16.
+  bool has_compensation() const { return !compensated_.empty(); }
+  void save_compensation(byte_writer&) const;
+  void load_compensation(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -397,6 +405,7 @@ class book {
   class cards cards_;
   offer_pool offers_;
   std::map<std::uint32_t, order_supplement> supplements_;  // by order slot
+  std::map<std::uint32_t, ticket_amounts> compensated_;    // likewise
   std::optional<instant> unclosed_since_;
   catalog_state catalog_;
   std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot

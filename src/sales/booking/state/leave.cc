@@ -103,6 +103,7 @@ void book::remove(std::uint32_t slot) {
   promos_.forget(slot);
   cards_.forget(slot);
   supplements_.erase(slot);
+  compensated_.erase(slot);
   order_slots_.erase(slot, [this](std::uint32_t s) { return hash_of(orders_[s].id); });
   orders_.remove(slot);
   auto& account = accounts_[o.account];

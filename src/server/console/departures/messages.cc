@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <future>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -17,7 +16,7 @@
 #include "back_office/order_notes/refusals.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/account_desk.h"
-#include "notify/outbox/outbox.h"
+#include "notify/outbox/post_together.h"
 #include "platform/text/typed_text.h"
 #include "retail/order_notices/departure_message_email.h"
 #include "server/common/caller.h"
@@ -159,17 +158,10 @@ result<void> queue_message_emails(request_context const& c,
                                   std::vector<order_id>& queued) {
   auto emails = contract::list_of(
       bookings, [&](auto const& each) { return message_email_for(c, each, text); });
-  auto posted = std::vector<std::future<result<void>>>{};
-  for (auto& email : emails) {
-    auto promise = std::promise<result<void>>{};
-    posted.push_back(promise.get_future());
-    c.mail->post(std::move(email), [done = std::move(promise)](result<void> outcome) mutable {
-      done.set_value(std::move(outcome));
-    });
-  }
+  auto posted = outbound::post_together(*c.mail, std::move(emails));
   auto out = result<void>{};
   for (auto i = std::size_t{0}; i < posted.size(); ++i) {
-    if (auto outcome = posted[i].get()) {
+    if (auto& outcome = posted[i]) {
       queued.push_back(bookings[i].booking);
     } else {
       out = std::move(outcome);

@@ -73,6 +73,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "email_changed";
     case letter_kind::booking_email_changed:
       return "booking_email_changed";
+    case letter_kind::compensation_due:
+      return "compensation_due";
     case letter_kind::refund_failed:
       return "refund_failed";
     case letter_kind::order_link:

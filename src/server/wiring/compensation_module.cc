@@ -1,0 +1,70 @@
+#include "server/wiring/compensation_module.h"
+
+#include <exception>
+#include <utility>
+
+#include "notify/outbox/outbox.h"
+#include "notify/outbox/post_together.h"
+#include "platform/base/failure.h"
+#include "server/wiring/back_office_module.h"
+#include "server/wiring/notify_module.h"
+#include "server/wiring/sales_modules.h"
+
+namespace chepiao::app {
+namespace {
+
+compensation::delay_review::mail_port mail_port_of(notify_module& notify) {
+  auto const recipient_of = [&notify](account_id buyer) -> std::optional<recipient> {
+    for (auto& each : notify.recipients(buyer, outbound::letter_kind::compensation_due)) {
+      if (outbound::mail_address_in(each.address)) return std::move(each);
+    }
+    return std::nullopt;
+  };
+  return {recipient_of, [&notify](std::vector<outbound::letter> emails) {
+            return outbound::post_together(*notify.mail(), std::move(emails));
+          }};
+}
+
+}  // namespace
+
+compensation_module::compensation_module(module_environment const& env,
+                                         pipeline& sales,
+                                         read_model_module& read_model,
+                                         back_office_module& back_office,
+                                         identity const& accounts,
+                                         notify_module& notify)
+    : records{back_office.records},
+      claims{{.copies = {sales, read_model.projection, *read_model.orders},
+              .reporting = back_office.reporting.index,
+              .records = records,
+              .accounts = accounts,
+              .catalog = env.catalog,
+              .time = env.time,
+              .random = env.random}},
+      review{claims, mail_port_of(notify)},
+      env_{env} {}
+
+void compensation_module::start() {
+  if (!env_.overrides.with_timers) return;
+  worker_.start([this] {
+    review_if_due();
+    return milliseconds{1'000};
+  });
+}
+
+void compensation_module::stop() {
+  stopping_.request_stop();
+  worker_.stop();
+}
+
+void compensation_module::review_if_due() {
+  if (env_.time.now() < next_review_) return;
+  next_review_ = env_.time.now() + seconds{60};
+  try {
+    review.run(stopping_.get_token());
+  } catch (std::exception const& e) {
+    report_failure("reviewing delays for compensation", e);
+  }
+}
+
+}  // namespace chepiao::app
