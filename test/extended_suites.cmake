@@ -49,6 +49,7 @@ set(extended_suites
   "console/bookings                 server/api"
   "console/catalog                  drill/catalog-editors drill/catalog-drafts console/journey"
   "console/cluster                  drill/migrate cluster/leadership"
+  "console/compensation             server/api walk"
   "console/counter-products         server/api"
   "console/counter-tenders          server/api"
   "console/customers                drill/customers"

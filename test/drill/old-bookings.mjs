@@ -14,7 +14,7 @@ import { importLine, run, Server } from './server.mjs'
 
 export const password = 'drill-password-1'
 
-async function startProvider(folder) {
+export async function startProvider(folder) {
   const provider = new Provider()
   const file = await provider.start(folder)
   const link = await Proxy.open(Number(new URL(provider.address).port))
@@ -22,7 +22,7 @@ async function startProvider(folder) {
   return { provider, link, flags: ['--payments', file] }
 }
 
-async function runOn(server, daysAgo, work) {
+export async function runOn(server, daysAgo, work) {
   const clock = new Clock(Date.now() - daysAgo * day)
   server.env = clock.environment()
   await server.start()
@@ -35,7 +35,7 @@ async function runOn(server, daysAgo, work) {
   }
 }
 
-async function sell(client, clock, provider, count) {
+export async function sell(client, clock, provider, count) {
   const token = await client.signIn('buyer', password)
   const departure = await departureOn(client, 'S0', 'S4', clock.date(1))
   const bookings = []

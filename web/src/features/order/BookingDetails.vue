@@ -25,6 +25,7 @@ import { useBooking } from './useBooking'
 
 const CardDetails = defineAsyncComponent(() => import('@/features/card/CardDetails.vue'))
 const RepeatRides = defineAsyncComponent(() => import('@/features/card/RepeatRides.vue'))
+const LateJourneys = defineAsyncComponent(() => import('@/features/compensation/LateJourneys.vue'))
 const OrderVoucher = defineAsyncComponent(() => import('@/features/voucher/OrderVoucher.vue'))
 
 const { id } = defineProps<{ id: string }>()
@@ -71,6 +72,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
       <UiNotice v-if="booking.money.refund_held" tone="warn">{{ $t('order.unpaidRefund.held', { amount: money(booking.money.refund_held) }) }}</UiNotice>
       <UiNotice v-if="hasCounterRefund" tone="warn">{{ $t('order.counterRefund', { reference: booking.reference }) }}</UiNotice>
       <JourneyRemedies v-for="journey in disrupted" :key="journey.journey_id" :booking="booking" :journey="journey" />
+      <LateJourneys v-if="!card && !offlineSince && ticketedOrders(booking).length" :booking="booking" @claimed="reload" />
       <GuestEmailNote v-if="isGuest" :booking="booking" />
       <div v-for="journey in brokenBeforePayment" :key="journey.journey_id" role="alert" class="card space-y-1 bg-danger-soft p-4 sm:px-5">
         <h2 class="text-lg font-semibold text-danger">{{ $t('remedy.broken', { to: placeName(journey.to) }) }}</h2>

@@ -11,6 +11,7 @@ import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayShift, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
+import DepartureCause from '../compensation/DepartureCause.vue'
 import DepartureDrivers from '../driver/DepartureDrivers.vue'
 import AnnounceDialog, { type Announcement } from './AnnounceDialog.vue'
 import { departuresApi, type PassengerNames } from './api'
@@ -62,6 +63,7 @@ const summary = computed(() => {
       <UiNotice v-if="!data.settled" tone="warn">{{ $t('c.departures.settling') }}</UiNotice>
       <UiNotice v-if="data.departure.reported_cancelled" tone="danger">{{ $t('c.departures.reportedCancelledText') }}</UiNotice>
       <DepartureFigures :chart="data" />
+      <DepartureCause :id="id" />
       <DepartureDrivers :id="id" />
       <TabView v-model="view.tab" :label="$t('c.departures.sections')" :tabs="tabs">
         <template #seats>

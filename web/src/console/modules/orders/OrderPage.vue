@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The whole booking of an order.
 import { ref, shallowRef } from 'vue'
+import LateJourneys from '@/features/compensation/LateJourneys.vue'
 import { allTickets } from '@/features/itinerary/bookingTickets'
 import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
@@ -54,6 +55,7 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
           <BookingNotices :booking="data" />
           <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
+          <LateJourneys v-if="access.may('getAnyCompensation')" :booking="data" as-staff :read-only="!access.may('claimAnyCompensation')" @claimed="version++" />
           <OrderTickets v-if="allTickets(data).length" :booking="data" @changed="version++" />
           <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />
           <OrderCash :booking="data" @paid-out="version++" @corrected="version++" />

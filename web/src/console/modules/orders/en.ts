@@ -81,7 +81,7 @@ export default {
       name_corrected: 'Name corrected', email_corrected: 'Email address corrected', message_sent: 'Message to passengers',
       check_in_refused: 'Boarded, but the ticket was no longer valid when the check-in arrived',
       card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed', discount_returned: 'Withheld discount refunded',
-      voided: 'Sale voided', fee_returned: 'Fee given back',
+      voided: 'Sale voided', fee_returned: 'Fee given back', compensated: 'Delay compensated',
       extras_requested: 'Change of extras requested', extras_changed: 'Reissued with different extras', extras_completed: 'Extras changed',
     },
   },

@@ -79,7 +79,7 @@ export default {
       name_corrected: '更正姓名', email_corrected: '更正邮箱', message_sent: '乘客通知',
       check_in_refused: '已上车，但检票记录上传时车票已失效',
       card_ordered: '已下单', card_refunded: '退款', voucher_redeemed: '代金券抵扣', discount_returned: '退还此前扣回的优惠',
-      voided: '已作废', fee_returned: '退还手续费',
+      voided: '已作废', fee_returned: '退还手续费', compensated: '晚点补偿',
       extras_requested: '申请变更附加服务', extras_changed: '因变更附加服务重新出票', extras_completed: '附加服务已变更',
     },
   },

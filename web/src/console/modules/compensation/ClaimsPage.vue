@@ -1,0 +1,49 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { clockTime, dayOf, dayText, duration, listText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import { useList } from '../../composables/useList'
+import type { Column } from '../../ui/column'
+import ConsolePage from '../../ui/ConsolePage.vue'
+import DataTable from '../../ui/DataTable.vue'
+import PageTabs from '../../ui/PageTabs.vue'
+import StatusTag from '../../ui/StatusTag.vue'
+import OrderLink from '../departures/OrderLink.vue'
+import { compensationApi, pages, type Claim } from './api'
+
+const { t } = useI18n()
+const list = useList({ load: ({ cursor }, signal) => compensationApi.claims(cursor, signal) })
+const columns = computed<Column<Claim>[]>(() => [
+  { id: 'booking', header: t('c.compensation.booking') },
+  { id: 'journey', header: t('c.compensation.journey'), secondary: true },
+  { id: 'due', header: t('c.compensation.due'), numeric: true },
+  { id: 'paid', header: t('c.compensation.paid'), numeric: true },
+])
+
+const tones = { open: 'warn', settled: 'good', lapsed: 'neutral' } as const
+const stateOf = ({ due, paid }: Claim): keyof typeof tones => (due.amount ? 'open' : paid.amount ? 'settled' : 'lapsed')
+</script>
+
+<template>
+  <ConsolePage :description="t('c.compensation.description')">
+    <PageTabs :label="t('c.compensation.title')" :paths="pages" />
+    <DataTable :label="t('c.compensation.title')" :columns="columns" :list="list" :row-key="(row) => row.order_id" :empty-heading="t('c.compensation.empty')" :empty-text="t('c.compensation.emptyText')">
+      <template #booking="{ row }">
+        <OrderLink :order="row" class="block" />
+        <StatusTag :tone="tones[stateOf(row)]">{{ t(`c.compensation.states.${stateOf(row)}`) }}</StatusTag>
+      </template>
+      <template #journey="{ row }">
+        <p v-for="{ journey_id, departure, arrival, causes } in row.journeys" :key="journey_id">
+          {{ placeName(departure.station) }} – {{ placeName(arrival.station) }} · {{ dayText(dayOf(departure.booked)) }} {{ clockTime(departure.booked) }}
+          <span class="block text-sm text-muted">
+            {{ t('compensation.arrived', { delay: duration(Math.max(arrival.delay_minutes, 0)) }) }}
+            <template v-if="causes.length"> · {{ listText(causes.map((cause) => t(`compensation.cause.${cause}`))) }}</template>
+          </span>
+        </p>
+      </template>
+      <template #due="{ row }">{{ money(row.due) }}</template>
+      <template #paid="{ row }">{{ money(row.paid) }}</template>
+    </DataTable>
+  </ConsolePage>
+</template>
