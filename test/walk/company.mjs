@@ -71,6 +71,12 @@ export const promoCodes = {
 
 export const giftCard = { code: 'gift', amount: 4000 }
 
+/** Passengers have to claim, so that money moves only in a step. */
+export const compensationScheme = {
+  enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 15, percent: 25 }, { minutes: 70, percent: 50 }, { minutes: 240, percent: 100 }],
+  minimum: 0, claim_days: 90, excused_causes: ['weather'], ignore_announced: false, pass_shares: [],
+}
+
 /** Each of these roles has one employee, who is named after it. The administrator is "boss". */
 export const roles = ['clerk', 'driver', 'gate', 'dispatcher', 'support', 'finance', 'auditor', 'technician']
 /** Low enough to be reached on most days. Other roles may give nothing away, and the boss anything. */

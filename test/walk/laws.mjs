@@ -146,7 +146,7 @@ const noProfit = {
   },
   'no step returns money while the rest costs less than buying it': {
     needs: 'settlement',
-    check: ({ cost, booking, settlement }) => cost < 0 && below('paid for the rest', booking.net, settlement.priceAfter),
+    check: ({ cost, booking, settlement }) => cost < 0 && below('paid for the rest', booking.net + booking.compensation, settlement.priceAfter),
   },
 }
 
@@ -199,7 +199,7 @@ const money = {
   },
   "a booking's money is its tickets and its fees": {
     eachBooking: ({ booking }) => !booking.unpaidOrder && !booking.isWaiting
-      && differs('paid less refunds and fees', booking.net - booking.view.money.fees.amount, booking.cardPrice ?? sum(booking.live, (ticket) => ticket.price)),
+      && differs('paid less refunds and fees', booking.net + booking.compensation - booking.view.money.fees.amount, booking.cardPrice ?? sum(booking.live, (ticket) => ticket.price)),
   },
   'a payment returns at most what it brought': {
     eachBooking: ({ booking: { view, paid } }) => first(view.money.refunded_to ?? [], ({ method }) =>
@@ -217,6 +217,15 @@ const money = {
   'staff give back the amount that they chose': {
     needs: 'adjusted',
     check: ({ booking, adjusted }, { touched }) => differs('returned', touched.get(booking).net - booking.net, adjusted),
+  },
+  'no ride is both refunded and compensated': {
+    eachBooking: ({ booking }, { compensated }) => first(booking.tickets, (ticket) =>
+      compensated.has(ticket.id) && ticket.status !== 'TICKETED' && `${ticket.who} on ${rideText(ticket)} is ${ticket.status}`),
+  },
+  'a claim pays what was shown, which is what the scheme gives': {
+    needs: 'claim',
+    check: ({ booking, claim: { expected, before, due, isPaid } }, { touched }) => differs('returned', touched.get(booking).net - booking.net, isPaid ? due : 0)
+      || (expected !== undefined && (before === 0 ? differs('due', due, expected) : above('due', due, expected) || below('due', due, expected - before))),
   },
   'a corrected tender moves what is left of the payment': { needs: 'corrected', check: ({ corrected }) => differs('moved', ...corrected) },
   'a waiver returns the whole price': {

@@ -58,6 +58,7 @@ const reasons = {
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
   change_too_late: hasLeft,
   already_checked_in: someGiven((_, ticket) => ticket.checkedIn),
+  ticket_compensated: ({ compensated }, { given = [] }) => given.some(({ id }) => compensated.has(id)),
   child_alone: leavesLapChild,
   too_many_lap_children: leavesLapChild,
   refund_exceeds_payment: (_, { given, amount }) => amount > given[0].price,

@@ -12,7 +12,7 @@ import { compileProtos, GrpcClient } from '../drill/grpc-client.mjs'
 import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
 import { WireClient } from '../drill/wire-client.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
-import { dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, minute, promoCodes, roles, writeFeed } from './company.mjs'
+import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
 import { RealtimeSource } from './realtime-source.mjs'
@@ -75,6 +75,7 @@ export class Stage {
     await this.#start()
     await this.#createAccounts()
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
+    await this.call('finance', 'PUT', 'admin/compensation/scheme', compensationScheme)
     for (const [service, [first, second]] of Object.entries(feedServices)) {
       const { journeys } = await this.call(null, 'GET', `journeys?from=${first.station}&to=${second.station}&date=${dateOf(1)}`)
       const id = journeys.find(({ legs }) => legs[0].service === service).legs[0].departure_id

@@ -32,7 +32,7 @@ export const randomSteps = (seed, count) => function* (world) {
   yield { n: n++, op: 'audit' }
   yield { n: n++, op: 'readMail' }
   yield { n: n++, op: 'weeksLater' }
-  for (let i = 0; i < count / 25; ++i) yield* plan(random.pick(['adjust', 'adjust', 'adjust', 'returnFee', 'reverse', 'correctTender']))
+  for (let i = 0; i < count / 25; ++i) yield* plan(random.pick(['adjust', 'adjust', 'adjust', 'returnFee', 'reverse', 'correctTender', 'claim', 'claim', 'refundCompensated']))
   yield { n: n++, op: 'audit' }
   yield { n, op: 'verify' }
 }

@@ -26,6 +26,8 @@ export class Booking {
   fees = 0
   /** The most that its tickets have been worth beyond their payment, because of something that the operator caused. */
   allowance = 0
+  /** What it has got for delays. */
+  compensation = 0
   features = new Set()
 
   /** `id` is the number of the step that made it. Staff read a booking that has no `owner`. */
@@ -83,6 +85,10 @@ export class World {
   /** By account: what staff have added to its balance. */
   topUps = {}
   watchJobs = new Set()
+  /** The ids of the tickets that have got compensation. */
+  compensated = new Set()
+  /** By departure: the recorded cause of its delay. */
+  causes = new Map()
   /** By departure: its id, which a catalog version may change. */
   ids = new Map()
   /** By date: the ledger's figures as they were first shown. */

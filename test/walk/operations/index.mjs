@@ -6,6 +6,7 @@
 import { afterSale } from './after-sale.mjs'
 import { buying } from './buying.mjs'
 import { catalog } from './catalog.mjs'
+import { compensation } from './compensation.mjs'
 import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
@@ -15,4 +16,4 @@ import { reading } from './reading.mjs'
 import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
 
-export const operations = { ...buying, ...passes, ...afterSale, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }
+export const operations = { ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }

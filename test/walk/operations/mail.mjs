@@ -11,7 +11,8 @@ const clockTime = (time) => new Date(time + 8 * 60 * minute).toISOString().slice
 function misbelief({ tally, stage }, booking) {
   const emails = stage.mailbox.about(booking)
   if (!emails.some(({ hasPdf }) => hasPdf)) return 'no email has the tickets'
-  const { text } = emails.at(-1)
+  // The offer of compensation speaks only of journeys that are over.
+  const { text } = emails.findLast(({ subject }) => !/^(You are due|您可领取)/.test(subject))
   return booking.live.filter((ticket) => tally.isOnSale(ticket) && !ticket.checkedIn).map((ticket) => {
     const times = [0, ...untoldMinutes[tally.delay(ticket)] ?? []].map((minutes) => clockTime(tally.departs(ticket) + minutes * minute))
     const isTold = times.some((time) => text.includes(time)) && text.includes(ticket.seat ?? '')
