@@ -116,6 +116,9 @@ actions:
   shortenRun, shorten-departure:
     en: "{shorten/shortened} departure {path.0:departure}[ to {result.runs_from.name_en} – {result.runs_to.name_en}]"
     zh: "缩短 {path.0:departure} 班次的运行区间[，改为{result.runs_from.name}至{result.runs_to.name}]"
+  reportBreakdown:
+    en: "{handle/handled} a breakdown of departure {path.0:departure}[, relieved by {result.relief_id:departure}]"
+    zh: "处理 {path.0:departure} 班次的车辆故障[，由 {result.relief_id:departure} 班次接驳]"
   restockRun, restock-departure:
     en: "{change/changed} the vehicle of departure {path.0:departure}[ to {result.formation}]"
     zh: "更换 {path.0:departure} 班次的车型[，改为 {result.formation}]"

@@ -69,6 +69,7 @@ class model {
   seat_grid const& grid() const { return grid_; }
   // Is that run, as far as the operator has said by now?
   bool is_run(departure_id, stop_index from, stop_index to) const;
+  std::pair<stop_index, stop_index> part_run(departure_id) const;
   // Orders with tickets that became others', because they were not run; the newest of each.
   std::map<order_id, order_id> const& moved() const { return moved_; }
   // How many more may stand there.
@@ -172,7 +173,6 @@ class model {
   std::optional<refusal_id> refusal_of_operation(departure_id,
                                                  std::vector<departure_id> const& replacements,
                                                  instant) const;
-  std::pair<stop_index, stop_index> part_run(departure_id) const;
   static void demand_unasked(record const&);
 
   // model_restock.cc: other coaches

@@ -26,8 +26,8 @@ std::optional<refusal_id> model::refusal_of(restock_departure const& asked, inst
   if (auto const no = refusal_of_operation(asked.departure, asked.replacements, now)) {
     return no;
   }
-  auto const from = std::to_underlying(part_run(asked.departure).first);
-  if (railway_->departs(asked.departure, from) <= now) {
+  auto const last = std::to_underlying(part_run(asked.departure).second);
+  if (railway_->arrives(asked.departure, last) <= now) {
     return refusal_code::departed;
   }
   auto const line = line_called(asked.formation);

@@ -101,6 +101,19 @@ void stage::act(look_seats const& s) {
 
 // ---- the operator
 
+std::optional<stop_ref> stage::first_stop_if_boarded(departure_id id) const {
+  if (std::to_underlying(id.service) >= kLines) return std::nullopt;
+  auto has_boarded = line_.departs(id, 0) <= clock_;
+  for (auto const& [number, order] : sold().orders()) {
+    for (auto const i : ticket_indices(order.checked_in)) {
+      has_boarded = has_boarded || order.tickets[i].departure == id;
+    }
+  }
+  auto const first = sold().part_run(id).first;
+  auto const station = rules().schedule.find(id.service)->calls.at(std::to_underlying(first)).at;
+  return has_boarded ? std::optional{stop_ref{station, first}} : std::nullopt;
+}
+
 void stage::act(run_less const& s) {
   be_on_time(s.when);
   auto const departure = [](run_name r) {
@@ -111,7 +124,10 @@ void stage::act(run_less const& s) {
     instead.push_back(departure(one));
   }
   auto what = std::make_shared<operation>();
-  if (s.coaches) {
+  // The model knows only rides that are moved or refunded whole.
+  if (auto const first = first_stop_if_boarded(departure(s.run))) {
+    what->asked = cancel_departure{departure(s.run), std::move(instead), false, first};
+  } else if (s.coaches) {
     what->asked = restock_departure{departure(s.run), std::string{kLineNames.at(*s.coaches)},
                                     std::move(instead)};
   } else if (s.from == s.to) {

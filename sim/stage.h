@@ -59,6 +59,7 @@ class stage {
   void act(restore_snapshots const&);
   void act(tamper const&);
 
+  std::optional<stop_ref> first_stop_if_boarded(departure_id) const;
   selling_rules rules() const;
   void deliver(std::shared_ptr<attempt> const&);
   void be_on_time(send::timing);

@@ -165,15 +165,51 @@ bool passenger_trip::is_disrupted(std::size_t leg, instant now) const {
   return false;
 }
 
-instant passenger_trip::free_with(std::size_t leg, ticket_set const& taken, instant now) const {
-  auto is_free = now < free_until(leg);
-  for (auto begin = std::size_t{0}; begin <= leg && !is_free; begin = journey_end(begin)) {
-    is_free = is_disrupted(begin, now);
-    for (auto i = first_open(begin, now); i < journey_end(begin); ++i) {
-      is_free = is_free && (legs[i].is_lost || legs[i].is_among(taken));
+std::size_t passenger_trip::first_unused(std::size_t leg, instant now) const {
+  auto const end = journey_end(leg);
+  auto out = end;
+  for (auto i = journey_begin(leg); i < end; ++i) {
+    if (legs[i].closes <= now) {
+      out = end;
+    } else if (legs[i].is_lasting && !legs[i].is_lost) {
+      out = std::min(out, i);
     }
   }
-  return is_free ? open_until(leg) : instant{};
+  return out;
+}
+
+bool passenger_trip::strands(std::size_t outward, std::size_t home, instant now) const {
+  auto is_cancelled = false;
+  for (auto i = first_open(home, now); i < journey_end(home); ++i) {
+    is_cancelled = is_cancelled || legs[i].is_lost || (!legs[i].runs && legs[i].is_freed);
+  }
+  auto const begin = journey_begin(outward);
+  return is_cancelled && begin < journey_begin(home) && first_open(begin, now) == begin &&
+         legs[begin].from == legs[journey_end(home) - 1].to;
+}
+
+instant passenger_trip::free_with(std::size_t leg, ticket_set const& taken, instant now) const {
+  // Whether something is left of the journey from `first` on, and all of that is given back.
+  auto const gives_up = [&](std::size_t journey, std::size_t first) {
+    auto out = first < journey_end(journey);
+    for (auto i = first; i < journey_end(journey); ++i) {
+      out = out && (legs[i].is_lost || legs[i].is_among(taken));
+    }
+    return out;
+  };
+  auto const unused = first_unused(leg, now);
+  auto is_free = now < free_until(leg) || (leg >= unused && legs[leg].is_lasting);
+  for (auto begin = std::size_t{0}; begin <= leg && !is_free; begin = journey_end(begin)) {
+    auto has_reason = is_disrupted(begin, now);
+    for (auto home = journey_end(begin); home < legs.size(); home = journey_end(home)) {
+      has_reason =
+          has_reason || (strands(begin, home, now) && gives_up(home, first_open(home, now)));
+    }
+    is_free = (has_reason && gives_up(begin, first_open(begin, now))) ||
+              gives_up(begin, first_unused(begin, now));
+  }
+  if (!is_free) return {};
+  return leg >= unused ? legs[leg].closes : open_until(leg);
 }
 
 instant passenger_trip::free_change_until(ticket_set const& taken, instant now) const {
@@ -181,7 +217,8 @@ instant passenger_trip::free_change_until(ticket_set const& taken, instant now) 
   auto until = instant::max();
   for (auto i = std::size_t{0}; i < legs.size(); ++i) {
     if (legs[i].is_among(taken)) {
-      until = std::min(until, follows_a_break ? open_until(i) : free_with(i, taken, now));
+      auto const unused_until = i >= first_unused(i, now) ? legs[i].closes : open_until(i);
+      until = std::min(until, follows_a_break ? unused_until : free_with(i, taken, now));
     } else if (i + 1 == journey_end(i) && is_cut_off(i) && now < legs[i].closes) {
       follows_a_break = true;
     }

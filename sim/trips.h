@@ -32,6 +32,7 @@ struct ride {
   instant free_until{};  // by its own right; 1970 without one
   instant closes{};      // 1970 once the departure is closed
   bool is_checked_in = false;
+  bool is_lasting = false;  // its right outlasts its departure time
 };
 
 struct trip_leg : ride {
@@ -64,6 +65,11 @@ struct passenger_trip {
   // Where the untravelled end of this leg's journey begins.
   std::size_t first_open(std::size_t leg, instant now) const;
   bool is_disrupted(std::size_t leg, instant now) const;
+  // The first leg of this one's journey that was very late, with no check-in since; else its end.
+  std::size_t first_unused(std::size_t leg, instant now) const;
+  // Whether the second leg's journey is the cancelled way home from the first's, which has not
+  // begun.
+  bool strands(std::size_t outward, std::size_t home, instant now) const;
   // Until when the leg has no fee if all of `taken` are given back at once; 1970 if it has one.
   instant free_with(std::size_t leg, ticket_set const& taken, instant now) const;
   // The earliest of those moments for the legs among `taken`. Those after a broken journey are

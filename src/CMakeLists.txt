@@ -172,7 +172,7 @@ chepiao_library(back_office/order_notes
   EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/compensation
   PUBLIC retail/order_notices
-  PRIVATE back_office/departure_board back_office/order_index back_office/records
+  PRIVATE back_office/departure_board back_office/drivers back_office/order_index back_office/records
   EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/reports
   PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents

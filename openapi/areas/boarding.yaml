@@ -53,6 +53,10 @@ schemas:
     required: [ticket_id, passenger_type, departure_id, service, class, name, name_en, place, coach, seat, checked_in]
     properties:
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
+      moved_from:
+        type: array
+        items: {type: string}
+        description: "In a list: the tickets that the operator has exchanged for this one. Their barcodes stand for it."
       passenger_type:
         $ref: PassengerType
         description: Its code. Reduced tickets are looked at with a document.

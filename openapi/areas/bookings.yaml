@@ -310,6 +310,11 @@ schemas:
       passengers: {type: array, items: {$ref: JourneyPassenger}}
       legs: {type: array, items: {$ref: BookingLeg}, minItems: 1}
       remedies: {$ref: JourneyRemedies}
+      progress:
+        type: string
+        enum: [not_begun, aboard, set_down, arrived]
+        description: "By expected times and check-ins. `set_down`: at a stop on the way."
+      current_leg: {type: integer, minimum: 1, description: "The `leg` that is being travelled, or else the next; the last after the arrival."}
 
   JourneyPassenger:
     x-rendered: true
@@ -344,7 +349,8 @@ schemas:
     properties:
       first_open_leg: {type: integer, minimum: 1, description: The first `leg` that is not travelled yet.}
       refund: {$ref: RefundOffer, description: Absent if no ticket is left to refund.}
-      refund_with_return: {$ref: RefundOffer, description: "Also their later journeys, if they have any."}
+      refund_with_return: {$ref: RefundOffer, description: "Also their later journeys, and the outward one if this is its cancelled return."}
+      if_unused: {type: boolean, description: "Present if the legs have left, so that all this is for those who did not travel."}
 
   RefundOffer:
     type: object

@@ -253,6 +253,7 @@ schemas:
       channel: {type: string, enum: [web, counter, agency]}
       test: {type: boolean, description: Paid through the sandbox.}
       lost: {type: boolean, description: The departure no longer carries it. It is about to be moved or refunded.}
+      kept: {type: boolean, const: true, description: "Present if it is `lost`, but stays until its buyer chooses a new route or a refund."}
       coach: {type: string, description: Empty without a seat.}
       seat: {type: string}
       class: {type: string, description: Class code.}
@@ -269,7 +270,7 @@ schemas:
       operable:
         type: boolean
         description: "Delays, blocks and other changes are accepted: it is in the timetable, and neither cancelled nor over."
-      settled: {type: boolean, description: No ticket is `lost`.}
+      settled: {type: boolean, description: "No ticket is `lost`, apart from those that are `kept`."}
       formation: {type: string, description: Empty if it is not known any more.}
       stops: {type: array, items: {$ref: BoardStop}}
       classes:

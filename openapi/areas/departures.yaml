@@ -19,7 +19,8 @@ operations:
   cancelRun:
     route: POST /api/v1/admin/departures/{id}/cancel
     summary: Cancel a departure
-    description: Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
+    description: Passengers are moved or refunded in full, and all are notified. A departure on its way is shortened to the stop that it has
+      reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
     permission: {zh: 停运班次, en: Cancel a departure, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
@@ -54,6 +55,29 @@ operations:
     body: {required: true, x-unchecked: [required], schema: RestockRun}
     responses:
       200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  reportBreakdown:
+    route: POST /api/v1/admin/departures/{id}/breakdown
+    summary: Handle a breakdown
+    description: Only what is not travelled yet is touched. Passengers who find no seat keep their tickets, and choose a new route or a
+      refund. Their barcodes follow them.
+    permission: {zh: 处理车辆故障, en: Handle a breakdown, roles: [dispatcher]}
+    audit: with_response
+    pool: catalog
+    askedAgain: same
+    parameters: [DepartureId]
+    body: {required: true, schema: Breakdown}
+    responses:
+      200:
+        description: It is in force; passengers are moved next.
+        schema:
+          type: object
+          required: [departure_id]
+          additionalProperties: false
+          properties:
+            departure_id: {type: string}
+            relief_id: {type: string, description: The relief departure.}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   delayRun:
@@ -140,8 +164,8 @@ operations:
   blockSeats:
     route: POST /api/v1/admin/departures/{id}/block
     summary: Withhold seats from sale
-    description: A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, what is free is
-      blocked and tickets stay valid.
+    description: A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, tickets stay
+      valid, and each seat is blocked once it is free.
     permission: {zh: 封锁席位, en: Block seats, roles: [dispatcher]}
     audit: with_response
     askedAgain: same
@@ -268,6 +292,36 @@ schemas:
         maxItems: 16
         items: {type: string, x-unchecked: [type]}
         description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+      keep_tickets: &keep_tickets
+        type: boolean
+        description: Those left without a seat keep their tickets, and take a new route without paying again, or a refund. Whoever has not
+          chosen is refunded when the departure closes. Passengers who are on their way always keep theirs.
+      at:
+        type: string
+        x-max-bytes: 256
+        description: "The last station that it has reached, by code or name; its first if it never left. Default: by its expected times."
+    additionalProperties: false
+
+  Breakdown:
+    type: object
+    required: [at, remedy]
+    properties:
+      at: {type: string, x-max-bytes: 256, description: "The station where the vehicle is, or the last that it has passed; by code or name."}
+      remedy:
+        type: string
+        enum: [swap, relief, end]
+        description: "`swap`: another vehicle goes on as this departure. `relief`: an extra departure starts at `at`. `end`: it ends there."
+      reached: {type: boolean, description: "False if the vehicle is still on its way to `at`; not with `swap`. Default: true."}
+      only_unseated: {type: boolean, description: "The departure goes on as it is, and only kept tickets are moved; not with `swap`."}
+      continues_at: {type: string, x-max-bytes: 40, format: date-time, description: "When the other vehicle leaves `at`. Required unless it ends."}
+      formation: {type: string, x-max-bytes: 64, maxLength: 64, description: "The other vehicle. Default: of the same kind."}
+      number: {type: string, x-max-bytes: 40, maxLength: 40, description: "Of the relief departure. Default: this one's, with an R."}
+      drivers:
+        type: array
+        maxItems: 10
+        items: {type: string, x-max-bytes: 64}
+        description: Usernames of those who drive the other vehicle.
+      move_to: *move_to
     additionalProperties: false
 
   ShortenRun:
@@ -277,6 +331,7 @@ schemas:
       from: {type: string, x-max-bytes: 256, description: "The first station it still calls at, by code or name."}
       to: {type: string, x-max-bytes: 256, description: The last one.}
       move_to: *move_to
+      keep_tickets: *keep_tickets
     additionalProperties: false
 
   RestockRun:
@@ -285,6 +340,7 @@ schemas:
     properties:
       formation: {type: string, x-max-bytes: 64, maxLength: 64, description: "The name of other coaches, one of `formations`."}
       move_to: *move_to
+      keep_tickets: *keep_tickets
     additionalProperties: false
 
   Formations:

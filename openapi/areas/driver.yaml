@@ -347,7 +347,18 @@ schemas:
       from: {$ref: StationRef}
       to: {$ref: StationRef}
       checked_in: {type: boolean}
-      moved: {type: boolean, description: To another departure. Otherwise the ticket is refunded.}
+      moved: {type: boolean, description: To another departure. Otherwise the ticket is refunded, or kept.}
+      kept: {type: boolean, const: true, description: Present if the passenger has yet to choose a new route or a refund.}
+      moved_to: {$ref: OnwardRide}
+
+  OnwardRide:
+    type: object
+    description: Where a passenger who was moved goes on.
+    required: [service, from, departs_at]
+    properties:
+      service: {type: string}
+      from: {$ref: StationRef}
+      departs_at: {type: string, format: date-time, description: As expected.}
 
   OnBoardRefund:
     type: object

@@ -95,13 +95,20 @@ class booking_checker {
       auto const trip = std::ranges::find(trips_, who.document, &passenger_trip::passenger);
       demand(trip != trips_.end(), "{} shows a passenger who no longer travels", id_);
       auto const begin = match_legs(journey, *trip);
-      disrupted += trip->is_disrupted(begin, now_) ? 1U : 0U;
-      first_open.insert(trip->first_open(begin, now_) - begin);
-      for (auto i = begin; i < trip->legs.size() && !totals_.awaits_move; ++i) {
-        auto const is_left = i >= trip->first_open(i, now_) && !trip->legs[i].is_lost;
+      auto const end = trip->journey_end(begin);
+      auto const open = trip->is_disrupted(begin, now_) ? trip->first_open(begin, now_)
+                                                        : trip->first_unused(begin, now_);
+      disrupted += open < end ? 1U : 0U;
+      first_open.insert(open - begin);
+      auto first = std::size_t{0};
+      while (first < begin && !trip->strands(first, begin, now_)) ++first;
+      for (auto i = first; i < trip->legs.size() && !totals_.awaits_move; ++i) {
+        auto const is_own = begin <= i && i < end;
+        auto const is_left =
+            i >= (is_own ? open : trip->first_open(i, now_)) && !trip->legs[i].is_lost;
         auto const tickets = is_left ? trip->legs[i].held : order_tickets{};
         add_to(with_return, tickets);
-        if (i < trip->journey_end(begin)) {
+        if (is_own) {
           add_to(rest, tickets);
           check_leg_state(journey.legs[i - begin], *trip, i);
         }

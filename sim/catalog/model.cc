@@ -474,6 +474,7 @@ void model::on(order_affected const& e, instant) {
   }
   for (auto const i : e.fee_free) {
     order.tickets.at(i).is_fee_free = true;
+    order.tickets.at(i).is_lasting = order.tickets.at(i).is_lasting || e.is_lasting;
   }
 }
 

@@ -55,6 +55,7 @@ struct modelled_ticket {
   bool is_live = true;
   bool is_fee_free = false;
   bool is_missed = false;
+  bool is_lasting = false;
 };
 
 struct modelled_order {

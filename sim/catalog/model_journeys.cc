@@ -48,6 +48,7 @@ trip_register::ride_source sales_state::rides() const {
     out.is_unseated = !is_placed;
     out.awaits_move = !has_place(t);
     out.is_freed = t.is_fee_free;
+    out.is_lasting = t.is_lasting;
     out.is_marked_missed = t.is_missed;
     out.closes = run.is_closed ? instant{} : run.closes_at;
     if (run.is_closed) {

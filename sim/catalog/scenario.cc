@@ -21,6 +21,7 @@
 #include "sim/catalog/random_version.h"
 #include "sim/catalog/server.h"
 #include "sim/catalog/view_check.h"
+#include "sim/catalog/whole_rides.h"
 #include "sim/demand.h"
 #include "sim/journal_fold.h"
 #include "sim/products/scenario.h"
@@ -313,7 +314,7 @@ class scenario {
     ++out_.commands;
     server_->prepare();
     model_.demand_nobody_waits_in_vain(server_->now());
-    auto body = drawn->body;
+    auto body = for_whole_rides(model_.state(), drawn->body, server_->now());
     auto const is_quoted =
         has_journeys_ && (add_quote<refund_tickets>(body) || add_quote<change_tickets>(body));
     auto const decided = server_->state().decide({.identity = {}, .body = body}, server_->now());

@@ -38,6 +38,7 @@ std::string_view action_of(order_status status) {
 std::string seat_text(held_ticket const& t) {
   switch (t.place) {
     case ticket_place::seat:
+    case ticket_place::vacated:
       return t.coach + "/" + t.label;
     case ticket_place::standing:
       return "STANDING";

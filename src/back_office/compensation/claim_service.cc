@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <utility>
@@ -86,6 +88,28 @@ result<sales_channel> claim_service::channel_of(order_id booking) const {
   return found->channel;
 }
 
+// The mark may be on a ticket that a breakdown has divided since. A check-in anywhere overrules it.
+bool claim_service::is_no_show(stored_booking const& booking, timed_journey const& journey) const {
+  auto const first = journey.legs.front().tickets.front();
+  auto const& own = order_in(booking, first.order).tickets.at(first.index);
+  auto tickets = std::vector<ticket_id>{};
+  for (auto const& order : booking.orders) {
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      auto const& each = order.tickets[i];
+      if (each.document == own.document && each.departure == own.departure &&
+          each.from == own.from) {
+        tickets.push_back({order.order, static_cast<std::uint8_t>(i)});
+      }
+    }
+  }
+  return with.records.has_no_show(tickets) && with.reporting.read([&](sql::connection& db) {
+    return std::ranges::none_of(journey.tickets(), [&](ticket_id id) {
+      auto const order = find_indexed_order(db, id.order);
+      return order && (order->checked_in >> id.index & 1U) != 0;
+    });
+  });
+}
+
 result<assessed_booking> claim_service::assess(order_id id) const {
   auto stored = with.copies.orders.find_booking(id);
   if (!stored) return refuse(refusal_code::unknown_order);
@@ -115,6 +139,7 @@ result<assessed_booking> claim_service::assess(order_id id) const {
     }
     if (!was_paid && late.arrival.delay() < kLateFrom && !late.terms.measures_departure) continue;
     late.causes = causes_of(with.records, late);
+    late.is_no_show = is_no_show(out.stored, late);
     assess_journey(late, out.stored, find_pass, now);
     out.late.push_back(std::move(late));
   }

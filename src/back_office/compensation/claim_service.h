@@ -61,6 +61,7 @@ class claim_service {
   result<void> submit(compensate_tickets);
   result<void> add_copy(compensation_claim&, std::uint64_t last_recall) const;
   result<sales_channel> channel_of(order_id booking) const;
+  bool is_no_show(stored_booking const&, timed_journey const&) const;
 
   std::mutex paying_;  // so that no payment outdates the copies of another
 };

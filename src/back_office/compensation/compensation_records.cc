@@ -1,5 +1,6 @@
 #include "back_office/compensation/compensation_records.h"
 
+#include "back_office/drivers/no_shows.h"
 #include "back_office/records/back_office_db.h"
 #include "platform/db/packed_fields.h"
 #include "platform/db/values.h"
@@ -84,6 +85,10 @@ void compensation_records::set_cause(departure_id id, std::optional<delay_cause>
       run_once(db, "INSERT INTO delay_causes VALUES (?, ?, ?)", id.day.days, id.service, *cause);
     }
   });
+}
+
+bool compensation_records::has_no_show(std::span<ticket_id const> tickets) const {
+  return !no_shows_among(db_, tickets).empty();
 }
 
 minor_units compensation_records::earned_by(order_id booking) const {

@@ -40,6 +40,8 @@ class compensation_records {
   // The departure is then to be reviewed again.
   void set_cause(departure_id, std::optional<delay_cause>);
 
+  bool has_no_show(std::span<ticket_id const>) const;
+
   minor_units earned_by(order_id booking) const;
   void record_claims(std::span<claim_record const>, instant now);
   // Those numbered below `before`, newest first.

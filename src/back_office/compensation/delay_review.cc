@@ -11,6 +11,7 @@
 #include "back_office/order_index/departure_orders.h"
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/reporting/reporting_store.h"
+#include "platform/base/enum_table.h"
 #include "platform/db/values.h"
 
 namespace chepiao::compensation {
@@ -67,7 +68,7 @@ void delay_review::run(std::stop_token const& stop) {
   for (auto& each : departures) {
     if (reviewed.contains(each.id) || stop.stop_requested()) continue;
     if (auto const cause = causes.find(each.id); cause != causes.end()) {
-      each.state += kDelayCauseNames.at(std::to_underlying(cause->second));
+      each.state += enum_entry(kDelayCauseNames, cause->second);
     }
     auto& last = reviews_[each.id];
     if (last.state == each.state && now < last.next) continue;

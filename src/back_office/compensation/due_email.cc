@@ -11,6 +11,7 @@
 #include "retail/order_notices/booking_update.h"
 #include "retail/order_notices/guest_link.h"
 #include "retail/order_notices/message_order.h"
+#include "sales/live_catalog/offset_at.h"
 
 namespace chepiao::compensation {
 
@@ -45,7 +46,7 @@ outbound::letter due_email(identity const& accounts,
     until = std::min(until, journey.claim_until());
     is_automatic = is_automatic && journey.terms.is_automatic;
   }
-  auto const offset = booking.late.front().arrival.actual.utc_offset;
+  auto const offset = offset_at(catalog.schedule(), booking.late.front().arrival.actual, until);
   content.blocks.push_back({.text = t("compensation.email.due", sum)});
   content.blocks.push_back({.text = is_automatic
                                         ? t("compensation.email.automatic")

@@ -19,6 +19,7 @@ result<std::int32_t> percent_earned(late_journey const& journey) {
   auto const& terms = journey.terms;
   auto const& end = journey.measured();
   if (!terms.is_enabled) return refuse(refusal_code::compensation_not_offered);
+  if (journey.is_no_show) return refuse(refusal_code::did_not_travel);
   if (terms.percent_for(end.delay()) == 0) return refuse(refusal_code::delay_too_short);
   auto const is_excused = [&](delay_cause cause) {
     return std::ranges::count(terms.excused, cause) > 0;

@@ -21,6 +21,7 @@ struct late_journey : timed_journey {
 
   scheme terms{};
   std::vector<delay_cause> causes{};  // each once
+  bool is_no_show = false;
   minor_units paid{};
   minor_units due{};
   std::optional<refusal_id> obstacle{};  // why nothing is due

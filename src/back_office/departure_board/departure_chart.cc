@@ -42,7 +42,8 @@ void add_chart_tickets(departure_chart& chart, departure_order const& entry, sto
                              .state = state,
                              .channel = entry.channel,
                              .is_test = order.is_test,
-                             .is_lost = is_lost});
+                             .is_lost = is_lost,
+                             .is_kept = is_lost && order.routes.at(i).fee_free});
   }
 }
 

@@ -24,6 +24,7 @@ struct chart_ticket {
   sales_channel channel{};
   bool is_test = false;
   bool is_lost = false;  // the departure no longer carries it; it is about to be moved or refunded
+  bool is_kept = false;  // it is lost, and its buyer has been left to choose
 };
 
 // One wish of an order in the queue.

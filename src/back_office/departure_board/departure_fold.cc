@@ -316,7 +316,7 @@ class departure_fold final : public reporting_fold {
 
   static void count_segments(departure_record& d, board_order::ticket const& t, std::int32_t sign) {
     auto const in = std::ranges::find(d.classes, t.place_class, &class_occupancy::place_class);
-    auto const takes_room = t.place == ticket_place::seat || t.place == ticket_place::standing;
+    auto const takes_room = t.place != ticket_place::lap && t.place != ticket_place::none;
     if (takes_room && in != d.classes.end()) {
       for (auto i = position(t.from); i < std::min(position(t.to), in->sold.size()); ++i) {
         in->sold[i] += sign;

@@ -93,6 +93,23 @@ extra_departure copy_of_departure(timetable const& schedule, departure_id id, se
   return out;
 }
 
+void trim_departure(extra_departure& extra, std::size_t first, std::size_t last) {
+  auto& calls = extra.calls;
+  calls.resize(last + 1);
+  calls.erase(calls.begin(), calls.begin() + static_cast<std::ptrdiff_t>(first));
+  auto const start_m = calls.front().distance_m;
+  for (auto& each : calls) {
+    auto const is_known = each.distance_m != kNoDistance && start_m != kNoDistance;
+    each.distance_m = is_known ? each.distance_m - start_m : kNoDistance;
+  }
+  calls.front() = {.at = calls.front().at,
+                   .departs_s = departure_s(calls.front()),
+                   .distance_m = calls.front().distance_m};
+  calls.back() = {.at = calls.back().at,
+                  .arrives_s = arrival_s(calls.back()),
+                  .distance_m = calls.back().distance_m};
+}
+
 departure_id shift_departure(timetable& schedule,
                              departure_id id,
                              seconds later,

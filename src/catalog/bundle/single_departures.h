@@ -26,6 +26,9 @@ departure_id add_extra_departure(timetable&, extra_departure, service_day today)
 // A copy of a running departure that leaves so much later, on whichever service day that is.
 extra_departure copy_of_departure(timetable const&, departure_id, seconds later);
 
+// Leaves out the stops before `first` and after `last`.
+void trim_departure(extra_departure&, std::size_t first, std::size_t last);
+
 // The most that shift_departure() takes, either way. More would look like another day's departure.
 inline constexpr auto kDepartureShiftMax = std::chrono::hours{6};
 

@@ -239,6 +239,11 @@ void add_accept_loss(CLI::App& app, accept_loss_arguments& a, chosen& choice) {
 }
 
 // What an operator does with a departure that cannot run as it was sold.
+void add_keep_tickets(CLI::App& command, departure_arguments& d) {
+  command.add_flag("--keep-tickets", d.keeps_tickets,
+                   "those left without a seat choose a new route or a refund themselves");
+}
+
 void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
   using how = departure_arguments::how;
   auto& group = *app.add_subcommand(
@@ -253,9 +258,12 @@ void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
             "--move-to", d.replacements,
             "departures to move passengers to, in order of preference; anyone left is refunded")
         ->expected(1, 16);
+    add_keep_tickets(command, d);
   };
   auto& cancel = *group.add_subcommand("cancel", "cancel a departure");
   add_common(cancel);
+  cancel.add_option("--at", d.at,
+                    "code of the last station that it has reached; default: by its expected times");
   cancel.callback([&] {
     d.change = how::cancel;
     choice.run = [&d] { return change_departure(d); };
@@ -282,6 +290,7 @@ void add_restock(CLI::App& app, departure_arguments& d, chosen& choice) {
                   "departures for passengers who no longer have a seat, in order of preference; "
                   "anyone left is refunded")
       ->expected(1, 16);
+  add_keep_tickets(restock, d);
   restock.callback([&] {
     d.change = departure_arguments::how::restock;
     choice.run = [&d] { return change_departure(d); };

@@ -142,6 +142,8 @@ int change_departure(departure_arguments const& a) {
   for (auto const& other : a.replacements) {
     line += ' ' + other;
   }
+  if (!a.at.empty()) line += " at=" + a.at;
+  if (a.keeps_tickets) line += " keep-tickets";
   ask(a.data, line);
   fmt::print("done; passengers are being reseated, moved or refunded\n");
   return kDone;

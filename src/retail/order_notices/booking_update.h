@@ -25,6 +25,7 @@ struct booking_update {
   std::vector<funding_share> split{};  // of what the news gives back; empty if it is unknown
   bool is_due_at_counter = true;       // false if staff are known to owe nothing
   std::vector<leg_end> unserved{};  // stops of lost tickets that their departure now runs without
+  std::vector<station_facts> run_ends{};  // the first and last stop of that departure by now
 
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }

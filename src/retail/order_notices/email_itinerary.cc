@@ -19,6 +19,7 @@ namespace {
 std::string seat_name(draft const& d, held_ticket const& ticket, leg_facts const& leg) {
   switch (ticket.place) {
     case ticket_place::seat:
+    case ticket_place::vacated:
       return d.on(leg)(has_coach_number(d.schedule, ticket) ? "email.itinerary.coach_and_seat"
                                                             : "ticket.seat.number",
                        {{"coach", ticket.coach}, {"seat", ticket.label}});
@@ -188,14 +189,14 @@ void add_waitlist(draft& d, waiting_view const& request) {
 }
 
 // Lost tickets are not among them: their legs stay in the itinerary. Nor are those that were
-// reissued with other extras, which would read as the loss of that journey.
+// reissued with other extras or divided at a stop, which would read as the loss of that journey.
 ticket_set void_tickets(booking_update const& update) {
   auto out = ticket_set{};
   for (auto const& news : update.news) {
     auto const& change = update.order(news.order).replaces;
     if (news.kind == letter_kind::order_refunded && !update.order(news.order).card) {
       add_to(out, order_tickets{news.order, news.tickets});
-    } else if (news.is_sale() && change && !change->keeps_places) {
+    } else if (news.is_sale() && change && !change->keeps_places && !change->is_split) {
       for (auto const& part : change->parts()) {
         add_to(out, part);
       }
@@ -236,9 +237,10 @@ void add_itinerary(draft& d) {
 void add_void_tickets(draft& d) {
   auto const ended = ticket_ids_in(void_tickets(d.update));
   auto const warning =
-      d.update.kind() != letter_kind::order_refunded ? d.say("email.itinerary.void_replaced")
-      : d.pass_rides_in(ended) == ended.size()       ? d.say("email.itinerary.void_cancelled")
-                                                     : d.say("email.itinerary.void_refunded");
+      d.update.kind() == letter_kind::order_moved      ? d.say("email.itinerary.void_moved")
+      : d.update.kind() != letter_kind::order_refunded ? d.say("email.itinerary.void_replaced")
+      : d.pass_rides_in(ended) == ended.size()         ? d.say("email.itinerary.void_cancelled")
+                                                       : d.say("email.itinerary.void_refunded");
   auto cards = std::vector<email_block>{};
   for (auto const id : ended) {
     auto const& leg = d.update.order(id.order).routes.at(id.index).current();

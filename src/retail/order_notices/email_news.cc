@@ -51,7 +51,7 @@ std::string cancellation_settlement(draft const& d) {
                                                 : d.say("email.settlement.pass_and_money");
 }
 
-headline unserved_headline(draft const& d) {
+headline unserved_headline(draft const& d, std::string const& settlement) {
   auto names = std::vector<std::string>{};
   names.reserve(d.update.unserved.size());
   for (auto const& each : d.update.unserved) {
@@ -59,9 +59,45 @@ headline unserved_headline(draft const& d) {
   }
   auto const stops = local_list(names, d.in);
   return {d.say("email.subject.unserved", {{"stops", stops}}),
-          d.say("email.news.unserved", {{"reference", d.reference()},
-                                        {"stops", stops},
-                                        {"settlement", cancellation_settlement(d)}})};
+          d.say("email.news.unserved",
+                {{"reference", d.reference()}, {"stops", stops}, {"settlement", settlement}})};
+}
+
+headline cancellation_headline(draft const& d, std::string const& settlement) {
+  if (!d.update.unserved.empty()) return unserved_headline(d, settlement);
+  return {
+      d.say("email.subject.cancelled"),
+      d.say("email.news.cancelled", {{"reference", d.reference()}, {"settlement", settlement}})};
+}
+
+headline move_headline(draft const& d, order_news const& news) {
+  auto const& order = d.update.order(news.order);
+  if (!order.replaces->is_split) {
+    return {d.say("email.subject.moved"),
+            d.say("email.news.moved", {{"reference", d.reference()}})};
+  }
+  auto const& stop = order.routes.back().current().from;
+  auto const values = text_map{{"reference", d.reference()}, {"stop", d.station(stop)}};
+  if (news.is_kept) {
+    return {d.say("email.subject.set_down", values), d.say("email.news.set_down", values)};
+  }
+  return {d.say("email.subject.relieved", values), d.say("email.news.relieved", values)};
+}
+
+// What follows from a cancellation, beyond the journey that it names.
+void add_cancellation_notes(draft& d) {
+  if (auto const& ends = d.update.run_ends; !ends.empty()) {
+    d.add(d.say("email.news.runs_between", {{"from", d.station({.station = ends.front()})},
+                                            {"to", d.station({.station = ends.back()})}}));
+  }
+  if (std::ranges::any_of(d.update.news, &order_news::is_kept)) {
+    d.add(d.say("email.news.refund_later"));
+  }
+  for (auto const& news : d.update.news) {
+    if (!news.returned_code.empty()) {
+      d.add(d.say("email.news.code_returned", {{"code", news.returned_code}}));
+    }
+  }
 }
 
 bool ended_with_its_departure(order_view const& order) {
@@ -87,12 +123,9 @@ headline train_headline(draft const& d, order_news const& news) {
   }
   switch (news.kind) {
     case letter_kind::train_cancelled:
-      if (!d.update.unserved.empty()) return unserved_headline(d);
-      return {d.say("email.subject.cancelled"),
-              d.say("email.news.cancelled",
-                    {{"reference", reference}, {"settlement", cancellation_settlement(d)}})};
+      return cancellation_headline(d, cancellation_settlement(d));
     case letter_kind::order_moved:
-      return {d.say("email.subject.moved"), d.say("email.news.moved", {{"reference", reference}})};
+      return move_headline(d, news);
     case letter_kind::train_delayed:
       if (leaves_early(d.update, news)) {
         return {d.say("email.subject.early"),
@@ -107,6 +140,7 @@ headline train_headline(draft const& d, order_news const& news) {
       return {d.say("email.subject.missed"),
               d.say("email.news.missed", {{"reference", reference}})};
     case letter_kind::not_running:
+      if (news.is_kept) return cancellation_headline(d, d.say("email.settlement.kept"));
       return {d.say("email.subject.not_running"),
               d.say(d.update.order(news.order).status == order_status::reserved
                         ? "email.news.not_running_unpaid"
@@ -364,6 +398,7 @@ void add_news(draft& d) {
     d.add(local_journey(d.schedule, train, d.in) + " · " + d.say("email.itinerary.not_running"),
           block_style::highlight);
   }
+  add_cancellation_notes(d);
   add_seat_changes(d);
   auto const& order = d.update.order(first.order);
   if (outbound::is_train_change(first.kind) && order.status == order_status::reserved &&

@@ -100,6 +100,13 @@ std::string still_possible(draft const& d, party_journey const& journey) {
   return d.say("email.options.still_possible", {{"journey", journey_name(d, journey)}});
 }
 
+bool gives_up_outward(draft const& d, party_journey const& journey, refund_offer const& offer) {
+  return std::ranges::any_of(offer.tickets, [&](ticket_id id) {
+    return d.update.order(id.order).routes.at(id.index).current().from.at <
+           journey.legs.front().route.current().from.at;
+  });
+}
+
 email_block options_card(draft const& d,
                          party_journey const& journey,
                          journey_remedies const& offers) {
@@ -110,7 +117,8 @@ email_block options_card(draft const& d,
       .text = d.say("email.options.title",
                     {{"journey", journey_name(d, journey)}, {"names", d.names(party_of(journey))}}),
       .rows = {{d.say("email.options.new_route"), new_route_offer(d, open)}}};
-  if (offers.refund_with_return && journey.first_broken_leg()) {
+  if (offers.refund_with_return && journey.first_broken_leg() &&
+      !gives_up_outward(d, journey, *offers.refund_with_return)) {
     out.rows.push_back({d.say("email.options.return"), d.say("email.options.return_offer")});
   }
   // Beside a refund that is already made, an offer must not read as the sum of both.
@@ -139,9 +147,11 @@ email_block options_card(draft const& d,
   if (auto const& offer = offers.refund_with_return) {
     auto const amount =
         proceeds(*offer, d.say("email.options.money_in_all", {{"amount", d.money(offer->amount)}}));
-    out.rows.push_back({d.say("email.options.cancel"),
-                        d.say("email.options.cancel_offer",
-                              {{"proceeds", amount}, {"time", d.time(start, offer->until)}})});
+    out.rows.push_back(
+        {d.say("email.options.cancel"),
+         d.say(gives_up_outward(d, journey, *offer) ? "email.options.cancel_trip_offer"
+                                                    : "email.options.cancel_offer",
+               {{"proceeds", amount}, {"time", d.time(start, offer->until)}})});
   }
   return out;
 }
@@ -171,7 +181,10 @@ bool add_options(draft& d) {
       continue;
     }
     if (!is_broken) {
-      d.add(reasons_for_offers(d, journey) + still_possible(d, journey));
+      d.add(reasons_for_offers(d, journey) +
+            (offers->is_for_unused
+                 ? d.say("email.options.if_unused", {{"journey", journey_name(d, journey)}})
+                 : still_possible(d, journey)));
     }
     d.content.blocks.push_back(options_card(d, journey, *offers));
     must_choose = must_choose || is_broken;

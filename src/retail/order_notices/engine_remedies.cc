@@ -35,7 +35,8 @@ void add_unserved_stops(pipeline& sales,
                         booking_update& update,
                         std::map<departure_id, departure_view>& known) {
   for (auto const& news : update.news) {
-    if (news.kind != outbound::letter_kind::train_cancelled) continue;
+    auto const is_kept = news.is_kept && news.kind == outbound::letter_kind::not_running;
+    if (news.kind != outbound::letter_kind::train_cancelled && !is_kept) continue;
     auto const& order = update.order(news.order);
     for (auto const i : ticket_indices(news.tickets)) {
       auto const id = order.tickets.at(i).departure;
@@ -46,6 +47,11 @@ void add_unserved_stops(pipeline& sales,
       }
       if (auto const& route = order.routes.at(i); route.status.cancelled) {
         add_unserved_ends(update.unserved, known[id], route.current());
+      }
+      if (auto const& run = known[id];
+          run.route && update.run_ends.empty() && !update.unserved.empty()) {
+        update.run_ends = {run.route->run.stops.at(std::to_underlying(run.runs_from)).station,
+                           run.route->run.stops.at(std::to_underlying(run.runs_to)).station};
       }
     }
   }

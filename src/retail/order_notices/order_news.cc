@@ -36,6 +36,10 @@ class reader_of_news {
 
   // Who orders sees until when to pay; who has a job that orders is told.
   void operator()(order_reserved const& e) {
+    if (e.replaces && e.replaces->is_split) {
+      auto const before = std::ranges::count(e.tickets, 0, &held_ticket::leg);
+      moved_ = ~std::uint64_t{0} << before;
+    }
     if (auto const job = job_of_order(e.order)) {
       news_.push_back({.kind = letter_kind::seats_held, .order = e.order, .job = job});
     }
@@ -56,6 +60,7 @@ class reader_of_news {
     news_.push_back({.kind = e.cause == refund_cause::disruption ? letter_kind::order_moved
                                                                  : letter_kind::order_ticketed,
                      .order = e.order,
+                     .tickets = moved_,
                      .amount = e.returned});
   }
   void operator()(order_granted const& e) {
@@ -70,7 +75,8 @@ class reader_of_news {
                      .fee = e.fee,
                      .credit = e.voucher,
                      .reclaimed = e.reclaimed,
-                     .is_partial = e.is_partial});
+                     .is_partial = e.is_partial,
+                     .returned_code = e.returned_code});
   }
   // It follows the refund or change of its booking.
   void operator()(discount_returned const& e) {
@@ -154,7 +160,10 @@ class reader_of_news {
                        .order = e.order,
                        .tickets = ticket_mask(e.tickets),
                        .departure = departure_,
-                       .former_seats = std::exchange(former_seats_[e.order], {})});
+                       .former_seats = std::exchange(former_seats_[e.order], {}),
+                       .is_kept = e.is_kept});
+    } else if (e.is_kept && !news_.empty() && news_.back().order == e.order) {
+      news_.back().is_kept = true;
     }
   }
   void operator()(auto const&) {}
@@ -162,6 +171,7 @@ class reader_of_news {
  private:
   std::vector<order_news> news_;
   std::optional<departure_id> departure_;
+  std::uint64_t moved_ = ~std::uint64_t{0};  // of a split, only the rest of the ride is news
   std::map<order_id, std::vector<former_seat>> former_seats_;
 };
 

@@ -94,7 +94,8 @@ result<outcome> decide(book const&, sale const&, enable_promo_code const&, insta
 
 // The operator does not run a departure, or not all of it. Refusals: unknown_departure, departed
 // (its run is over), not_served (what is to be run is not a part of what is run),
-// already_cancelled, invalid_field.
+// already_cancelled, invalid_field, stop_not_reached. A departure that is cancelled on its way is
+// shortened to the stop that it has reached.
 result<outcome> decide(book const&, sale const&, cancel_departure const&, instant now);
 result<outcome> decide(book const&, sale const&, shorten_departure const&, instant now);
 // Somebody may board with the ticket, once, from 24 hours before getting on until six hours after

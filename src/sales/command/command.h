@@ -415,10 +415,14 @@ struct undo_check_in {
 };
 
 // What the operator does with a departure; asked without an identity: asking twice is refused.
-// Passengers are moved to the replacements, the first that takes them, or refunded.
+// Passengers are moved to the replacements, the first that takes them, or refunded. With
+// `keeps_tickets`, and always for those who are under way, they choose for themselves instead; a
+// repeat with replacements then moves those who have not chosen yet.
 struct cancel_departure {
   departure_id departure;
   std::vector<departure_id> replacements;  // at most kReplacementsMax
+  bool keeps_tickets = false;
+  std::optional<stop_ref> at{};  // the last stop that it has reached; none: by its times
 };
 struct shorten_departure {
   departure_id departure;
@@ -426,12 +430,16 @@ struct shorten_departure {
   stop_index to{};
   std::vector<departure_id> replacements;
   std::optional<station_pair> stations{};
+  bool keeps_tickets = false;
 };
 // Run it with the coaches of another formation of the timetable, by its name.
 struct restock_departure {
   departure_id departure;
   std::string formation;
   std::vector<departure_id> replacements;
+  bool keeps_tickets = false;
+  std::optional<stop_ref> at{};  // as in cancel_departure; with it, the formation may be the same
+  std::optional<instant> continues_at{};  // from there; the rest of the run is as late
 };
 constexpr auto kReplacementsMax = std::size_t{16};
 

@@ -23,6 +23,8 @@ inline constexpr auto kCompensation = std::to_array<refusal_row>({
     {"compensation_too_small", 409, "补偿金额低于最低发放金额",
      "The compensation is below the smallest amount that is paid"},
     {"claim_too_late", 409, "已超过申请补偿的期限", "The time to claim compensation has passed"},
+    {"did_not_travel", 409, "司机已记录该旅客未乘车",
+     "The driver has recorded that this passenger did not travel"},
 });
 
 inline constexpr auto ticket_compensated = refusal_id{kCompensation, "ticket_compensated"};
@@ -35,5 +37,6 @@ inline constexpr auto delay_announced = refusal_id{kCompensation, "delay_announc
 inline constexpr auto delay_excused = refusal_id{kCompensation, "delay_excused"};
 inline constexpr auto compensation_too_small = refusal_id{kCompensation, "compensation_too_small"};
 inline constexpr auto claim_too_late = refusal_id{kCompensation, "claim_too_late"};
+inline constexpr auto did_not_travel = refusal_id{kCompensation, "did_not_travel"};
 
 }  // namespace chepiao::refusal_code

@@ -31,6 +31,9 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
     {"already_cancelled", 409, "该班次已停运", "This departure has already been cancelled"},
     {"unknown_formation", 404, "车型不存在", "Vehicle not found"},
     {"same_formation", 409, "该班次已使用此车型", "This departure already uses that vehicle"},
+    {"stop_not_reached", 409, "按时刻表，该班次尚未驶向此站。请选择更早的站，或改为缩短运行区间",
+     "By its timetable, this departure is not on its way to that stop yet. Choose an earlier stop, "
+     "or shorten it instead"},
     {"seat_taken", 409, "所选座位已售出", "That seat has just been taken. Choose another seat"},
     {"overlapping_legs", 422, "同一订单的行程不能重叠",
      "The departures in this order overlap. Each must depart after the previous one arrives"},
@@ -121,6 +124,7 @@ inline constexpr auto departure_cancelled = refusal_id{kSales, "departure_cancel
 inline constexpr auto already_cancelled = refusal_id{kSales, "already_cancelled"};
 inline constexpr auto unknown_formation = refusal_id{kSales, "unknown_formation"};
 inline constexpr auto same_formation = refusal_id{kSales, "same_formation"};
+inline constexpr auto stop_not_reached = refusal_id{kSales, "stop_not_reached"};
 inline constexpr auto seat_taken = refusal_id{kSales, "seat_taken"};
 inline constexpr auto overlapping_legs = refusal_id{kSales, "overlapping_legs"};
 inline constexpr auto connection_broken = refusal_id{kSales, "connection_broken"};

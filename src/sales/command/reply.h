@@ -26,7 +26,8 @@ struct exchange_view {
   // The booking's first order. The engine names a later one if an earlier release has dropped the
   // link between them; the order store always knows.
   order_id booking{};
-  bool keeps_places = false;  // as in exchange
+  bool keeps_places = false;  // as in exchange, like the next
+  bool is_split = false;
 
   ticket_set parts() const { return ticket_set_of({order, tickets}, others); }
   friend bool operator==(exchange_view const&, exchange_view const&) = default;
@@ -256,6 +257,7 @@ struct boarding_view {
   bool checked_in = false;
   bool is_test = false;  // as in order_view
   shared_offer offer{};
+  std::vector<ticket_id> moved_from{};  // tickets that the operator has exchanged for this one
 };
 
 // How a departure is run, and what hangs on it.
@@ -265,6 +267,7 @@ struct departure_view {
   std::string formation;      // where the operator named other coaches than the timetable's
   std::uint32_t tickets = 0;  // held or sold, and not given back
   std::uint32_t waiting = 0;  // orders that wait for seats
+  bool has_kept_tickets = false;  // it cannot carry them, and their buyers have yet to choose
   bool is_closed = false;     // its run is over for good
   bool is_settled = true;     // whoever lost something of it was moved or refunded
   // Who may board, by seat, if that was asked for.

@@ -11,6 +11,7 @@
 #include "sales/booking/departures/find_boarding_passes.h"
 #include "sales/booking/departures/pass_ticket.h"
 #include "sales/booking/disruptions/booking_remedies.h"
+#include "sales/booking/disruptions/operator_moves.h"
 #include "sales/booking/money/money_views.h"
 #include "sales/booking/money/refund_routes.h"
 #include "sales/booking/money/voucher_state.h"
@@ -24,7 +25,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{16};
+constexpr auto kSnapshotVersion = std::uint32_t{17};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
@@ -36,6 +37,7 @@ constexpr auto kFirstWithProducts = std::uint32_t{13};
 constexpr auto kFirstWithPriceLists = std::uint32_t{14};
 constexpr auto kFirstWithCorrections = std::uint32_t{15};
 constexpr auto kFirstWithCompensation = std::uint32_t{16};
+constexpr auto kFirstWithTravel = std::uint32_t{17};
 
 result<quote_view> with_route(book const& b, order_id order, result<quote_view> cost) {
   if (cost && cost->to_return > minor_units{}) {
@@ -195,6 +197,10 @@ std::vector<boarding_passes> engine::find_boarding_passes(departure_id departure
                                        accepts_test_passes);
 }
 
+ticket_id engine::find_moved_ticket(ticket_id shown, std::optional<departure_id> departure) const {
+  return ticket_after_moves(state_->book, shown, departure);
+}
+
 std::vector<promo_code_view> engine::find_promo_codes(
     std::optional<std::string> const& code) const {
   auto const& promos = state_->book.promos();
@@ -264,7 +270,7 @@ std::optional<engine::due_timer> engine::next_due(instant now) const {
   if (is_following()) {
     return due_timer{.at = instant{}, .body = follow_catalog{}};
   }
-  if (state_->book.waitlist().is_to_serve()) {
+  if (state_->book.waitlist().is_to_serve() || state_->book.next_to_block() != nullptr) {
     return due_timer{.at = instant{}, .body = serve_waitlist{}};
   }
   consider(state_->day_ends, close_day{});  // before anything else of the next one
@@ -312,7 +318,8 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = state_->book.has_compensation()       ? kFirstWithCompensation
+  auto const version = state_->book.has_travel_state()       ? kFirstWithTravel
+                       : state_->book.has_compensation()     ? kFirstWithCompensation
                        : payments.has_corrections()          ? kFirstWithCorrections
                        : state_->book.has_price_list_state() ? kFirstWithPriceLists
                        : state_->book.has_product_state()    ? kFirstWithProducts
@@ -352,6 +359,9 @@ deferred_bytes engine::image() const {
   }
   if (version >= kFirstWithCompensation) {
     state_->book.save_compensation(out);
+  }
+  if (version >= kFirstWithTravel) {
+    state_->book.save_travel(out);
   }
   return saved;
 }
@@ -406,6 +416,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithCompensation) {
     fresh.load_compensation(in);
+  }
+  if (version >= kFirstWithTravel) {
+    fresh.load_travel(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

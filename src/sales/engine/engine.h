@@ -104,6 +104,8 @@ class engine {
   std::optional<ticket_id> find_pass_ticket(order_id, std::optional<departure_id>, instant) const;
   // As in sales/booking/departures/find_boarding_passes.h.
   std::vector<boarding_passes> find_boarding_passes(departure_id, bool accepts_test_passes) const;
+  // As in sales/booking/disruptions/operator_moves.h.
+  ticket_id find_moved_ticket(ticket_id, std::optional<departure_id>) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.

@@ -7,6 +7,7 @@
 #include "platform/base/check.h"
 #include "sales/booking/catalog_changes/follow_catalog.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/departures/blocked_seats.h"
 #include "sales/booking/money/closing.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/orders/find_stops.h"
@@ -93,7 +94,8 @@ void engine::state::prefetch(record const& next) const {
 
 bool engine::state::has_to_serve(instant now) const {
   return !book.catalog().is_following &&
-         (book.waitlist().is_to_serve() || releases.due(now).has_value());
+         (book.waitlist().is_to_serve() || book.next_to_block() != nullptr ||
+          releases.due(now).has_value());
 }
 
 result<outcome> engine::state::decide_body(command_body const& body, instant now) const {
@@ -107,6 +109,9 @@ result<outcome> engine::state::decide_body(command_body const& body, instant now
         } else if constexpr (std::is_same_v<Body, activate_catalog>) {
           return refuse(refusal_code::invalid_field, "command");
         } else if constexpr (std::is_same_v<Body, serve_waitlist>) {
+          if (auto const* const row = book.next_to_block()) {  // before the waitlist gets them
+            return outcome{.events = {block_free_seats(sale(), *row)}, .answer = {}};
+          }
           return chepiao::decide(book, sale(), serve_waitlist{releases.due(now)}, now);
         } else {
           // Seats that came back are not for whoever happens to ask next.

@@ -15,19 +15,21 @@ void list_fields(auto const& codec, is<departure_opened::class_stock> auto& v) {
 void list_fields(auto const& codec, is<departure_cancelled> auto& v) {
   using w = wire::Cancelled;
   codec(repeated<w::kReplacementsFieldNumber>(v.replacements),
-        varint<w::kWithdrawnFieldNumber>(v.withdrawn));
+        varint<w::kWithdrawnFieldNumber>(v.withdrawn),
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets));
 }
 
 void list_fields(auto const& codec, is<departure_shortened> auto& v) {
   using w = wire::Shortened;
   codec(varint<w::kFromFieldNumber>(v.from), varint<w::kToFieldNumber>(v.to),
-        repeated<w::kReplacementsFieldNumber>(v.replacements));
+        repeated<w::kReplacementsFieldNumber>(v.replacements),
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets));
 }
 
 void list_fields(auto const& codec, is<departure_restocked::new_place> auto& v) {
   using w = wire::NewPlace;
   codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketFieldNumber>(v.ticket),
-        enum_or_first<w::kPlaceFieldNumber, ticket_place::none>(v.place),
+        enum_or_first<w::kPlaceFieldNumber, ticket_place::vacated>(v.place),
         varint<w::kSeatFieldNumber>(v.seat), text<w::kCoachFieldNumber>(v.coach),
         text<w::kLabelFieldNumber>(v.label), text<w::kFormerCoachFieldNumber>(v.former_coach),
         text<w::kFormerLabelFieldNumber>(v.former_label));
@@ -38,13 +40,14 @@ void list_fields(auto const& codec, is<departure_restocked> auto& v) {
   codec(text<w::kFormationFieldNumber>(v.formation), fixed64<w::kLayoutFieldNumber>(v.layout),
         repeated<w::kClassesFieldNumber>(v.classes), repeated<w::kPlacesFieldNumber>(v.places),
         repeated<w::kReplacementsFieldNumber>(v.replacements),
-        repeated<w::kBlocksFieldNumber>(v.blocks));
+        repeated<w::kBlocksFieldNumber>(v.blocks),
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets), varint<w::kAtFieldNumber>(v.at));
 }
 
 void list_fields(auto const& codec, is<departure_revised::ticket_update> auto& v) {
   using w = wire::TicketUpdate;
   codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketFieldNumber>(v.ticket),
-        enum_or_first<w::kPlaceFieldNumber, ticket_place::none>(v.place),
+        enum_or_first<w::kPlaceFieldNumber, ticket_place::vacated>(v.place),
         varint<w::kFromFieldNumber>(v.from), varint<w::kToFieldNumber>(v.to),
         varint<w::kBoardsAfterFieldNumber>(v.boards_after), varint<w::kSeatFieldNumber>(v.seat),
         text<w::kCoachFieldNumber>(v.coach), text<w::kLabelFieldNumber>(v.label),
@@ -79,8 +82,19 @@ void list_fields(auto const& codec, is<departure_status_set> auto& v) {
   list_fields(codec, v.status);
 }
 
+void list_fields(auto const& codec, is<station_id> auto& v) {
+  codec(varint<wire::StationId::kNumberFieldNumber>(v));
+}
+
+void list_fields(auto const& codec, is<blocked_coach> auto& v) {
+  using w = wire::BlockedCoach;
+  codec(text<w::kCoachFieldNumber>(v.coach), repeated<w::kLeavingFieldNumber>(v.leaving),
+        repeated<w::kReleasedFieldNumber>(v.released));
+}
+
 void list_fields(auto const& codec, is<seats_blocked> auto& v) {
-  codec(repeated<wire::SeatsBlocked::kBlocksFieldNumber>(v.blocks));
+  using w = wire::SeatsBlocked;
+  codec(repeated<w::kBlocksFieldNumber>(v.blocks), repeated<w::kCoachesFieldNumber>(v.coaches));
 }
 
 void list_fields(auto const& codec, is<ticket_checked_in> auto& v) {

@@ -81,6 +81,18 @@ staff_announcement times_in(departure_status const&);
 // The status without the times and platforms of realtime feeds.
 departure_status without_feed_times(departure_status);
 
+// Staff change what is shown, and what remains when a feed takes its word back.
+template <typename Change>
+departure_status changed_by_staff(departure_status status, Change change) {
+  if (status.by_staff) {
+    auto own = without_feed_times(status);
+    change(own);
+    status.by_staff = times_in(own);
+  }
+  change(status);
+  return status;
+}
+
 // The status that follows `before` when a feed reports `reported`, still to be settled. Platforms
 // that staff have set and stops that they have reopened stay.
 departure_status overlaid(departure_status const& before,

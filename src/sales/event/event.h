@@ -10,6 +10,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/passenger_type.h"
+#include "sales/event/blocked_coach.h"
 #include "sales/event/card.h"
 #include "sales/event/catalog_version.h"
 #include "sales/event/departure_status.h"
@@ -35,6 +36,7 @@ enum class ticket_place : std::uint8_t {
   standing,  // of a class that sells standing places; no seat
   lap,       // a small child with an adult of the party; no seat
   none,      // other coaches are run, without a place for it: about to be moved or refunded
+  vacated,   // its ride is over, and its seat was in a vehicle that has been replaced since
 };
 
 // Where an order came in; quotas know the difference.
@@ -130,6 +132,9 @@ struct exchange {
   bool keeps_places = false;
   minor_units reclaimed{};    // the part of `fee` for discounts that the other tickets lose
   minor_units uncollected{};  // as in tickets_refunded
+  // The operator divides rides at a stop: leg 0 is the part before it, leg 1 the rest. The old
+  // tickets give up their places at once, and tickets_changed follows in the same record.
+  bool is_split = false;
 
   // All that is given back.
   ticket_set parts() const { return ticket_set_of({order, ticket_mask(tickets)}, others); }
@@ -203,6 +208,7 @@ struct tickets_refunded {
   minor_units uncollected{};
   refund_route refunded_to{};
   bool is_partial = false;  // staff chose `amount`, and `fee` is the rest of the price
+  std::string returned_code{};  // a promo code that gets the booking's use back; empty: none
   friend bool operator==(tickets_refunded const&, tickets_refunded const&) = default;
 };
 
@@ -216,6 +222,7 @@ struct tickets_changed {
   order_id old_order{};  // whose tickets are gone
   ticket_set others{};   // as in its exchange
   refund_route refunded_to{};
+  std::string retaken_code{};  // a promo code whose returned use the new tickets take again
   friend bool operator==(tickets_changed const&, tickets_changed const&) = default;
 };
 
@@ -323,6 +330,7 @@ struct departure_cancelled {
   departure_id departure;
   std::vector<departure_id> replacements;
   bool withdrawn = false;  // by a catalog version, so a later version may bring it back
+  bool keeps_tickets = false;  // tickets that cannot be moved stay until their buyers choose
   friend bool operator==(departure_cancelled const&, departure_cancelled const&) = default;
 };
 
@@ -332,6 +340,7 @@ struct departure_shortened {
   stop_index from{};
   stop_index to{};
   std::vector<departure_id> replacements;
+  bool keeps_tickets = false;  // as in departure_cancelled
   friend bool operator==(departure_shortened const&, departure_shortened const&) = default;
 };
 
@@ -341,7 +350,7 @@ struct departure_restocked {
   struct new_place {
     order_id order;
     std::uint8_t ticket = 0;  // index
-    ticket_place place{};     // the same as before, or none
+    ticket_place place{};     // the same as before, none or vacated
     seat_index seat{};
     std::string coach;  // as printed, like the label
     std::string label;
@@ -362,6 +371,8 @@ struct departure_restocked {
   std::vector<new_place> places;
   std::vector<departure_id> replacements;
   std::vector<seat_block> blocks{};  // all that remain, in the new coaches
+  bool keeps_tickets = false;        // as in departure_cancelled
+  stop_index at{};                   // where the new vehicle takes over; 0: before the first stop
   friend bool operator==(departure_restocked const&, departure_restocked const&) = default;
 };
 
@@ -601,6 +612,7 @@ struct departure_status_set {
 struct seats_blocked {
   departure_id departure;
   std::vector<seat_block> blocks;
+  std::vector<blocked_coach> coaches{};  // all in which seats that come back are blocked too
   friend bool operator==(seats_blocked const&, seats_blocked const&) = default;
 };
 
@@ -623,6 +635,12 @@ struct order_affected {
   bool notifies = true;                    // false: the buyer already has a notice of this change
   seconds delay{};                         // of `delayed` and `connection_missed`
   std::optional<leg_facts> alternative{};  // a train that is offered for `tickets`; nothing is held
+  // The right of `fee_free` outlasts the departure time while a ticket is unused. One that is
+  // checked in already has it until that time.
+  bool is_lasting = false;
+  // `fee_free` cannot be travelled. They are refunded when the departure closes, unless their buyer
+  // has chosen by then.
+  bool is_kept = false;
   friend bool operator==(order_affected const&, order_affected const&) = default;
 };
 

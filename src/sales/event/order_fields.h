@@ -15,7 +15,7 @@ inline bool has_terms(held_ticket const& v) {
 
 void list_terms(auto const& codec, is<held_ticket> auto& v) {
   using w = wire::TicketTerms;
-  codec(enum_or_first<w::kPlaceFieldNumber, ticket_place::none>(v.place),
+  codec(enum_or_first<w::kPlaceFieldNumber, ticket_place::vacated>(v.place),
         varint<w::kBoardsAfterFieldNumber>(v.boards_after),
         varint<w::kPublicPriceFieldNumber>(v.public_price), varint<w::kRulesFieldNumber>(v.rules),
         varint<w::kMarksFieldNumber>(v.marks));
@@ -33,7 +33,8 @@ void list_fields(auto const& codec, is<exchange> auto& v) {
         repeated<w::kOthersFieldNumber>(v.others), repeated<w::kRebooksFieldNumber>(v.rebooks),
         varint<w::kKeepsPlacesFieldNumber>(v.keeps_places),
         varint<w::kReclaimedFieldNumber>(v.reclaimed),
-        varint<w::kUncollectedFieldNumber>(v.uncollected));
+        varint<w::kUncollectedFieldNumber>(v.uncollected),
+        varint<w::kSplitFieldNumber>(v.is_split));
 }
 
 void list_fields(auto const& codec, is<held_ticket> auto& v) {
@@ -96,7 +97,8 @@ void list_fields(auto const& codec, is<tickets_refunded> auto& v) {
         fixed64<w::kVoucherFieldNumber>(v.voucher), varint<w::kReclaimedFieldNumber>(v.reclaimed),
         varint<w::kUncollectedFieldNumber>(v.uncollected),
         repeated<w::kRefundedToFieldNumber>(v.refunded_to),
-        varint<w::kPartialFieldNumber>(v.is_partial));
+        varint<w::kPartialFieldNumber>(v.is_partial),
+        text<w::kReturnedCodeFieldNumber>(v.returned_code));
 }
 
 void list_fields(auto const& codec, is<tickets_changed> auto& v) {
@@ -105,7 +107,8 @@ void list_fields(auto const& codec, is<tickets_changed> auto& v) {
         varint<w::kReturnedFieldNumber>(v.returned),
         enum_or_first<w::kCauseFieldNumber, refund_cause::disruption>(v.cause),
         order<w::kOldOrderFieldNumber>(v.old_order), repeated<w::kOthersFieldNumber>(v.others),
-        repeated<w::kRefundedToFieldNumber>(v.refunded_to));
+        repeated<w::kRefundedToFieldNumber>(v.refunded_to),
+        text<w::kRetakenCodeFieldNumber>(v.retaken_code));
 }
 
 void list_fields(auto const& codec, is<order_recalled> auto& v) {

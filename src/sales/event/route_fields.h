@@ -92,7 +92,8 @@ void list_fields(auto const& codec, is<order_affected> auto& v) {
         enum_or_first<w::kChangeFieldNumber, order_change::running_again>(v.change),
         text<w::kTicketsFieldNumber>(v.tickets), text<w::kFeeFreeFieldNumber>(v.fee_free),
         varint<w::kNotifiesFieldNumber>(v.notifies), varint<w::kDelaySFieldNumber>(v.delay),
-        if_present<w::kAlternativeFieldNumber>(v.alternative));
+        if_present<w::kAlternativeFieldNumber>(v.alternative),
+        varint<w::kLastingFieldNumber>(v.is_lasting), varint<w::kKeptFieldNumber>(v.is_kept));
 }
 
 void list_fields(auto const& codec, is<catalog_followed> auto& /*v*/) {

@@ -39,6 +39,8 @@ struct journey_leg {
   stop_index to{};
   place_class_id place_class{};
   leg_state state{};
+  bool is_checked_in = false;    // unknown in a view of the order store
+  bool is_continuation = false;  // the operator has split it off the leg before
 
   station_id origin() const { return route.current().from.station.id; }
   station_id destination() const { return route.current().to.station.id; }
@@ -63,7 +65,16 @@ struct journey_remedies {
   std::size_t first_open_leg = 0;
   instant not_before{};                              // when the party can leave that leg's station
   std::optional<refund_offer> refund{};              // none: no ticket is left to refund
-  std::optional<refund_offer> refund_with_return{};  // also their later journeys, if there are any
+  std::optional<refund_offer> refund_with_return{};  // also their other journeys, if there are any
+  // The legs have left by now, so all this is for those who did not travel.
+  bool is_for_unused = false;
+};
+
+enum class journey_progress : std::uint8_t {
+  not_begun,
+  aboard,
+  set_down,  // at a stop on the way, to change or because the vehicle has ended there
+  arrived,
 };
 
 // A chain of connecting trains to one destination, for the passengers who share all of them.
@@ -74,6 +85,12 @@ struct party_journey {
 
   std::optional<std::size_t> first_broken_leg() const;
   bool is_lost() const;  // all its legs are
+  // By expected times and check-ins. `leg` is the one that is ridden, or else the next.
+  struct position {
+    journey_progress progress{};
+    std::size_t leg = 0;
+  };
+  position position_at(instant now) const;
 };
 
 // What something costs if it is done now with one ticket alone.

@@ -54,6 +54,8 @@ bool misses_connection(timetable const& schedule,
     return false;
   }
   auto const expected = expected_departure(onward.route) - expected_arrival(feeder.route);
+  // A relief vehicle waits beside the one that it relieves.
+  if (onward.is_continuation) return expected < milliseconds{0};
   return is_gap_too_short(limits, sold_gap(feeder, onward), expected) &&
          !stays_on_board(schedule, {feeder.departure, feeder.to}, {onward.departure, onward.from});
 }

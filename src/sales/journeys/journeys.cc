@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sales/command/expected_times.h"
 #include "sales/journeys/connection.h"
 
 namespace chepiao {
@@ -57,15 +58,19 @@ void add_issued_ticket(std::vector<issued_leg>& legs, order_view const& order, s
     return;
   }
   auto const is_lost = was_lost(order, index);
-  legs.push_back({.order = &order,
-                  .leg = {.tickets = {{order.order, index}},
-                          .route = route,
-                          .departure = ticket.departure,
-                          .from = ticket.from,
-                          .to = ticket.to,
-                          .place_class = ticket.place_class,
-                          .state = is_lost ? leg_state::lost : leg_state::valid},
-                  .is_current = is_lost || (order.refunded >> index & 1U) == 0});
+  legs.push_back(
+      {.order = &order,
+       .leg = {.tickets = {{order.order, index}},
+               .route = route,
+               .departure = ticket.departure,
+               .from = ticket.from,
+               .to = ticket.to,
+               .place_class = ticket.place_class,
+               .state = is_lost ? leg_state::lost : leg_state::valid,
+               .is_checked_in = (order.checked_in >> index & 1U) != 0,
+               .is_continuation = order.replaces && order.replaces->is_split && ticket.leg > 0},
+       .is_current = is_lost || (order.refunded >> index & 1U) == 0});
+  if (!is_lost && ticket.place == ticket_place::none) legs.back().leg.route.status.cancelled = true;
 }
 
 // New legs take the position of the first leg that they replace.
@@ -184,13 +189,9 @@ bool is_shared_leg(journey_leg const& a, journey_leg const& b) {
 
 // A check-in ends a passenger's remedies, but not those of the others. An undisturbed party stays
 // one.
-bool has_same_remedies(std::span<order_view const> orders,
-                       party_journey const& a,
-                       party_journey const& b) {
-  auto const is_used = [&](journey_leg const& leg) {
-    auto const id = leg.tickets.front();
-    auto const order = std::ranges::find(orders, id.order, &order_view::order);
-    return leg.state != leg_state::lost && (order->checked_in >> id.index & 1U) != 0;
+bool has_same_remedies(party_journey const& a, party_journey const& b) {
+  auto const is_used = [](journey_leg const& leg) {
+    return leg.state != leg_state::lost && leg.is_checked_in;
   };
   auto const is_disturbed = [](journey_leg const& leg) {
     return leg.route.fee_free || leg.state != leg_state::valid;
@@ -210,6 +211,23 @@ std::optional<std::size_t> party_journey::first_broken_leg() const {
 
 bool party_journey::is_lost() const {
   return std::ranges::all_of(legs, [](auto const& leg) { return leg.state == leg_state::lost; });
+}
+
+party_journey::position party_journey::position_at(instant now) const {
+  auto out = position{journey_progress::not_begun, 0};
+  for (auto i = std::size_t{0}; i < legs.size(); ++i) {
+    auto const& leg = legs[i];
+    auto const has_left = leg.state == leg_state::valid && expected_departure(leg.route) <= now;
+    if (!has_left && !(leg.is_checked_in && leg.runs())) continue;
+    if (now < expected_arrival(leg.route)) {
+      out = {journey_progress::aboard, i};
+    } else if (i + 1 < legs.size()) {
+      out = {journey_progress::set_down, i + 1};
+    } else {
+      out = {journey_progress::arrived, i};
+    }
+  }
+  return out;
 }
 
 ticket_route joined_route(ticket_route const& first, ticket_route const& last) {
@@ -257,7 +275,7 @@ std::vector<party_journey> booking_journeys(std::span<order_view const> orders,
     for (auto& journey : plan) {
       auto const party = std::ranges::find_if(out, [&](party_journey const& each) {
         return std::ranges::equal(each.legs, journey.legs, is_shared_leg) &&
-               has_same_remedies(orders, each, journey) &&
+               has_same_remedies(each, journey) &&
                each.passengers.back().document != journey.passengers.front().document;
       });
       if (party == out.end()) {

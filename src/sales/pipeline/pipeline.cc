@@ -334,6 +334,12 @@ void pipeline::find_boarding_passes(departure_id departure, on_boarding_passes d
                 return e.find_boarding_passes(departure, accepts_test);
               });
 }
+void pipeline::find_moved_ticket(ticket_id shown,
+                                 std::optional<departure_id> departure,
+                                 std::move_only_function<void(result<ticket_id>)> done) {
+  impl_->read({urgency::money}, std::move(done),
+              [=](engine const& e, instant) { return e.find_moved_ticket(shown, departure); });
+}
 void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes done) {
   // A leaked code must be found and switched off during a rush.
   impl_->read(

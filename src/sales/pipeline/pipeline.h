@@ -205,6 +205,10 @@ class pipeline {
   // As engine::find_boarding_passes.
   using on_boarding_passes = std::move_only_function<void(result<std::vector<boarding_passes>>)>;
   void find_boarding_passes(departure_id, on_boarding_passes);
+  // As engine::find_moved_ticket.
+  void find_moved_ticket(ticket_id,
+                         std::optional<departure_id>,
+                         std::move_only_function<void(result<ticket_id>)>);
   // That promo code, if it exists; without one, all of them in alphabetical order.
   using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
   void find_promo_codes(std::optional<std::string> code, on_promo_codes);

@@ -32,7 +32,8 @@ order_view view_of(stored_order stored) {
                                  .others = std::move(stored.replaces->others),
                                  .rebooks = std::move(stored.replaces->rebooks),
                                  .booking = stored.booking,
-                                 .keeps_places = stored.replaces->keeps_places};
+                                 .keeps_places = stored.replaces->keeps_places,
+                                 .is_split = stored.replaces->is_split};
     out.due = std::max(stored.total + out.replaces->fee - stored.credit, minor_units{});
   }
   if (stored.waits_for) {

@@ -73,6 +73,7 @@ class auditor {
   void fold(order_ticketed const& e, instant) { orders_.ticketed(e, found_); }
   void fold(tickets_refunded const& e, instant at) {
     orders_.refunded(e, at, seats_, found_);
+    promos_.returned(e.order, e.returned_code, orders_.account_of(e.order), found_);
     compensation_.given_back({{e.order, ticket_mask(e.tickets)}}, found_);
   }
   void fold(tickets_compensated const& e, instant) {
@@ -87,6 +88,7 @@ class auditor {
   void fold(tickets_changed const& e, instant) {
     orders_.changed(e, seats_, found_);
     halls_.changed(e);
+    promos_.retaken(e.order, e.retaken_code, orders_.account_of(e.order), found_);
   }
   void fold(order_waitlisted const& e, instant at) {
     orders_.waitlisted(e, at, found_);
@@ -137,7 +139,7 @@ class auditor {
   void fold(fee_returned const& e, instant) { orders_.refunded(e, found_); }
   void fold(sale_voided const& e, instant) {
     orders_.voided(e, found_);
-    promos_.voided(e, found_);
+    promos_.returned(e.order, e.promo_code, e.account, found_);
   }
   void fold(card_closed const& e, instant at) { orders_.closed(e, at, found_); }
   void fold(voucher_redeemed const& e, instant at) {
@@ -167,7 +169,7 @@ class auditor {
   void fold(seats_blocked const& e, instant) { seats_.block(e, found_); }
   void fold(order_affected const& e, instant) {
     catalog_.affected(e, found_);
-    orders_.affected(e, found_);
+    orders_.affected(e, seats_, found_);
   }
   void fold(promo_code_defined const& e, instant) { promos_.defined(e); }
 

@@ -43,6 +43,11 @@ order_check::order* order_check::find(order_id id, findings& out) {
   return found;
 }
 
+account_id order_check::account_of(order_id id) {
+  auto const* const found = orders_.find(id);
+  return found != nullptr ? found->account : account_id{};
+}
+
 void order_check::record_begins(record const& r, findings& out) const {
   auto const check_new = [&](order_id id) {
     // reserved() and waitlisted() report an id that is still in the table.
@@ -83,8 +88,12 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
     out.add("order_made_twice", to_text(name));
     return;
   }
+  auto const split =
+      e.replaces && e.replaces->is_split ? vacate(*e.replaces, seats, out) : std::nullopt;
   for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
-    if (!borrows) {
+    if (e.tickets[i].departure == split) {
+      seats.reseat(e.tickets[i], ticket_of(e.order, i), out);
+    } else if (!borrows) {
       seats.take(e.tickets[i], ticket_of(e.order, i), out);
     }
     index_order(e.tickets[i].departure, *number);
@@ -92,6 +101,22 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
   if (borrows) {
     check_borrowed_places(e.order, out);
   }
+}
+
+std::optional<departure_id> order_check::vacate(exchange const& split,
+                                                seat_check& seats,
+                                                findings& out) {
+  auto departure = std::optional<departure_id>{};
+  for (auto const id : ticket_ids_in(split.parts())) {
+    if (auto* const old = orders_.find(id.order); old != nullptr && is_live(*old, id.index)) {
+      auto& t = old->tickets[id.index];
+      seats.give(t, id, out);
+      t.place = ticket_place::vacated;
+      seats.reseat(t, id, out);
+      departure = t.departure;
+    }
+  }
+  return departure;
 }
 
 // The tickets to be changed are the same buyer's, are there, and nothing else is about to happen to
@@ -425,8 +450,9 @@ void order_check::restocked(departure_restocked const& e, seat_check& seats, fin
       continue;
     }
     auto& t = o->tickets[to.ticket];
-    out.demand(to.place == t.place || to.place == ticket_place::none, "another_kind_of_place",
-               to_text(to.order));
+    auto const is_over = to.place == ticket_place::vacated && t.to <= e.at;
+    out.demand(to.place == t.place || to.place == ticket_place::none || is_over,
+               "another_kind_of_place", to_text(to.order));
     if (!o->borrows_places()) {
       seats.give(t, ticket_of(to.order, to.ticket), out);
       moved.emplace_back(&t, ticket_of(to.order, to.ticket));
@@ -464,6 +490,7 @@ std::int64_t order_check::lose(order& o,
       price += count(o.tickets[index].price);
       count_ride(o.tickets[index], -1);
       seats.give(o.tickets[index], ticket_of(id, index), out);
+      seats.forget_kept(ticket_of(id, index));
     }
   }
   return price;
@@ -485,8 +512,8 @@ bool order_check::about_to_change(order const& o,
 }
 
 bool order_check::is_used(order const& o, std::vector<std::uint8_t> const& tickets) {
-  return std::ranges::any_of(
-      tickets, [&](auto ticket) { return (o.checked_in >> (ticket & 63U) & 1U) != 0; });
+  // A disruption can give a right that outlasts a check-in.
+  return (o.checked_in & ~o.outlasts_check_in & ticket_mask(tickets)) != 0;
 }
 
 void order_check::refunded(tickets_refunded const& e,

@@ -40,6 +40,7 @@ class order_check {
   void compensated(tickets_compensated const&, compensation_check&, findings&);
   // The money and rides of a refund that follows its order_recalled.
   void refunded(order_recalled const&, recall_check::refund const&, findings&);
+  account_id account_of(order_id);  // none for an unknown order
   void voided(sale_voided const&, findings&);
   void closed(card_closed const&, instant at, findings&);
   void redeemed(voucher_redeemed const&, instant at, findings&);
@@ -52,7 +53,7 @@ class order_check {
   // Likewise, and every live ticket and wish is listed; a ticket keeps its stations or loses its
   // place. True if one that had a place loses it.
   bool revised(departure_revised const&, seat_check&, findings&);
-  void affected(order_affected const&, findings&);
+  void affected(order_affected const&, seat_check&, findings&);
   void closed(departure_closed const&);
   // Nothing may happen to them any more; the keys that answered with them are gone.
   void settled(orders_settled const&, instant at, key_check const&, seat_check&, findings&);
@@ -76,6 +77,8 @@ class order_check {
  private:
   using order = audited_order;
   order* find(order_id, findings&);
+  // The old tickets of a split give up their places. Returns their departure.
+  std::optional<departure_id> vacate(exchange const&, seat_check&, findings&);
   void begin_change(order_reserved const&, order&, instant at, seat_check const&, findings&);
   void end_change(order&);
   // The tickets are gone to the order of the event; their price.

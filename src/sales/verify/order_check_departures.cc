@@ -110,7 +110,7 @@ void order_check::rename_departure(departure_id from, departure_id to) {
   }
 }
 
-void order_check::affected(order_affected const& e, findings& out) {
+void order_check::affected(order_affected const& e, seat_check& seats, findings& out) {
   auto* const o = find(e.order, out);
   if (o == nullptr) {
     return;
@@ -121,7 +121,9 @@ void order_check::affected(order_affected const& e, findings& out) {
   for (auto const ticket : e.fee_free) {
     out.demand(is_live(*o, ticket), "notice_of_no_ticket", name);
     o->fee_free |= std::uint64_t{1} << (ticket & 63U);
+    if (e.is_kept) seats.keep({e.order, ticket});
   }
+  if (e.is_lasting || e.is_kept) o->outlasts_check_in |= o->checked_in & ticket_mask(e.fee_free);
 }
 
 // The right may end when the train leaves.

@@ -18,7 +18,7 @@ bool is_packable(audited_order const& o) {
     return is_small(part.left) && part.voucher == voucher_id{};
   };
   return !o.replaces && !o.waits_for && o.changing_to == order_id{} && !o.card &&
-         o.tickets.size() <= kPackedTicketsMax &&
+         o.outlasts_check_in == 0 && o.tickets.size() <= kPackedTicketsMax &&
          (o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free) >> kPackedTicketsMax ==
              0 &&
          is_small(o.price) && is_small(o.paid) && is_small(o.given_back) && is_small(o.fees) &&
@@ -145,6 +145,7 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.rebooked = stored.rebooked;
   out.checked_in = stored.checked_in;
   out.fee_free = stored.fee_free;
+  out.outlasts_check_in = 0;
   out.settled = stored.settled;
   out.id_has_time = stored.id_has_time;
   out.last_key = stored.last_key;

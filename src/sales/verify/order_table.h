@@ -39,6 +39,7 @@ struct audited_order {
   std::uint64_t rebooked = 0;   // refunded, and a change has made up for it
   std::uint64_t checked_in = 0;
   std::uint64_t fee_free = 0;
+  std::uint64_t outlasts_check_in = 0;
   bool settled = false;
   bool id_has_time = false;
   std::uint64_t last_key = 0;  // number of the newest key that answers with it; 0: none

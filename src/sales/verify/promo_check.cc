@@ -52,14 +52,21 @@ promo_check::code* promo_check::find(promo_use const& use, std::string const& na
   return found == codes_.end() ? nullptr : &found->second;
 }
 
-void promo_check::take(code& used, order_id order, pending_use use, instant at, findings& out) {
-  auto const name = to_text(order) + ": " + use.code;
+void promo_check::count_use(code& used,
+                            account_id account,
+                            std::string const& name,
+                            findings& out) {
   auto const& terms = used.definition.terms;
   auto const uses = ++used.uses;
-  auto const own_uses = ++used.uses_by_account[use.account];
+  auto const own_uses = ++used.uses_by_account[account];
   out.demand(terms.max_uses == 0 || uses <= terms.max_uses, "promo_code_overused", name);
   out.demand(terms.max_uses_per_account == 0 || own_uses <= terms.max_uses_per_account,
              "promo_code_overused_by_account", name);
+}
+
+void promo_check::take(code& used, order_id order, pending_use use, instant at, findings& out) {
+  auto const name = to_text(order) + ": " + use.code;
+  count_use(used, use.account, name, out);
   out.demand(is_valid_at(used.definition, at), "promo_code_not_valid", name);
   unpaid_.emplace(order, std::move(use));
 }
@@ -115,16 +122,32 @@ void promo_check::granted(order_granted const& e, findings& out) {
   }
 }
 
-void promo_check::voided(sale_voided const& e, findings& out) {
-  if (e.promo_code.empty()) {
+void promo_check::returned(order_id order,
+                           std::string const& name,
+                           account_id account,
+                           findings& out) {
+  if (name.empty()) {
     return;
   }
-  auto const used = codes_.find(e.promo_code);
-  if (used == codes_.end() || !used->second.uses_by_account.contains(e.account)) {
-    return out.add("promo_code_unknown", to_text(e.order) + ": " + e.promo_code);
+  auto const used = codes_.find(name);
+  if (used == codes_.end() || !used->second.uses_by_account.contains(account)) {
+    return out.add("promo_code_unknown", to_text(order) + ": " + name);
   }
-  unpaid_.emplace(e.order, pending_use{e.promo_code, e.account});
-  ended(e.order);
+  unpaid_.emplace(order, pending_use{name, account});
+  ended(order);
+}
+
+void promo_check::retaken(order_id order,
+                          std::string const& name,
+                          account_id account,
+                          findings& out) {
+  if (name.empty()) {
+    return;
+  }
+  auto const subject = to_text(order) + ": " + name;
+  if (auto* const used = find({.code = name}, subject, out)) {
+    count_use(*used, account, subject, out);
+  }
 }
 
 void promo_check::ended(order_id order) {

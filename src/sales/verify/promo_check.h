@@ -20,7 +20,9 @@ class promo_check {
   void paid(order_id);
   void granted(order_granted const&, findings&);
   void ended(order_id);  // cancelled or expired
-  void voided(sale_voided const&, findings&);
+  // The use of a paid order goes back, or is taken again. Nothing for an empty name.
+  void returned(order_id, std::string const& name, account_id, findings&);
+  void retaken(order_id, std::string const& name, account_id, findings&);
 
   static auto members(auto& self) {
     auto& [codes, unpaid] = self;
@@ -42,6 +44,7 @@ class promo_check {
   };
 
   code* find(promo_use const&, std::string const& name, findings&);
+  static void count_use(code&, account_id, std::string const& name, findings&);
   void take(code&, order_id, pending_use, instant at, findings&);
 
   std::map<std::string, code> codes_;

@@ -253,12 +253,13 @@ void seat_check::served(disruption_served const& e,
   auto const beyond = [&](auto const& t) {
     return t.from < there.runs_from || there.runs_to < t.to;
   };
+  auto const may_stay = [&](ticket_id id) { return kept_.contains(id) || compensated.has(id); };
   for (auto const& one : there.uses.all()) {
-    out.demand(there.closed || !beyond(one) || compensated.has(one.by()), "passenger_left_behind",
+    out.demand(there.closed || !beyond(one) || may_stay(one.by()), "passenger_left_behind",
                to_text(one.by()));
   }
   for (auto const& [id, ticket] : there.seatless) {
-    out.demand(there.closed || compensated.has(id) ||
+    out.demand(there.closed || may_stay(id) ||
                    (!beyond(ticket) && ticket.place != ticket_place::none),
                "passenger_left_behind", to_text(id));
   }
@@ -268,6 +269,11 @@ void seat_check::close(departure_closed const& e, instant at, findings& out) {
   if (auto* const there = find_open(e.departure, out)) {
     out.demand(there->closes_at != instant{} && at >= there->closes_at, "departure_closed_early",
                "departure " + to_text(e.departure));
+    auto const demand_gone = [&](ticket_id id) {
+      out.demand(!kept_.contains(id), "kept_ticket_not_refunded", to_text(id));
+    };
+    for (auto const& one : there->uses.all()) demand_gone(one.by());
+    for (auto const& [id, ticket] : there->seatless) demand_gone(id);
     there->closed = true;
     there->closed_at = at;
   }
@@ -308,7 +314,7 @@ seat_check::opened* seat_check::fitting(held_ticket const& t, ticket_id id, find
   // A ticket without a place may have the stops of an earlier route. A child stays on its lap
   // ticket when the class goes, until the party is moved.
   auto const fits =
-      t.place == ticket_place::none ||
+      t.place == ticket_place::none || t.place == ticket_place::vacated ||
       ((found != there.classes.end() || t.place == ticket_place::lap) && t.from < t.to &&
        std::to_underlying(t.to) < there.stops &&
        (t.place != ticket_place::seat || std::to_underlying(t.seat) < found->second.seats));

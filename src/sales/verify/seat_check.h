@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <unordered_map>
 #include <vector>
@@ -44,6 +45,9 @@ class seat_check {
   void block(seats_blocked const&, findings&);
   // Nobody is left who travels beyond what is run, or without a place.
   void served(disruption_served const&, compensation_check const&, findings&);
+  // The ticket may stay although it cannot be travelled, until its departure closes.
+  void keep(ticket_id id) { kept_.insert(id); }
+  void forget_kept(ticket_id id) { kept_.erase(id); }
   // Requires nothing; what does not fit is a finding and is not taken.
   void take(held_ticket const&, ticket_id, findings&);
   // As take, also for who travels where it is not run any more and was not moved yet.
@@ -56,8 +60,8 @@ class seat_check {
   std::size_t taken() const { return taken_; }
 
   static auto members(auto& self) {
-    auto& [departures, taken, forgotten] = self;
-    return std::tie(departures, taken, forgotten);
+    auto& [departures, taken, forgotten, kept] = self;
+    return std::tie(departures, taken, forgotten, kept);
   }
 
  private:
@@ -103,6 +107,7 @@ class seat_check {
   std::unordered_map<departure_id, opened> departures_;
   std::size_t taken_ = 0;
   forgotten_departures forgotten_;
+  std::set<ticket_id> kept_;
 };
 
 }  // namespace chepiao

@@ -38,6 +38,7 @@ constexpr auto kTime = std::size_t{5};
 std::string place_text(timetable const& schedule, held_ticket const& t, translator const& say) {
   switch (t.place) {
     case ticket_place::seat:
+    case ticket_place::vacated:
       return say(has_coach_number(schedule, t) ? "ticket.seat.with_coach" : "ticket.seat.number",
                  {{"coach", t.coach}, {"seat", t.label}});
     case ticket_place::standing:

@@ -76,6 +76,7 @@ constexpr std::string_view text_of(passenger_type type) {
 constexpr std::string_view text_of(ticket_place place) {
   switch (place) {
     case ticket_place::seat:
+    case ticket_place::vacated:
       return "seat";
     case ticket_place::standing:
       return "standing";

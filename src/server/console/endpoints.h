@@ -49,6 +49,7 @@ void add_counter_printing_endpoints(endpoint_table&);
 void add_counter_sale_endpoints(endpoint_table&);
 void add_customer_endpoints(endpoint_table&);
 void add_dashboard_endpoints(endpoint_table&, std::vector<health::check> const&);
+void add_breakdown_endpoints(endpoint_table&);
 void add_departure_board_endpoints(endpoint_table&);
 void add_departure_message_endpoints(endpoint_table&);
 void add_departure_operation_endpoints(endpoint_table&);

@@ -74,18 +74,35 @@ std::optional<stop_index> stop_at(timetable const& schedule,
 
 using words = std::span<std::string_view const>;
 
+// Takes the last word off if it begins so, and returns its rest.
+std::optional<std::string_view> take_option(words& asked, std::string_view prefix) {
+  if (asked.empty() || !asked.back().starts_with(prefix)) return std::nullopt;
+  auto const value = asked.back().substr(prefix.size());
+  asked = asked.first(asked.size() - 1);
+  return value;
+}
+
 std::string cancel(operations const& with, words asked) {
+  auto const keeps_tickets = take_option(asked, "keep-tickets").has_value();
+  auto const at = take_option(asked, "at=");
   auto wrong = std::string_view{};
   auto const departures = departures_of(asked, wrong);
   if (!departures || departures->empty()) {
     return failed(refusal_code::unknown_departure, wrong);
   }
-  return submitted(with.sales,
-                   cancel_departure{.departure = departures->front(),
-                                    .replacements = {departures->begin() + 1, departures->end()}});
+  auto command = cancel_departure{.departure = departures->front(),
+                                  .replacements = {departures->begin() + 1, departures->end()},
+                                  .keeps_tickets = keeps_tickets};
+  if (auto const* const train = with.schedule.find(command.departure.service); at && train) {
+    auto const stop = stop_at(with.schedule, *train, *at, 0);
+    if (!stop) return failed(refusal_code::not_served, *at);
+    command.at = stop_ref{train->calls[std::to_underlying(*stop)].at, *stop};
+  }
+  return submitted(with.sales, std::move(command));
 }
 
 std::string shorten(operations const& with, words asked) {
+  auto const keeps_tickets = take_option(asked, "keep-tickets").has_value();
   if (asked.size() < 3) {
     return failed(refusal_code::invalid_field, "departure, from, to");
   }
@@ -111,10 +128,12 @@ std::string shorten(operations const& with, words asked) {
                                                  .from = *from,
                                                  .to = *to,
                                                  .replacements = *others,
-                                                 .stations = stations});
+                                                 .stations = stations,
+                                                 .keeps_tickets = keeps_tickets});
 }
 
 std::string restock(operations const& with, words asked) {
+  auto const keeps_tickets = take_option(asked, "keep-tickets").has_value();
   if (asked.size() < 2) {
     return failed(refusal_code::invalid_field, "departure, formation");
   }
@@ -126,7 +145,8 @@ std::string restock(operations const& with, words asked) {
   }
   return submitted(with.sales, restock_departure{.departure = *id,
                                                  .formation = std::string{asked[1]},
-                                                 .replacements = *others});
+                                                 .replacements = *others,
+                                                 .keeps_tickets = keeps_tickets});
 }
 
 template <typename Body>

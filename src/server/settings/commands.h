@@ -157,6 +157,8 @@ struct departure_arguments {
   std::string to;
   std::string formation;
   std::vector<std::string> replacements;
+  std::string at;  // of a cancellation; empty: by its times
+  bool keeps_tickets = false;
 };
 int change_departure(departure_arguments const&);
 

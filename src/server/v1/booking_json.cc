@@ -36,6 +36,20 @@ std::string_view leg_state_name(leg_state state) {
   std::unreachable();
 }
 
+std::string_view progress_name(journey_progress progress) {
+  switch (progress) {
+    case journey_progress::not_begun:
+      return "not_begun";
+    case journey_progress::aboard:
+      return "aboard";
+    case journey_progress::set_down:
+      return "set_down";
+    case journey_progress::arrived:
+      return "arrived";
+  }
+  std::unreachable();
+}
+
 std::string_view money_move_name(money_move what) {
   switch (what) {
     case money_move::paid:
@@ -90,7 +104,8 @@ contract::JourneyRemedies remedies_json(party_journey const& journey, currency c
   };
   return {.first_open_leg = remedies.first_open_leg + 1,
           .refund = remedies.refund.transform(offer_json),
-          .refund_with_return = remedies.refund_with_return.transform(offer_json)};
+          .refund_with_return = remedies.refund_with_return.transform(offer_json),
+          .if_unused = contract::only_if(remedies.is_for_unused, true)};
 }
 
 contract::BookingJourney booking_journey_json(public_context const& c,
@@ -108,6 +123,10 @@ contract::BookingJourney booking_journey_json(public_context const& c,
       .passengers = contract::list_of(journey.passengers, passenger_json),
       .legs = journey_legs_json(c, journey.legs)};
   if (journey.remedies) out.remedies = remedies_json(journey, booking.orders.front().money);
+  auto const [progress, leg] = journey.position_at(c.time.now());
+  auto const is_paid = booking.orders.front().status != order_status::reserved;
+  out.progress = progress_name(is_paid ? progress : journey_progress::not_begun);
+  out.current_leg = is_paid ? leg + 1 : 1;
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "back_office/compensation/compensation_records.h"
 #include "contract/booking.h"
 #include "contract/order_quotes.h"
 #include "contract/products.h"
@@ -128,13 +129,19 @@ result<void> check_guest_grant(request_context const& c, guest_grant const& gran
   return c.time.now() < expiry ? result<void>{} : refuse(refusal_code::guest_link_expired);
 }
 
+std::chrono::days guest_link_lifetime(back_office_db& records, order_id booking) {
+  auto const earned = compensation::compensation_records{records}.earned_by(booking);
+  return earned > minor_units{} ? kGuestRetention : kGuestLinkLifetime;
+}
+
 result<instant> guest_grant_expiry(request_context const& c, guest_grant const& grant) {
   auto expiry = grant.expires_at;
   if (!grant.order) return expiry;
   auto const orders = TRY(guest_orders(c, grant));
+  if (orders.empty()) return expiry;
+  auto const lifetime = guest_link_lifetime(c.records, orders.front().booking);
   for (auto const& each : orders) {
-    if (was_ticketed(each))
-      expiry = std::max<instant>(expiry, journey_end(each) + kGuestLinkLifetime);
+    if (was_ticketed(each)) expiry = std::max<instant>(expiry, journey_end(each) + lifetime);
   }
   return expiry;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <vector>
 
 #include "identity/accounts/guest_checkouts.h"
@@ -17,7 +18,12 @@ result<void> check_guest_checkout_on(request_context const&);
 // link has not expired. Blocks. Refusals: guest_link_invalid, guest_link_expired.
 result<void> check_guest_grant(request_context const&, guest_grant const&);
 
-// A link lasts longer than it says if its booking was changed to a later train. Blocks.
+// How long after the last arrival the links to a booking work: for as long as its guest is kept, if
+// it has earned compensation. Blocks.
+std::chrono::days guest_link_lifetime(back_office_db&, order_id booking);
+
+// A link lasts longer than it says for that reason, or if its booking was changed to a later train.
+// Blocks.
 result<instant> guest_grant_expiry(request_context const&, guest_grant const&);
 
 // The orders that the grant opens, newest first. Blocks.

@@ -80,13 +80,14 @@ struct lost_link {
 // Only a booking that was paid counts: anybody can make an unpaid one for a stranger's address.
 std::optional<stored_booking> booking_of_lost_link(identity const& accounts,
                                                    order_store& orders,
+                                                   back_office_db& records,
                                                    lost_link const& lost,
                                                    instant now) {
   for (auto const guest : accounts.checkouts().with_email(lost.email, kGuestsPerAddressMax)) {
     auto const order = orders.find_by_reference(guest, lost.reference);
     auto booking = order ? orders.find_booking(*order) : std::nullopt;
     if (booking && was_ticketed(booking->orders.front()) &&
-        now < journey_end(*booking) + kGuestLinkLifetime) {
+        now < journey_end(*booking) + guest_link_lifetime(records, booking->orders.front().order)) {
       return booking;
     }
   }
@@ -113,11 +114,11 @@ result<void> resend_guest_link(request_context const& c, contract::LostGuestLink
   if (!reference) return refuse(refusal_code::invalid_field, "reference");
   auto const email = TRY(personal_text(body.email, "email"));
   auto const lost = lost_link{.reference = *reference, .email = TRY(normal_email(email))};
-  auto const search = [&accounts = c.accounts, &orders = c.orders, mail = c.mail,
-                       catalog = c.version.catalog, history = order_history(c), lost,
+  auto const search = [&accounts = c.accounts, &orders = c.orders, &records = c.records,
+                       mail = c.mail, catalog = c.version.catalog, history = order_history(c), lost,
                        now = c.time.now()] {
     if (mail == nullptr || !history.catch_up()) return;
-    if (auto const booking = booking_of_lost_link(accounts, orders, lost, now)) {
+    if (auto const booking = booking_of_lost_link(accounts, orders, records, lost, now)) {
       send_lost_link(accounts, *catalog, *mail, *booking);
     }
   };

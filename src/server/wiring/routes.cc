@@ -186,6 +186,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_shop_editing_endpoints(table);
   console::add_wording_endpoints(table);
   console::add_single_departure_endpoints(table);
+  console::add_breakdown_endpoints(table);
   console::add_role_limit_endpoints(table);
   console::add_approval_endpoints(table);
 }

@@ -109,7 +109,7 @@ TEST_F(day_operations, notify_a_delay_again_only_when_it_moves_substantially) {
   auto notified = std::vector<seconds>{};
   for (auto const late : {4, 6, 3, 12, 0, 20, 21, 50, 60, 59, 61, 0}) {
     for (auto const& each : delay(late)) {
-      notified.push_back(each.delay);
+      if (each.notifies) notified.push_back(each.delay);
       EXPECT_EQ(each.fee_free.size(), late == 60 ? 1U : 0U);
     }
   }

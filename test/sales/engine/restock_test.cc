@@ -207,8 +207,9 @@ TEST_F(restocked_departure, keeps_the_level_of_a_berth) {
   EXPECT_TRUE(now.label == "01C" || now.label == "01D" || now.label == "01F") << now.label;
 }
 
-TEST_F(restocked_departure, stays_as_it_is_once_it_left) {
-  d.clock.set(world.schedule.departs_at(world.service_called("G1"), kToday, stop_index{0}));
+TEST_F(restocked_departure, stays_as_it_is_once_it_has_arrived) {
+  auto const& run = world.service_called("G1");
+  d.clock.set(world.schedule.arrives_at(run, kToday, static_cast<stop_index>(run.segments())));
   EXPECT_EQ(d.ask(restock_departure{kDeparture, "long", {}}).error().code, refusal_code::departed);
 }
 

@@ -426,6 +426,28 @@ inline std::vector<record> archive_events() {
                             student_trips_forgotten{service_day{20'779}}}}};
 }
 
+inline std::vector<record> travel_events() {
+  auto const bus = departure_id{service_id{3}, service_day{20779}};
+  auto const split = exchange{.order = {1, 2}, .tickets = {0}, .is_split = true};
+  auto const vacated = departure_restocked::new_place{
+      .order = {1, 2}, .place = ticket_place::vacated, .coach = "01", .label = "9C"};
+  return {record{
+      .at = instant{milliseconds{5}},
+      .identity = {},
+      .result = {},
+      .events = {
+          departure_cancelled{bus, {}, false, true},
+          departure_shortened{bus, stop_index{0}, stop_index{2}, {}, true},
+          departure_restocked{bus, "van", 7, {}, {vacated}, {}, {}, true, stop_index{1}},
+          seats_blocked{bus, {}, {{"06", {station_id{4}, station_id{9}}, {"1A"}}}},
+          order_reserved{.order = {5, 6}, .money = {}, .tickets = {}, .replaces = split},
+          tickets_changed{.order = {5, 6}, .old_order = {1, 2}, .retaken_code = "SORRY"},
+          tickets_refunded{.order = {5, 6}, .tickets = {0}, .returned_code = "SORRY"},
+          order_affected{
+              .order = {5, 6}, .tickets = {}, .fee_free = {1}, .is_lasting = true, .is_kept = true},
+      }}};
+}
+
 inline std::vector<record> boarding_events() {
   return {record{.at = instant{milliseconds{5}},
                  .identity = {},

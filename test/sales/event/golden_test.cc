@@ -102,6 +102,11 @@ TEST(golden_journal, refund_routes_and_recalls_decode_for_ever) {
   EXPECT_EQ(encode(test::refund_events()), golden("journal-v1-refunds"));
 }
 
+TEST(golden_journal, disruptions_on_the_way_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-travel")), test::travel_events());
+  EXPECT_EQ(encode(test::travel_events()), golden("journal-v1-travel"));
+}
+
 TEST(golden_journal, tender_corrections_decode_for_ever) {
   EXPECT_EQ(decode(golden("journal-v1-tenders")), test::tender_correction_events());
   EXPECT_EQ(encode(test::tender_correction_events()), golden("journal-v1-tenders"));

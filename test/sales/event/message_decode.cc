@@ -200,7 +200,7 @@ held_ticket take(wire::HeldTicket const& in) {
       .price = minor_units{in.price()},
       .coach = in.coach(),
       .label = in.label(),
-      .place = from_wire_or_first(terms.place(), ticket_place::none),
+      .place = from_wire_or_first(terms.place(), ticket_place::vacated),
       .boards_after = narrow<std::uint8_t>(terms.boards_after()),
       .public_price = minor_units{terms.public_price()},
       .rules = narrow_id<rule_set_id>(terms.rules()),
@@ -359,7 +359,8 @@ order_reserved take(wire::OrderReserved const& in) {
                             .rebooks = take(old.rebooks()),
                             .keeps_places = take_flag(old.keeps_places()),
                             .reclaimed = minor_units{old.reclaimed()},
-                            .uncollected = minor_units{old.uncollected()}};
+                            .uncollected = minor_units{old.uncollected()},
+                            .is_split = take_flag(old.split())};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
   if (in.has_promo()) {
@@ -445,7 +446,8 @@ tickets_changed take(wire::TicketsChanged const& in) {
           .cause = from_wire_or_first(in.cause(), refund_cause::disruption),
           .old_order = take(in.has_old_order(), in.old_order()),
           .others = take(in.others()),
-          .refunded_to = take(in.refunded_to())};
+          .refunded_to = take(in.refunded_to()),
+          .retaken_code = in.retaken_code()};
 }
 
 waiting_wish take(wire::WaitingWish const& in) {
@@ -550,7 +552,9 @@ event take(departure_id departure, wire::Restocked const& in) {
                                  .classes = {},
                                  .places = {},
                                  .replacements = take_replacements(in),
-                                 .blocks = take_blocks(in)};
+                                 .blocks = take_blocks(in),
+                                 .keeps_tickets = narrow<bool>(in.keeps_tickets()),
+                                 .at = narrow_id<stop_index>(in.at())};
   for (auto const& stock : in.classes()) {
     out.classes.push_back(take(stock));
   }
@@ -558,7 +562,7 @@ event take(departure_id departure, wire::Restocked const& in) {
     known(place);
     out.places.push_back({.order = take(place.has_order(), place.order()),
                           .ticket = narrow<std::uint8_t>(place.ticket()),
-                          .place = from_wire_or_first(place.place(), ticket_place::none),
+                          .place = from_wire_or_first(place.place(), ticket_place::vacated),
                           .seat = narrow_id<seat_index>(place.seat()),
                           .coach = place.coach(),
                           .label = place.label(),
@@ -588,7 +592,7 @@ event take(departure_id departure, wire::Revised const& in) {
   }
   for (auto const& t : in.tickets()) {
     out.tickets.push_back({take(known(t).has_order(), t.order()), narrow<std::uint8_t>(t.ticket()),
-                           from_wire_or_first(t.place(), ticket_place::none),
+                           from_wire_or_first(t.place(), ticket_place::vacated),
                            narrow_id<stop_index>(t.from()), narrow_id<stop_index>(t.to()),
                            narrow<std::uint8_t>(t.boards_after()), narrow_id<seat_index>(t.seat()),
                            t.coach(), t.label(), t.former_coach(), t.former_label()});
@@ -623,7 +627,20 @@ order_affected take(wire::OrderAffected const& in) {
           .fee_free = {in.fee_free().begin(), in.fee_free().end()},
           .notifies = narrow<bool>(in.notifies()),
           .delay = seconds{in.delay_s()},
-          .alternative = take_leg(in.has_alternative(), in.alternative())};
+          .alternative = take_leg(in.has_alternative(), in.alternative()),
+          .is_lasting = narrow<bool>(in.lasting()),
+          .is_kept = narrow<bool>(in.kept())};
+}
+
+event take(departure_id departure, wire::SeatsBlocked const& in) {
+  auto out = seats_blocked{departure, take_blocks(known(in))};
+  for (auto const& each : in.coaches()) {
+    auto& coach = out.coaches.emplace_back();
+    coach.coach = known(each).coach();
+    for (auto const& at : each.leaving()) coach.leaving.push_back(station_id{known(at).number()});
+    coach.released = take_texts(each.released());
+  }
+  return out;
 }
 
 event take(wire::DepartureChanged const& in) {
@@ -633,7 +650,8 @@ event take(wire::DepartureChanged const& in) {
     case wire::DepartureChanged::kCancelled:
       known(in.cancelled());
       return departure_cancelled{departure, take_replacements(in.cancelled()),
-                                 narrow<bool>(in.cancelled().withdrawn())};
+                                 narrow<bool>(in.cancelled().withdrawn()),
+                                 narrow<bool>(in.cancelled().keeps_tickets())};
     case wire::DepartureChanged::kDescribed:
       return departure_described{departure, take(true, in.described())};
     case wire::DepartureChanged::kRevised:
@@ -641,12 +659,13 @@ event take(wire::DepartureChanged const& in) {
     case wire::DepartureChanged::kStatus:
       return departure_status_set{departure, take(true, in.status())};
     case wire::DepartureChanged::kBlocked:
-      return seats_blocked{departure, take_blocks(known(in.blocked()))};
+      return take(departure, in.blocked());
     case wire::DepartureChanged::kShortened:
       known(in.shortened());
       return departure_shortened{departure, narrow_id<stop_index>(in.shortened().from()),
                                  narrow_id<stop_index>(in.shortened().to()),
-                                 take_replacements(in.shortened())};
+                                 take_replacements(in.shortened()),
+                                 narrow<bool>(in.shortened().keeps_tickets())};
     case wire::DepartureChanged::kServed:
       known(in.served());
       return disruption_served{departure};
@@ -924,6 +943,7 @@ tickets_refunded take(wire::TicketsRefunded const& in) {
       .uncollected = minor_units{in.uncollected()},
       .refunded_to = take(in.refunded_to()),
       .is_partial = narrow<bool>(in.partial()),
+      .returned_code = in.returned_code(),
   };
 }
 

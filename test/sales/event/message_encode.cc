@@ -327,7 +327,14 @@ struct put_event {
     put(change_of(in.departure)->mutable_status(), in.status);
   }
   void operator()(seats_blocked const& in) const {
-    put_blocks(change_of(in.departure)->mutable_blocked(), in.blocks);
+    auto* const to = change_of(in.departure)->mutable_blocked();
+    put_blocks(to, in.blocks);
+    for (auto const& each : in.coaches) {
+      auto* const coach = to->add_coaches();
+      coach->set_coach(each.coach);
+      for (auto const at : each.leaving) coach->add_leaving()->set_number(std::to_underlying(at));
+      for (auto const& label : each.released) coach->add_released()->set_text(label);
+    }
   }
   void operator()(departure_revised const& in) const {
     auto* const to = change_of(in.departure)->mutable_revised();
@@ -385,6 +392,8 @@ struct put_event {
     to->set_fee_free(in.fee_free.data(), in.fee_free.size());
     to->set_notifies(in.notifies ? 1 : 0);
     to->set_delay_s(in.delay.count());
+    to->set_lasting(in.is_lasting ? 1 : 0);
+    to->set_kept(in.is_kept ? 1 : 0);
     if (in.alternative) {
       put(to->mutable_alternative(), *in.alternative);
     }
@@ -407,6 +416,7 @@ struct put_event {
       old->set_reclaimed(count(in.replaces->reclaimed));
       old->set_uncollected(count(in.replaces->uncollected));
       old->set_keeps_places(in.replaces->keeps_places ? 1 : 0);
+      old->set_split(in.replaces->is_split ? 1 : 0);
       put(old->mutable_others(), in.replaces->others);
       put(old->mutable_rebooks(), in.replaces->rebooks);
     }
@@ -481,12 +491,14 @@ struct put_event {
     to->set_uncollected(count(in.uncollected));
     put(to->mutable_refunded_to(), in.refunded_to);
     to->set_partial(in.is_partial ? 1U : 0U);
+    to->set_returned_code(in.returned_code);
   }
   void operator()(tickets_changed const& in) const {
     auto* const to = out->mutable_tickets_changed();
     put(to->mutable_order(), in.order);
     put(to->mutable_old_order(), in.old_order);
     put(to->mutable_others(), in.others);
+    to->set_retaken_code(in.retaken_code);
     to->set_credit(count(in.credit));
     to->set_returned(count(in.returned));
     to->set_cause(static_cast<wire::RefundCause>(in.cause));
@@ -547,6 +559,7 @@ struct put_event {
     auto* const to = out->mutable_departure_changed();
     put(to->mutable_departure(), in.departure);
     to->mutable_cancelled()->set_withdrawn(in.withdrawn ? 1 : 0);
+    to->mutable_cancelled()->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
     for (auto const& other : in.replacements) {
       put(to->mutable_cancelled()->add_replacements(), other);
     }
@@ -556,6 +569,7 @@ struct put_event {
     put(to->mutable_departure(), in.departure);
     to->mutable_shortened()->set_from(std::to_underlying(in.from));
     to->mutable_shortened()->set_to(std::to_underlying(in.to));
+    to->mutable_shortened()->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
     for (auto const& other : in.replacements) {
       put(to->mutable_shortened()->add_replacements(), other);
     }
@@ -564,6 +578,8 @@ struct put_event {
     auto* const changed = out->mutable_departure_changed();
     put(changed->mutable_departure(), in.departure);
     auto* const to = changed->mutable_restocked();
+    to->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
+    to->set_at(std::to_underlying(in.at));
     put_blocks(to, in.blocks);
     to->set_formation(in.formation);
     to->set_layout(in.layout);

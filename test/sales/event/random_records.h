@@ -194,6 +194,8 @@ class random_events {
   }
   departure_restocked restocked() {
     auto out = departure_restocked{departure(), text(), number(), {}, {}, {departure()}, blocks()};
+    out.keeps_tickets = flag();
+    out.at = stop_index{static_cast<std::uint16_t>(number())};
     out.classes.resize(chance_.below(4), {place_class_id{3}, static_cast<std::uint16_t>(number()),
                                           static_cast<std::uint16_t>(number())});
     out.places.resize(chance_.below(4));
@@ -321,12 +323,13 @@ class random_events {
       case 12:
         return waitlist_served{departure()};
       case 13:
-        return departure_cancelled{departure(), {departure(), departure()}, flag()};
+        return departure_cancelled{departure(), {departure(), departure()}, flag(), flag()};
       case 14:
         return departure_shortened{departure(),
                                    stop_index{static_cast<std::uint16_t>(number())},
                                    stop_index{static_cast<std::uint16_t>(number())},
-                                   {departure()}};
+                                   {departure()},
+                                   flag()};
       case 15:
         return disruption_served{departure()};
       case 16: {
@@ -395,12 +398,13 @@ class random_events {
       case 34:
         return departure_status_set{departure(), status()};
       case 35:
-        return seats_blocked{departure(), blocks()};
+        return seats_blocked{departure(), blocks(), {{text(), {station_id{7}}, {text()}}}};
       case 36:
         return order_affected{order(),   static_cast<order_change>(chance_.below(4)),
                               indices(), indices(),
                               flag(),    span(),
-                              leg()};
+                              leg(),     flag(),
+                              flag()};
       case 37:
         return promo_code();
       case 38:

@@ -36,7 +36,12 @@ TEST_F(bookings, keep_their_reference_through_changes_restarts_and_time) {
   buyer = world.sign_in("buyer");
   auto later = get(booking_path(second));
   EXPECT_EQ(each_of(later, "/actions", "/refund/allowed"), "false false");
+  EXPECT_EQ(each_of(booking, "/journeys", "/progress"), "not_begun not_begun");
+  EXPECT_EQ(each_of(later, "/journeys", "/progress"), "arrived arrived");
   later.at("actions") = booking.at("actions");
+  for (auto& journey : later.at("journeys").as_array()) {
+    journey.at("progress") = "not_begun";
+  }
   EXPECT_EQ(later, booking);
   EXPECT_EQ(
       refusal_of("POST", booking_path(first) + "/refunds", {{"ticket_ids", tickets_of(second)}}),

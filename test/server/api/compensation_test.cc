@@ -8,6 +8,8 @@
 
 #include <gtest/gtest.h>
 
+#include "back_office/drivers/no_shows.h"
+#include "identity/accounts/guest_checkouts.h"
 #include "platform/base/await_result.h"
 #include "platform/journal/open_journal.h"
 #include "sales/verify/audit.h"
@@ -104,6 +106,35 @@ TEST_F(delay_claims, are_off_until_the_operator_has_a_scheme) {
                             "/delay-certificate.pdf",
                         {}, buyer);
   EXPECT_TRUE(pdf.body.starts_with("%PDF")) << pdf.body;
+}
+
+TEST_F(delay_claims, are_not_for_a_no_show) {
+  use("delay_repay");
+  auto const absent = buy({ride("G1")});
+  set_no_show(world.backend().back_office.records,
+              {parse_order_id(at(absent, "/order_id")).value(), 0}, true);
+  delay("G1", 200);
+  go_to(hours{20});
+  EXPECT_EQ(outcome(absent), "did_not_travel");
+  EXPECT_EQ(at(claim(absent), "/code"), "did_not_travel");
+}
+
+TEST_F(delay_claims, keep_the_link_of_a_guest_alive) {
+  use("eu_rail");
+  buyer = at(post("guest-sessions", {{"email", "kim@example.org"}}), "/token");
+  auto const order = buy({ride("G1")});
+  auto const& guests = world.backend().accounts.service.checkouts();
+  auto const link = guests.link_for({.account = guests.with_email("kim@example.org", 1).at(0),
+                                     .order = parse_order_id(at(order, "/order_id")),
+                                     .expires_at = world.time.now() + std::chrono::days{31}},
+                                    "kim@example.org");
+  delay("G1", 200);
+  go_to(hours{20});
+  review();
+  go_to(std::chrono::days{60});
+  buyer = link.substr(link.find('=') + 1);
+  auto const due = outcome(order);
+  EXPECT_EQ(at(claim(order), "/paid/amount"), due);
 }
 
 TEST_F(delay_claims, follow_the_bands_of_eu_rail) {

@@ -3009,7 +3009,7 @@ export interface paths {
         put?: never;
         /**
          * Withhold seats from sale
-         * @description A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, what is free is blocked and tickets stay valid.
+         * @description A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, tickets stay valid, and each seat is blocked once it is free.
          */
         post: operations["blockSeats"];
         delete?: never;
@@ -3038,6 +3038,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/departures/{id}/breakdown": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Handle a breakdown
+         * @description Only what is not travelled yet is touched. Passengers who find no seat keep their tickets, and choose a new route or a refund. Their barcodes follow them.
+         */
+        post: operations["reportBreakdown"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}/cancel": {
         parameters: {
             query?: never;
@@ -3049,7 +3069,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel a departure
-         * @description Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
+         * @description Passengers are moved or refunded in full, and all are notified. A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
          */
         post: operations["cancelRun"];
         delete?: never;
@@ -10369,6 +10389,8 @@ export interface components {
             extras?: components["schemas"]["ProductName"][];
             from?: components["schemas"]["StationRef"];
             mode?: components["schemas"]["TransportMode"];
+            /** @description In a list: the tickets that the operator has exchanged for this one. Their barcodes stand for it. */
+            moved_from?: string[];
             /** @description Class in Chinese. */
             name: string;
             /** @description Class in English. */
@@ -10476,11 +10498,18 @@ export interface components {
         };
         /** @description Connecting trains to one destination, for the passengers who share all of them. */
         BookingJourney: {
+            /** @description The `leg` that is being travelled, or else the next; the last after the arrival. */
+            current_leg?: number;
             from: components["schemas"]["StationRef"];
             /** @description The id of its first ticket. */
             journey_id: string;
             legs: components["schemas"]["BookingLeg"][];
             passengers: components["schemas"]["JourneyPassenger"][];
+            /**
+             * @description By expected times and check-ins. `set_down`: at a stop on the way.
+             * @enum {string}
+             */
+            progress?: "not_begun" | "aboard" | "set_down" | "arrived";
             remedies?: components["schemas"]["JourneyRemedies"];
             /**
              * @description `disrupted`: it can be travelled, but also left free of charge. `broken`: a leg is not `valid`. `cancelled`: all legs are `lost`. Whether it is paid is the status of its order.
@@ -10646,6 +10675,32 @@ export interface components {
             /** @description Counting stopped early, so there may be more. */
             more: boolean;
         };
+        Breakdown: {
+            /** @description The station where the vehicle is, or the last that it has passed; by code or name. */
+            at: string;
+            /**
+             * Format: date-time
+             * @description When the other vehicle leaves `at`. Required unless it ends.
+             */
+            continues_at?: string;
+            /** @description Usernames of those who drive the other vehicle. */
+            drivers?: string[];
+            /** @description The other vehicle. Default: of the same kind. */
+            formation?: string;
+            /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
+            move_to?: string[];
+            /** @description Of the relief departure. Default: this one's, with an R. */
+            number?: string;
+            /** @description The departure goes on as it is, and only kept tickets are moved; not with `swap`. */
+            only_unseated?: boolean;
+            /** @description False if the vehicle is still on its way to `at`; not with `swap`. Default: true. */
+            reached?: boolean;
+            /**
+             * @description `swap`: another vehicle goes on as this departure. `relief`: an extra departure starts at `at`. `end`: it ends there.
+             * @enum {string}
+             */
+            remedy: "swap" | "relief" | "end";
+        };
         CancelPassengerRequest: {
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
@@ -10727,6 +10782,10 @@ export interface components {
             username?: string;
         } | unknown | unknown;
         CancelRun: {
+            /** @description The last station that it has reached, by code or name; its first if it never left. Default: by its expected times. */
+            at?: string;
+            /** @description Those left without a seat keep their tickets, and take a new route without paying again, or a refund. Whoever has not chosen is refunded when the departure closes. Passengers who are on their way always keep theirs. */
+            keep_tickets?: boolean;
             /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
         };
@@ -11036,6 +11095,11 @@ export interface components {
             extras?: components["schemas"]["TicketExtra"][];
             /** @description Index into `stops`. */
             from: number;
+            /**
+             * @description Present if it is `lost`, but stays until its buyer chooses a new route or a refund.
+             * @constant
+             */
+            kept?: true;
             /** @description The departure no longer carries it. It is about to be moved or refunded. */
             lost: boolean;
             /**
@@ -11714,7 +11778,7 @@ export interface components {
                     to: number;
                 }[];
             };
-            /** @description No ticket is `lost`. */
+            /** @description No ticket is `lost`, apart from those that are `kept`. */
             settled: boolean;
             stops: components["schemas"]["BoardStop"][];
             /** @description Held or sold, by coach and seat; then those without a seat. */
@@ -11877,8 +11941,14 @@ export interface components {
         DisplacedPassenger: {
             checked_in: boolean;
             from: components["schemas"]["StationRef"];
-            /** @description To another departure. Otherwise the ticket is refunded. */
+            /**
+             * @description Present if the passenger has yet to choose a new route or a refund.
+             * @constant
+             */
+            kept?: true;
+            /** @description To another departure. Otherwise the ticket is refunded */
             moved: boolean;
+            moved_to?: components["schemas"]["OnwardRide"];
             /** @description Empty if the ticket has none, or it was erased. */
             name: string;
             reference: string;
@@ -13256,9 +13326,11 @@ export interface components {
         JourneyRemedies: {
             /** @description The first `leg` that is not travelled yet. */
             first_open_leg: number;
+            /** @description Present if the legs have left, so that all this is for those who did not travel. */
+            if_unused?: boolean;
             /** @description Absent if no ticket is left to refund. */
             refund?: components["schemas"]["RefundOffer"];
-            /** @description Also their later journeys, if they have any. */
+            /** @description Also their later journeys, and the outward one if this is its cancelled return. */
             refund_with_return?: components["schemas"]["RefundOffer"];
         };
         Journeys: {
@@ -14218,6 +14290,16 @@ export interface components {
         OnBoardVoid: {
             order_id: string;
         };
+        /** @description Where a passenger who was moved goes on. */
+        OnwardRide: {
+            /**
+             * Format: date-time
+             * @description As expected.
+             */
+            departs_at: string;
+            from: components["schemas"]["StationRef"];
+            service: string;
+        };
         OpenSession: {
             /** @description From where it was opened or refreshed last; may be empty. */
             address: string;
@@ -14677,6 +14759,12 @@ export interface components {
             /** @description Station code. */
             to: string;
         };
+        PassShare: {
+            /** @description For passes that are valid at least so long. */
+            days: number;
+            /** @description A journey is worth the pass's price divided by this. */
+            rides: number;
+        };
         PasswordChange: {
             /** @description The present one. */
             old_password: string;
@@ -14911,7 +14999,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -15564,6 +15652,8 @@ export interface components {
         RestockRun: {
             /** @description The name of other coaches, one of `formations`. */
             formation: string;
+            /** @description Those left without a seat keep their tickets, and take a new route without paying again, or a refund. Whoever has not chosen is refunded when the departure closes. Passengers who are on their way always keep theirs. */
+            keep_tickets?: boolean;
             /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
         };
@@ -16075,6 +16165,8 @@ export interface components {
         ShortenRun: {
             /** @description The first station it still calls at, by code or name. */
             from: string;
+            /** @description Those left without a seat keep their tickets, and take a new route without paying again, or a refund. Whoever has not chosen is refunded when the departure closes. Passengers who are on their way always keep theirs. */
+            keep_tickets?: boolean;
             /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
             /** @description The last one. */
@@ -23820,6 +23912,46 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    reportBreakdown: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Breakdown"];
+            };
+        };
+        responses: {
+            /** @description It is in force; passengers are moved next. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        departure_id: string;
+                        /** @description The relief departure. */
+                        relief_id?: string;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

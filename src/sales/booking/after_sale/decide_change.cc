@@ -2,6 +2,7 @@
 
 #include "sales/booking/after_sale/change_plan.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/disruptions/returned_code.h"
 #include "sales/booking/orders/opening.h"
 
 namespace chepiao {
@@ -37,7 +38,8 @@ result<outcome> decide(book const& b, sale const& s, change_tickets const& asked
                         .credit = planned.credit,
                         .returned = planned.cost.to_return - planned.cost.restored,
                         .old_order = planned.replaces.order,
-                        .others = planned.replaces.others});
+                        .others = planned.replaces.others,
+                        .retaken_code = code_to_retake(b, b.slot_of(asked.order))});
     out.events.emplace_back(order_ticketed{asked.new_order});
     out.events.insert(out.events.end(), planned.restored.begin(), planned.restored.end());
   }

@@ -10,6 +10,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/journey_rights.h"
 #include "sales/booking/disruptions/lost_tickets.h"
+#include "sales/booking/disruptions/returned_code.h"
 #include "sales/booking/money/credit_rule.h"
 #include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/booking_orders.h"
@@ -78,7 +79,8 @@ result<ticket_set> tickets_to_refund(book const& b,
     TRY(check_ticketed(b.order(own), refusal_code::not_refundable));
     auto const indices = is_of_order ? asked.tickets : ticket_indices(part.tickets);
     part.tickets = TRY(wanted_tickets(b, own, indices, asked.quoted, now));
-    if (!asked.waived && (part.tickets & b.checked_in(own)) != 0) {
+    auto const is_used = [&](ticket_id id) { return used_from(b, id) <= now; };
+    if (!asked.waived && std::ranges::any_of(ticket_ids_in({part}), is_used)) {
       return refuse(refusal_code::already_checked_in);
     }
   }
@@ -126,6 +128,7 @@ result<refund_plan> plan(book const& b,
   auto const ids = ticket_ids_in(tickets);
   auto const may_share_a_right = std::ranges::any_of(ids, [&](ticket_id id) {
     return may_have_connections(b, b.slot_of(id.order)) ||
+           b.rights_of(b.order(id.order), id.index).is_lasting ||
            now < fee_free_until(b, b.order(id.order), id.index);
   });
   auto const without_fee =
@@ -219,6 +222,11 @@ result<outcome> decide(book const& b, sale const& s, refund_tickets const& asked
     }
     out.events.emplace_back(std::move(refund));
   };
+  auto refunded = ticket_set{};
+  for (auto const& each : planned.refunds) {
+    add_to(refunded, order_tickets{each.order, ticket_mask(each.tickets)});
+  }
+  planned.refunds.back().returned_code = code_to_return(b, s, slot, refunded);
   for (auto& refund : planned.refunds) {
     if (asked.waived) {
       refund.cause = refund_cause::waived;

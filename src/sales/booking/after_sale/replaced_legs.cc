@@ -22,8 +22,10 @@ result<std::vector<ticket_id>> named_in_order(book const& b,
   if (b.order(slot).tickets == 0) return refuse(refusal_code::not_changeable);  // a card
   auto const mask = TRY(wanted_tickets(b, slot, request.tickets, request.quoted, now));
   if (b.changes().is_changing(request.order)) return refuse(refusal_code::change_pending);
-  if ((mask & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
   auto out = ticket_ids_in({{request.order, mask}});
+  if (std::ranges::any_of(out, [&](ticket_id id) { return used_from(b, id) <= now; })) {
+    return refuse(refusal_code::already_checked_in);
+  }
   if (b.ticket(out.front()).leg != b.ticket(out.back()).leg) {
     return refuse(refusal_code::invalid_field, "ticket_ids");
   }
@@ -71,7 +73,7 @@ result<replaced_legs> legs_around(std::span<travel_plan const> plans,
   return refuse(refusal_code::already_refunded);
 }
 
-result<void> add_old_terms(book const& b, sale const& s, replaced_legs& old) {
+result<void> add_old_terms(book const& b, sale const& s, replaced_legs& old, instant now) {
   auto const first = old.legs.front().tickets.front();
   old.who.on_lap = b.ticket(first).place == ticket_place::lap;
   old.terms = terms_of(s.rules.schedule, b, b.order(first.order), first.index);
@@ -80,7 +82,7 @@ result<void> add_old_terms(book const& b, sale const& s, replaced_legs& old) {
     add_to(is_lost ? old.lost : old.live, leg.tickets);
     old.rules.push_back(rules_of(s.rules, b.ticket(leg.tickets.front())));
     for (auto const id : leg.tickets) {
-      if (b.ticket(id).checked_in && !is_lost) return refuse(refusal_code::already_checked_in);
+      if (!is_lost && used_from(b, id) <= now) return refuse(refusal_code::already_checked_in);
       if (!b.departure(b.ticket(id)).stock) return refuse(refusal_code::change_too_late);
       auto const part = terms_of(s.rules.schedule, b, b.order(id.order), id.index);
       old.terms.to = part.to;
@@ -107,7 +109,7 @@ instant replaced_free_until(book const& b, replaced_legs const& old, instant now
   auto until = instant::max();
   for (auto const& leg : old.legs) {
     if (!makes_room && !has_ticket(without_fee, leg.tickets.front())) return {};
-    until = std::min(until, leg_open_until(b, leg));
+    until = std::min(until, leg_unused_until(b, *old.plan, leg, now));
   }
   return until;
 }
@@ -150,7 +152,7 @@ result<std::vector<replaced_legs>> legs_to_replace(book const& b,
     }
   }
   for (auto& old : out) {
-    TRY(add_old_terms(b, s, old));
+    TRY(add_old_terms(b, s, old, now));
     old.free_until = replaced_free_until(b, old, now);
   }
   if (booking_slots(b, b.slot_of(request.order)).size() >= kOrdersPerBookingMax) {

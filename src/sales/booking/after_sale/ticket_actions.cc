@@ -23,14 +23,19 @@ namespace {
 // The actions of one ticket.
 class action_finder {
  public:
-  action_finder(
-      book const& b, sale const& s, booking_prices& prices, journey_leg const& leg, ticket_id id)
+  action_finder(book const& b,
+                sale const& s,
+                booking_prices& prices,
+                travel_plan const& plan,
+                journey_leg const& leg,
+                ticket_id id)
       : book_{b},
         sale_{s},
         prices_{prices},
         leg_{leg},
         id_{id},
         now_{prices.at().now},
+        unused_until_{leg_unused_until(b, plan, leg, now_)},
         order_{b.order(id.order)},
         terms_{terms_of(s.rules.schedule, b, order_, id.index)},
         old_{given_up()},
@@ -40,7 +45,7 @@ class action_finder {
   }
 
   ticket_actions all() const {
-    auto const is_free = now_ < fee_free_until(book_, order_, id_.index);
+    auto const is_free = now_ < fee_free_until(book_, order_, id_.index) || has_lasting_right();
     return {.ticket = id_,
             .refund = refund(),
             .change = change(),
@@ -60,11 +65,15 @@ class action_finder {
     return TRY(legs_to_replace(book_, sale_, prices_.plans(), request, now_)).front();
   }
 
+  bool has_lasting_right() const {
+    return book_.rights_of(order_, id_.index).is_lasting && now_ < unused_until_;
+  }
+
   // A right that a disruption has given ends with the leg, at the latest a day from now.
   instant end_of_right() const {
     auto const latest =
         std::max(now_, expected_arrival(leg_.route)) + sale_.rules.limits.close_after;
-    return std::min(leg_open_until(book_, leg_), latest);
+    return std::min(unused_until_, latest);
   }
 
   result<ticket_action> refund() const {
@@ -73,7 +82,8 @@ class action_finder {
                                         .tickets = {},
                                         .booking_tickets = {id_}};
     auto const cost = TRY(quote(book_, sale_, request, prices_));
-    auto const is_free = periods_.refunds.empty() || now_ < leg_free_until(book_, leg_);
+    auto const is_free =
+        periods_.refunds.empty() || now_ < leg_free_until(book_, leg_) || has_lasting_right();
     return ticket_action{.fee = cost.fee,
                          .reclaimed = cost.reclaimed,
                          .to_return = cost.to_return,
@@ -129,6 +139,7 @@ class action_finder {
   journey_leg const& leg_;
   ticket_id id_;
   instant now_;
+  instant unused_until_;
   order_row const& order_;
   ticket_terms terms_;
   result<replaced_legs> old_;
@@ -149,7 +160,7 @@ std::vector<ticket_actions> actions_of_tickets(book const& b,
       for (auto const& leg : journey.legs) {
         for (auto const id : leg.tickets) {
           if (leg.state != leg_state::lost && b.order(id.order).status == order_status::ticketed) {
-            out.push_back(action_finder{b, s, prices, leg, id}.all());
+            out.push_back(action_finder{b, s, prices, plan, leg, id}.all());
           }
         }
       }

@@ -6,6 +6,7 @@
 #include "catalog/timetable/boarding_day.h"
 #include "catalog/timetable/end_of_day.h"
 #include "platform/base/check.h"
+#include "sales/command/expected_times.h"
 
 namespace chepiao {
 namespace {
@@ -77,8 +78,16 @@ instant fee_free_until(book const& b, order_row const& o, std::size_t index) {
     return instant::max();
   }
   auto const route = b.route_of(o, index);
-  auto const leaves = route.current().from.at + route.status.departure_delay;
+  auto const leaves = expected_departure(route);
   return leaves < route.sold.from.at ? route.sold.from.at + kEarlyTrainGrace : leaves;
+}
+
+instant used_from(book const& b, ticket_id id) {
+  auto const& o = b.order(id.order);
+  if (!b.ticket(id).checked_in) return instant::max();
+  auto const rights = b.rights_of(o, id.index);
+  if (rights.is_kept) return instant::max();
+  return rights.may_alight ? expected_departure(b.route_of(o, id.index)) : instant{};
 }
 
 after_sale_rules const* rules_of(selling_rules const& rules, ticket_row const& t) {

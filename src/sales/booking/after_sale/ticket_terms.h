@@ -29,6 +29,9 @@ ticket_terms terms_of(timetable const&, book const&, order_row const&, std::size
 // 1970 if it has no such right.
 instant fee_free_until(book const&, order_row const&, std::size_t index);
 
+// From this moment on its check-in keeps the live ticket from being refunded or changed.
+instant used_from(book const&, ticket_id);
+
 // The rules that the ticket was sold under; null: under none.
 after_sale_rules const* rules_of(selling_rules const&, ticket_row const&);
 

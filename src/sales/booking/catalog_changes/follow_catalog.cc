@@ -73,7 +73,7 @@ std::vector<departure_id> replacements_for(
     book const& b, sale const& s, departure_id id, departure_plan const& planned, instant now) {
   auto out = std::vector<departure_id>{};
   if (auto const pending = b.disrupted().departures(); std::ranges::binary_search(pending, id)) {
-    out = b.disrupted().replacements(id);
+    out = b.disrupted().terms_of(id).replacements;
   }
   auto const own_id = planned.course ? planned.course->id : id;
   if (b.catalog().on_conflict == conflict_policy::move) {

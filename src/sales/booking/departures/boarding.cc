@@ -2,6 +2,7 @@
 #include <tuple>
 
 #include "platform/base/check.h"
+#include "sales/booking/disruptions/operator_moves.h"
 #include "sales/booking/orders/sandbox_orders.h"
 #include "sales/booking/state/book.h"
 
@@ -37,7 +38,8 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
                        .label = names.label,
                        .checked_in = t.checked_in,
                        .is_test = is_test_order(*this, slot, o.status),
-                       .offer = offer(t)});
+                       .offer = offer(t),
+                       .moved_from = tickets_moved_to(*this, {o.id, i})});
       }
     }
   }

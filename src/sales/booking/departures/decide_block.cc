@@ -1,11 +1,14 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "catalog/fare/seat_names.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/departures/blocked_seats.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/state/announcement.h"
 
@@ -102,7 +105,57 @@ class block_map {
   bool is_changed_ = false;
 };
 
+// `leaving` are the stations at which the command's segments begin.
+void note_coach(std::vector<blocked_coach>& all,
+                named_seat const& name,
+                std::span<station_id const> leaving,
+                bool blocked) {
+  auto own = std::ranges::find_if(
+      all, [&](blocked_coach const& each) { return is_same_number(each.coach, name.coach); });
+  if (!name.label.empty()) {
+    if (own == all.end()) return;
+    std::erase(own->released, name.label);
+    if (!blocked)
+      own->released.insert(std::ranges::lower_bound(own->released, name.label), name.label);
+    return;
+  }
+  if (own == all.end()) own = all.insert(own, {.coach = name.coach, .leaving = {}});
+  std::erase_if(own->leaving, [&](station_id at) { return std::ranges::count(leaving, at) > 0; });
+  if (blocked) {
+    own->leaving.insert(own->leaving.end(), leaving.begin(), leaving.end());
+    std::ranges::sort(own->leaving);
+    own->released.clear();
+  }
+  if (own->leaving.empty()) all.erase(own);
+}
+
 }  // namespace
+
+seats_blocked block_free_seats(sale const& s, departure_row const& row) {
+  auto out = seats_blocked{row.id, row.blocks, row.blocked_coaches};
+  auto const& schedule = s.rules.schedule;
+  auto const* const train = schedule.find(row.id.service);
+  if (train == nullptr || !is_as_opened(schedule, *train, row)) return out;  // it is not sold
+  auto const& coaches = schedule.formations[formation_run(schedule, *train, &row).value()];
+  auto map = block_map{&row, train->segments()};
+  for (auto const& blocked : row.blocked_coaches) {
+    for (auto const& of : coaches.classes) {
+      for (auto seat = std::uint16_t{0}; seat < of.seats.size(); ++seat) {
+        if (!is_same_number(coaches.coaches[of.seats[seat].coach].number, blocked.coach) ||
+            std::ranges::binary_search(blocked.released, of.seats[seat].label)) {
+          continue;
+        }
+        for (auto i = std::size_t{0}; i < train->segments(); ++i) {
+          if (std::ranges::binary_search(blocked.leaving, train->calls[i].at)) {
+            map.set({of.place_class, seat_index{seat}}, i, i + 1, true);
+          }
+        }
+      }
+    }
+  }
+  out.blocks = map.blocks(coaches);
+  return out;
+}
 
 result<outcome> decide(book const& b, sale const& s, block_seats const& asked, instant now) {
   auto there = TRY(check_announcement(b, s, asked.departure, now));
@@ -124,6 +177,9 @@ result<outcome> decide(book const& b, sale const& s, block_seats const& asked, i
 
   auto const& coaches = schedule.formations[formation_run(schedule, *train, there.row).value()];
   auto map = block_map{there.row, segments};
+  auto const before =
+      there.row != nullptr ? there.row->blocked_coaches : std::vector<blocked_coach>{};
+  auto whole_coaches = before;
   for (auto i = std::size_t{0}; i < asked.seats.size(); ++i) {
     auto const field = "seats[" + std::to_string(i) + "]";
     auto const seats = seats_called(coaches, asked.seats[i]);
@@ -134,12 +190,14 @@ result<outcome> decide(book const& b, sale const& s, block_seats const& asked, i
         return refuse(refusal_code::seat_taken, field);
       }
     }
+    note_coach(whole_coaches, asked.seats[i], std::span{there.stations}.subspan(from, to - from),
+               asked.blocked);
   }
-  if (!map.is_changed()) {
+  if (!map.is_changed() && whole_coaches == before) {
     return outcome{};
   }
   there.opening.emplace_back(
-      seats_blocked{.departure = asked.departure, .blocks = map.blocks(coaches)});
+      seats_blocked{asked.departure, map.blocks(coaches), std::move(whole_coaches)});
   return outcome{.events = std::move(there.opening), .answer = {}};
 }
 

@@ -1,11 +1,14 @@
+#include <algorithm>
+#include <iterator>
 #include <utility>
 #include <vector>
 
 #include "sales/booking/decide.h"
 #include "sales/booking/departures/check_operation.h"
+#include "sales/booking/departures/run_progress.h"
+#include "sales/booking/disruptions/status_notices.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/orders/opening.h"
-#include "sales/booking/state/recorded_route.h"
 #include "sales/booking/state/seating.h"
 
 namespace chepiao {
@@ -28,19 +31,24 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   auto const* const train = schedule.find(asked.departure.service);
   if (train == nullptr) return refuse(refusal_code::unknown_departure, "departure_id");
   if (there.is_outdated) return refuse(refusal_code::not_on_sale, "departure_id");
-  // On the way, some have arrived already, and nobody would know who lost a seat.
   auto const* const row = there.events.empty() ? b.find(asked.departure) : nullptr;
-  auto const leaves = row != nullptr && recorded_route(*row) != nullptr
-                          ? recorded_departure(*row, there.runs_from)
-                          : schedule.departs_at(*train, asked.departure.day, there.runs_from);
-  if (leaves + announced_delay(row, there.runs_from) <= now) {
-    return refuse(refusal_code::departed, "departure_id");
+  auto const progress =
+      TRY(progress_of(b, s, asked.departure, {asked.at, asked.continues_at}, now));
+  if (progress.stop == there.runs_to) return refuse(refusal_code::departed, "departure_id");
+  auto const at = progress.stop > there.runs_from ? progress.stop : stop_index{};
+  if (progress.status) {
+    there.events.emplace_back(departure_status_set{asked.departure, *progress.status});
+  }
+  if (progress.status && asked.continues_at && row != nullptr) {
+    std::ranges::move(status_notices(b, s, *row, *progress.status, now),
+                      std::back_inserter(there.events));
   }
   auto const coaches = schedule.formation_called(asked.formation);
   if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
   // Opened only now, it has the coaches of the timetable.
   auto const run_now = formation_run(schedule, *train, row);
-  if (run_now == coaches) return refuse(refusal_code::same_formation, "formation");
+  if (run_now == coaches && !asked.at) return refuse(refusal_code::same_formation, "formation");
+  if (run_now == coaches) return outcome{.events = std::move(there.events), .answer = {}};
   auto const classes = stock_of(s.rules, schedule.formations[*coaches]);
   auto seated = new_seating{};
   if (row != nullptr) {
@@ -49,7 +57,8 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
                      .old_formation = run_now,
                      .old_stock = *row->stock,
                      .classes = classes,
-                     .segments = row->stock->segments()},
+                     .segments = row->stock->segments(),
+                     .from = at},
                     tickets_to_seat(b, *row), row->blocks);
   }
   there.events.emplace_back(departure_restocked{.departure = asked.departure,
@@ -58,7 +67,9 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
                                                 .classes = classes,
                                                 .places = std::move(seated.places),
                                                 .replacements = asked.replacements,
-                                                .blocks = std::move(seated.blocks)});
+                                                .blocks = std::move(seated.blocks),
+                                                .keeps_tickets = asked.keeps_tickets,
+                                                .at = at});
   there.events.insert(there.events.end(), seated.rights.begin(), seated.rights.end());
   return outcome{.events = std::move(there.events), .answer = {}};
 }

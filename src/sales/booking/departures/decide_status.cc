@@ -45,18 +45,6 @@ bool is_possible_delay(seconds delay, seconds least) {
   return least <= delay && delay <= departure_status::kDelayMax;
 }
 
-// Staff change what is shown, and what remains when a feed takes its word back.
-template <typename Change>
-departure_status changed_by_staff(departure_status status, Change change) {
-  if (status.by_staff) {
-    auto own = without_feed_times(status);
-    change(own);
-    status.by_staff = times_in(own);
-  }
-  change(status);
-  return status;
-}
-
 bool is_platform_name(std::string const& text) {
   return text.size() <= departure_status::kPlatformBytesMax &&
          std::ranges::none_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });

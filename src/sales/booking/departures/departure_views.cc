@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "sales/booking/disruptions/kept_tickets.h"
 #include "sales/booking/state/recorded_route.h"
 #include "sales/command/refusals.h"
 #include "sales/live_catalog/itinerary_of.h"
@@ -40,6 +41,7 @@ result<departure_view> view_of_departure(book const& b,
     out.formation = row->stock ? row->stock->formation() : std::string{};
     out.tickets = row->live_tickets;
     out.waiting = static_cast<std::uint32_t>(b.waitlist().waiting_for(id));
+    out.has_kept_tickets = !kept_tickets_on(b, *row).empty();
     out.is_closed = !row->stock;
     out.is_settled = !std::ranges::binary_search(b.disrupted().departures(), id);
   }

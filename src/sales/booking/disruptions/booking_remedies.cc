@@ -13,9 +13,13 @@
 namespace chepiao {
 namespace {
 
-void add_legs_to_offer(book const& b, std::span<journey_leg const> legs, refund_offer& offer) {
+void add_legs_to_offer(book const& b,
+                       travel_plan const& plan,
+                       std::span<journey_leg const> legs,
+                       instant now,
+                       refund_offer& offer) {
   for (auto const& leg : legs) {
-    offer.until = std::min(offer.until, leg_open_until(b, leg));
+    offer.until = std::min(offer.until, leg_unused_until(b, plan, leg, now));
     if (leg.state != leg_state::lost) {
       std::ranges::copy(leg.tickets, std::back_inserter(offer.tickets));
     }
@@ -45,9 +49,12 @@ journey_remedies remedies_of(book const& b,
                              party_journey const& journey,
                              std::span<travel_plan const> plans,
                              instant now) {
-  auto const open = open_legs(b, journey, now);
-  auto out =
-      journey_remedies{.first_open_leg = journey.legs.size() - open.size(), .not_before = now};
+  // By their times, passengers are further on than an unused ticket says, and that comes first.
+  auto const is_for_unused = !is_disrupted(b, journey, now);
+  auto const open = is_for_unused ? unused_legs(b, journey, now) : open_legs(b, journey, now);
+  auto out = journey_remedies{.first_open_leg = journey.legs.size() - open.size(),
+                              .not_before = now,
+                              .is_for_unused = is_for_unused};
   if (out.first_open_leg > 0) {
     auto const arrives = expected_arrival(journey.legs[out.first_open_leg - 1].route);
     out.not_before = std::max(now, arrives + s.rules.limits.connection_min);
@@ -55,16 +62,19 @@ journey_remedies remedies_of(book const& b,
   // A departure that release 0.1.0 opened may have no closing time.
   auto const latest = std::max(now, expected_arrival(open.back().route));
   auto offer = refund_offer{.tickets = {}, .until = latest + s.rules.limits.close_after};
-  add_legs_to_offer(b, open, offer);
+  add_legs_to_offer(b, {journey}, open, now, offer);
   out.refund = quoted_offer(b, s, offer, now);
 
   auto const own_tickets = offer.tickets.size();
   for (auto const& plan : plans) {
-    auto is_later = false;
-    for (auto const& each : plan) {
-      if (is_later) add_legs_to_offer(b, open_legs(b, each, now), offer);
-      is_later =
-          is_later || std::ranges::count(journey.legs[0].tickets, each.legs[0].tickets[0]) > 0;
+    auto const own = std::ranges::find_if(plan, [&](party_journey const& each) {
+      return std::ranges::count(journey.legs[0].tickets, each.legs[0].tickets[0]) > 0;
+    });
+    auto is_given_up = false;
+    for (auto each = plan.begin(); own != plan.end() && each != plan.end(); ++each) {
+      is_given_up = is_given_up || each == own || strands_traveller(b, *each, *own, now);
+      if (is_given_up && each != own)
+        add_legs_to_offer(b, plan, open_legs(b, *each, now), now, offer);
     }
   }
   if (offer.tickets.size() > own_tickets) {
@@ -85,7 +95,8 @@ result<booking_view> view_booking(book const& b, sale const& s, std::uint32_t sl
   out.journeys = booking_journeys(out.orders, s.rules.schedule, s.rules.limits);
   auto const plans = travel_plans(out.orders, s.rules.schedule, s.rules.limits);
   for (auto& journey : out.journeys) {
-    if (first.status != order_status::reserved && is_disrupted(b, journey, now)) {
+    if (first.status != order_status::reserved &&
+        (is_disrupted(b, journey, now) || !unused_legs(b, journey, now).empty())) {
       journey.remedies = remedies_of(b, s, journey, plans, now);
     }
   }

@@ -1,6 +1,12 @@
 #include "sales/booking/disruptions/lost_tickets.h"
 
+#include <algorithm>
+#include <iterator>
+
+#include "sales/booking/after_sale/booking_prices.h"
 #include "sales/booking/after_sale/linked_tickets.h"
+#include "sales/booking/disruptions/returned_code.h"
+#include "sales/booking/orders/booking_orders.h"
 
 namespace chepiao {
 namespace {
@@ -41,6 +47,34 @@ std::uint64_t with_children(book const& b, std::uint32_t slot, std::uint64_t los
 
 std::uint64_t with_companions(book const& b, std::uint32_t slot, std::uint64_t lost) {
   return with_children(b, slot, with_linked(b, b.order(slot), lost));
+}
+
+order_cancelled cancel_hold(book const& b, std::uint32_t slot) {
+  return {
+      .order = b.order(slot).id, .counted_on = {}, .fifths = 0, .cause = refund_cause::disruption};
+}
+
+lost_refund refund_lost_tickets(book const& b, sale const& s, ticket_set const& lost, instant now) {
+  auto const slot = b.slot_of(lost.front().order);
+  auto out = lost_refund{};
+  for (auto const& part : lost) {
+    out.events.emplace_back(tickets_refunded{.order = part.order,
+                                             .tickets = ticket_indices(part.tickets),
+                                             .amount = b.worth({part}),
+                                             .cause = refund_cause::disruption});
+  }
+  auto prices = booking_prices{b, s, slot, operator_sale(s, now)};
+  auto step = prices.step(lost, lost);
+  step.is_excused = true;
+  auto const settled = settle(step);
+  auto& last = std::get<tickets_refunded>(out.events.back());
+  last.uncollected = settled.uncollected;
+  last.returned_code = code_to_return(b, s, slot, lost);
+  std::ranges::move(prices.return_reclaimed(settled.restored, refund_cause::disruption),
+                    std::back_inserter(out.events));
+  out.changes_booking = step.reclaimed + step.uncollected != minor_units{} ||
+                        (b.promos().use_of(slot) && booking_slots(b, slot).size() > 1);
+  return out;
 }
 
 }  // namespace chepiao

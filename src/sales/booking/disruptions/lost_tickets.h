@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "sales/booking/sale.h"
 #include "sales/booking/state/book.h"
 
 namespace chepiao {
@@ -15,5 +16,15 @@ constexpr std::uint64_t ticket_bit(std::size_t index) {
 // The tickets of the order that lose their place, with those that go when they do: the other parts
 // of a leg, and children who would be left alone.
 std::uint64_t with_companions(book const&, std::uint32_t slot, std::uint64_t lost);
+
+// Ends an unpaid order that the operator cannot serve.
+order_cancelled cancel_hold(book const&, std::uint32_t slot);
+
+// The refund in full of tickets of one booking that the operator does not carry.
+struct lost_refund {
+  std::vector<event> events;
+  bool changes_booking = false;  // the next refund of the booking must be decided after it
+};
+lost_refund refund_lost_tickets(book const&, sale const&, ticket_set const&, instant now);
 
 }  // namespace chepiao

@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "sales/booking/disruptions/lasting_rights.h"
 #include "sales/booking/disruptions/protect_journeys.h"
 #include "sales/booking/orders/booking_orders.h"
 
@@ -249,6 +250,7 @@ std::vector<order_affected> status_notices(book const& b,
   for (auto const& slots : bookings) {
     std::ranges::move(change.effects_on(slots), std::back_inserter(out));
   }
+  std::ranges::move(lasting_rights(b, s, row, next, now), std::back_inserter(out));
   return out;
 }
 

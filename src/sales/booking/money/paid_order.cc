@@ -1,5 +1,6 @@
 #include "sales/booking/money/paid_order.h"
 
+#include "sales/booking/disruptions/returned_code.h"
 #include "sales/booking/money/voucher_state.h"
 
 namespace chepiao {
@@ -31,7 +32,8 @@ void add_paid(book const& b,
                                         .credit = change->credit,
                                         .returned = change->left_over(b.total(o)),
                                         .old_order = change->old_order,
-                                        .others = change->others});
+                                        .others = change->others,
+                                        .retaken_code = code_to_retake(b, slot)});
   }
   events.emplace_back(order_ticketed{o.id});
 }

@@ -147,7 +147,7 @@ ticket_row book::load_ticket(byte_reader& bytes) const {
   t.leg = in.get<std::uint8_t>();
   auto const place = in.get<std::uint8_t>();
   t.place = static_cast<ticket_place>(place & ~kSavedBorrowsBit);
-  require(t.place <= ticket_place::none, "unknown enumerator");
+  require(t.place <= ticket_place::vacated, "unknown enumerator");
   t.borrows_place = (place & kSavedBorrowsBit) != 0;
   auto const boards = in.get<std::uint8_t>();
   t.boards_after = boards & 0x7FU;

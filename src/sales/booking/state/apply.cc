@@ -4,6 +4,7 @@
 
 #include "platform/base/check.h"
 #include "sales/booking/money/money_source.h"
+#include "sales/booking/orders/booking_orders.h"
 #include "sales/booking/state/book.h"
 #include "sales/booking/state/hashes.h"
 #include "sales/booking/state/order_states.h"
@@ -61,6 +62,21 @@ void book::take(ticket_row const& t) {
   ++live_tickets_;
 }
 
+void book::give_place(ticket_row const& t) {
+  auto& to = departures_[t.departure];
+  auto const position = to.stock->class_position(t.place_class);
+  CHECK(position.has_value());
+  if (t.place == ticket_place::seat) {
+    to.stock->give(*position, t.seat, {t.from, t.to});
+  } else {
+    to.stock->give_standing(*position, {t.from, t.to}, 1);
+  }
+  waiting_.seat_came_back(to.id);
+  if (!to.blocked_coaches.empty()) {
+    note_free_seat(t);
+  }
+}
+
 void book::give(std::uint32_t ticket) {
   auto const& t = tickets_[ticket];
   auto& to = departures_[t.departure];
@@ -68,14 +84,7 @@ void book::give(std::uint32_t ticket) {
   count_products(t, -1);
   // Without stock it is closed, and nobody will sit there.
   if (to.stock && takes_room(t.place) && !t.borrows_place) {
-    auto const position = to.stock->class_position(t.place_class);
-    CHECK(position.has_value());
-    if (t.place == ticket_place::seat) {
-      to.stock->give(*position, t.seat, {t.from, t.to});
-    } else {
-      to.stock->give_standing(*position, {t.from, t.to}, 1);
-    }
-    waiting_.seat_came_back(to.id);
+    give_place(t);
   }
   if (to.stock) {
     waiting_.traveller_freed(t.document);
@@ -244,6 +253,10 @@ void book::apply(order_reserved const& e, instant at) {
   if (e.replaces && e.replaces->uncollected != minor_units{}) {
     supplements_[slot].uncollected = e.replaces->uncollected;
   }
+  if (e.replaces && e.replaces->is_split) {
+    supplements_[slot].is_split = true;
+    vacate_places(e.replaces->parts());
+  }
   add_tickets(slot, e.tickets, keeps_places);
 }
 
@@ -347,6 +360,10 @@ void book::apply(tickets_changed const& e, instant at) {
   CHECK(e.old_order == change.old_order && e.others == change.others);
   CHECK(e.credit == change.credit && e.returned == change.left_over(price));
   exchanges_.complete(slot);
+  if (!e.retaken_code.empty()) {
+    promos_.retake(e.retaken_code, owner(orders_[slot]));
+    supplements_[existing(booking_id(*this, slot))].has_returned_code = false;
+  }
   if (supplement(slot).keeps_places) {
     hand_over_places(slot, change);
   }
@@ -439,6 +456,10 @@ void book::apply(tickets_refunded const& e, instant at) {
     unsell(o.first_ticket + index);
   }
   pay_back(slot, back, at);
+  if (!e.returned_code.empty()) {
+    promos_.release(e.returned_code, owner(o));
+    supplements_[existing(booking_id(*this, slot))].has_returned_code = true;
+  }
   if (e.reclaimed > minor_units{}) {
     supplements_[slot].reclaimed += e.reclaimed;
   }

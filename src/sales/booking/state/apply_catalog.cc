@@ -56,7 +56,7 @@ void book::rename_departure(std::uint32_t slot, departure_id to) {
   }
   if (auto const pending = disruptions_.departures();
       std::ranges::find(pending, row.id) != pending.end()) {
-    disruptions_.begin(to, disruptions_.replacements(row.id));
+    disruptions_.begin(to, disruptions_.terms_of(row.id));
     disruptions_.served(row.id);
   }
   departure_slots_.erase(slot, [this](std::uint32_t s) { return hash_of(departures_[s].id); });
@@ -128,7 +128,9 @@ void book::apply(departure_revised const& e, instant) {
   }
   restore_stock(slot);
   if (is_disrupted) {
-    disruptions_.begin(row.id, e.replacements);
+    auto const keeps_tickets = std::ranges::binary_search(disruptions_.departures(), row.id) &&
+                               disruptions_.terms_of(row.id).keeps_tickets;
+    disruptions_.begin(row.id, {e.replacements, keeps_tickets});
   }
 }
 
@@ -158,6 +160,8 @@ void book::apply(seats_blocked const& e, instant) {
   });
   take_blocks(row);
   row.blocks = e.blocks;
+  row.blocked_coaches = e.coaches;
+  to_block_.erase(slot_of(e.departure));
 }
 
 void book::apply(order_affected const& e, instant) {
@@ -181,7 +185,16 @@ void book::apply(order_affected const& e, instant) {
   }
   for (auto const index : e.fee_free) {
     CHECK(index < o.tickets);
-    history_of(o.first_ticket + index).fee_free = true;
+    auto& history = history_of(o.first_ticket + index);
+    history.fee_free = true;
+    if (e.is_lasting) {
+      history.rights.is_lasting = true;
+      history.rights.may_alight = ticket(o, index).checked_in;
+    }
+    if (e.is_kept) {
+      history.rights.is_kept = true;
+      history.rights.may_be_moved = false;
+    }
   }
 }
 

@@ -72,6 +72,8 @@ void book::apply(departure_closed const& e, instant at) {
   CHECK(there.stock.has_value());
   there.stock.reset();
   there.blocks.clear();
+  there.blocked_coaches.clear();
+  to_block_.erase(slot);
   closings_.erase({there.closes_at, slot});
   for (auto const order : std::exchange(there.orders, {})) {
     note_if_over(order, at);
@@ -98,13 +100,13 @@ void book::apply(departure_cancelled const& e, instant) {
   row.withdrawn = e.withdrawn;
   row.withdrawn_to = e.withdrawn ? row.runs_to : stop_index{};
   run_only(e.departure, there->runs_from, there->runs_from);  // perhaps it was cut short before
-  disruptions_.begin(e.departure, e.replacements);
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets});
 }
 
 void book::apply(departure_shortened const& e, instant) {
   CHECK(e.from < e.to);
   run_only(e.departure, e.from, e.to);
-  disruptions_.begin(e.departure, e.replacements);
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets});
 }
 
 std::vector<book::ticket_ref> book::live_tickets_on(departure_row const& row) const {
@@ -143,6 +145,9 @@ void book::restore_stock(std::uint32_t departure) {
     occupy(ticket(orders_[each.order], each.index));
   }
   take_blocks(row);
+  if (!row.blocked_coaches.empty()) {
+    to_block_.insert(departure);
+  }
   waiting_.seat_came_back(row.id);
 }
 
@@ -150,7 +155,7 @@ void book::set_place(departure_restocked::new_place const& to, std::uint32_t dep
   auto const& o = orders_[existing(to.order)];
   CHECK(to.ticket < o.tickets);
   auto t = tickets_[o.first_ticket + to.ticket];
-  CHECK(t.departure == departure && (to.place == t.place || to.place == ticket_place::none));
+  CHECK(t.departure == departure && (to.place == t.place || to.place >= ticket_place::none));
   t.place = to.place;
   t.seat = to.seat;
   t.set(t.price(), printed_.number_of(to.coach, to.label));
@@ -174,7 +179,7 @@ void book::apply(departure_restocked const& e, instant) {
   there.layout = e.layout;
   there.blocks = e.blocks;
   restore_stock(slot);
-  disruptions_.begin(e.departure, e.replacements);
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets, e.at});
 }
 
 void book::apply(disruption_served const& e, instant) {

@@ -296,7 +296,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                                  .others = change->others,
                                  .rebooks = change->rebooks,
                                  .booking = booking_id(*this, slot),
-                                 .keeps_places = supplement(slot).keeps_places};
+                                 .keeps_places = supplement(slot).keeps_places,
+                                 .is_split = supplement(slot).is_split};
     if (status != order_status::reserved && !ended_unused(status)) {
       out.returned = change->left_over(out.total);
     }

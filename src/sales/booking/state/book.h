@@ -67,6 +67,7 @@ struct departure_row {
   std::vector<seat_block> blocks{};                  // they are taken in the stock
   bool withdrawn = false;                            // cancelled by a catalog version
   stop_index withdrawn_to{};  // while it is withdrawn: runs_to as it was before
+  std::vector<blocked_coach> blocked_coaches{};
 
   bool is_cancelled() const { return runs_from == runs_to; }
   bool carries(stop_index from, stop_index to) const { return runs_from <= from && to <= runs_to; }
@@ -161,6 +162,10 @@ class book {
   seconds notified_delay(order_row const&, std::size_t index) const;
   // Whether the buyer was notified that this ticket's train will be missed.
   bool notified_missed(order_row const&, std::size_t index) const;
+  bool has_ticket_histories() const { return !histories_.empty(); }
+  travel_rights rights_of(order_row const&, std::size_t index) const;
+  // A departure in one of whose blocked coaches seats may be free; null if there is none.
+  departure_row const* next_to_block() const;
   // The tickets that are held or sold, by order slot and index. The order of slots is arbitrary,
   // but the same in every replay.
   struct ticket_ref {
@@ -307,6 +312,10 @@ class book {
   bool has_compensation() const { return !compensated_.empty(); }
   void save_compensation(byte_writer&) const;
   void load_compensation(byte_reader&);
+  // Since snapshot version 17: blocked coaches, split orders, and the rights of disrupted tickets.
+  bool has_travel_state() const;
+  void save_travel(byte_writer&) const;
+  void load_travel(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -330,6 +339,9 @@ class book {
   static void take_blocks(departure_row&);
   void index_departure(std::uint32_t slot);
   void run_only(departure_id, stop_index from, stop_index to);
+  void begin_disruption(departure_id, disruptions::terms);
+  void vacate_places(ticket_set const&);
+  void note_free_seat(ticket_row const&);
   void index_order(std::uint32_t slot);
   std::uint32_t add_order(order_id, account_id, currency, instant at, instant pay_by);
   void add_tickets(std::uint32_t order, std::vector<held_ticket> const&, bool borrow = false);
@@ -340,6 +352,7 @@ class book {
   void hand_over_places(std::uint32_t slot, exchange_row const&);
   void load_offers(byte_reader&);
   void take(ticket_row const&);
+  void give_place(ticket_row const&);
   void give(std::uint32_t ticket);
   void unsell(std::uint32_t ticket);
   static void move_on(order_row&, order_status);
@@ -409,6 +422,7 @@ class book {
   std::optional<instant> unclosed_since_;
   catalog_state catalog_;
   std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot
+  std::set<std::uint32_t> to_block_;                   // slots of departures
   // These follow from the rows above.
   itinerary_pool itineraries_;
   document_index documents_;  // of live tickets

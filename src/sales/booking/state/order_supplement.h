@@ -15,7 +15,9 @@ struct order_supplement {
   minor_units reclaimed{};        // by the change that it is and by its refunds, and not returned
   minor_units uncollected{};      // the sum of theirs, as in tickets_refunded
   minor_units returned{};         // given back for its card, or of its fees
-  bool keeps_places = false;      // as in exchange
+  bool keeps_places = false;      // as in exchange, like the next
+  bool is_split = false;
+  bool has_returned_code = false;  // of a booking's first order: its promo code's use went back
 };
 
 }  // namespace chepiao

@@ -90,6 +90,12 @@ void promo_codes::give_back(std::uint32_t order, account_id account) {
   release(use->second.code, account);
 }
 
+void promo_codes::retake(std::string_view name, account_id account) {
+  auto& code = existing(name);
+  ++code.view.uses;
+  ++code.uses_by_account[account];
+}
+
 void promo_codes::release(std::string_view name, account_id account) {
   auto& code = existing(name);
   auto const own = code.uses_by_account.find(account);

@@ -17,7 +17,8 @@
 namespace chepiao {
 
 // Promo codes and their uses. A hold takes a use, and gives it back if it ends unpaid; a paid order
-// keeps it unless it is voided. Part of the fold; used by the writer only.
+// keeps it unless it is voided or the operator cancels it. Part of the fold; used by the writer
+// only.
 class promo_codes {
  public:
   static constexpr auto kCodesMax = std::size_t{10'000};
@@ -31,6 +32,7 @@ class promo_codes {
   // --- the fold. Orders are slots; the last four ignore an order without a code.
   void define(promo_code_defined const&, instant at);
   void release(std::string_view code, account_id);  // the use of a paid order
+  void retake(std::string_view code, account_id);   // one that was released
   void take(std::uint32_t order, account_id, promo_use const&);
   // For a change, which takes no use: mark_paid() and give_back() are not for its order.
   void keep(std::uint32_t order, promo_use const&);

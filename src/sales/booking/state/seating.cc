@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <bit>
+#include <cstdint>
+#include <functional>
+#include <iterator>
 #include <map>
 #include <ranges>
 #include <set>
@@ -23,6 +26,12 @@ struct party_on_board {
   std::uint32_t order = 0;            // slot
   std::vector<std::uint8_t> tickets;  // indices
   stretch stops;
+  bool is_checked_in = false;  // any of them
+};
+
+enum class seating_order : std::uint8_t {
+  fewest_moves,    // first those whose seats are there by their names
+  on_board_first,  // those who have checked in, then those whose stop is passed
 };
 
 // Whoever takes room on the departure: who bought first comes first.
@@ -39,6 +48,7 @@ std::vector<party_on_board> parties_of(book const& b, std::vector<ticket_to_seat
       party.order = ticket.order;
       party.tickets.push_back(ticket.index);
       party.stops = stops;
+      party.is_checked_in = party.is_checked_in || t.checked_in;
     }
   }
   auto const parties = together | std::views::values;
@@ -75,21 +85,37 @@ class seating {
         sale_{s},
         old_coaches_{coaches.old_formation},
         coaches_{coaches.formation},
+        from_{coaches.from},
         made_up_{s.rules.schedule.formations[coaches.formation]},
         is_one_coach_{was_one_coach && made_up_.coaches.size() == 1},
         stock_{service_day{}, coaches.segments, shapes(coaches)} {}
 
-  // First those whose seats are there by their names, so that as few as possible have to move.
   new_seating seat_all(std::vector<ticket_to_seat> const& tickets,
-                       std::vector<seat_block> const& blocks) {
+                       std::vector<seat_block> const& blocks,
+                       seating_order order) {
     auto parties = parties_of(book_, tickets);
-    std::erase_if(parties, [&](party_on_board const& party) { return keep(party); });
+    auto const is_over = [&](party_on_board const& party) { return party.stops.to <= from_; };
+    auto arrived = std::vector<party_on_board>{};
+    std::ranges::copy_if(parties, std::back_inserter(arrived), is_over);
+    std::erase_if(parties, [&](party_on_board const& each) {
+      return is_over(each) || (order == seating_order::fewest_moves && keep(each));
+    });
     for (auto const& block : blocks) keep(block);
     // Otherwise an extra's seats could go to others as the last free ones.
     std::ranges::stable_partition(parties, [&](party_on_board const& party) {
       return std::ranges::any_of(holders_in(party), std::identity{});
     });
-    for (auto const& party : parties) find_places(party);
+    if (order == seating_order::on_board_first) {
+      std::ranges::stable_sort(parties, std::greater{}, [&](party_on_board const& party) {
+        return std::pair{party.is_checked_in, party.stops.from < from_};
+      });
+    }
+    for (auto const& party : parties) {
+      if (order == seating_order::fewest_moves || !keep(party)) find_places(party);
+    }
+    for (auto const& party : arrived) {
+      if (!keep(party)) give_up_places(party, ticket_place::vacated);
+    }
     free_displaced_of_fees(tickets);
     return std::move(out_);
   }
@@ -216,13 +242,20 @@ class seating {
         return;
       }
     }
-    for (auto const index : party.tickets) {
+    give_up_places(party, ticket_place::none);
+  }
+
+  // A ticket goes on naming the seat in which its passenger has travelled.
+  void give_up_places(party_on_board const& party, ticket_place place) {
+    for (auto i = std::size_t{0}; i < party.tickets.size(); ++i) {
+      auto const name =
+          party.stops.from < from_ ? book_.printed(ticket(party, i)) : printed_seats::names{};
       out_.places.push_back({.order = book_.order(party.order).id,
-                             .ticket = index,
-                             .place = ticket_place::none,
+                             .ticket = party.tickets[i],
+                             .place = place,
                              .seat = {},
-                             .coach = {},
-                             .label = {}});
+                             .coach = name.coach,
+                             .label = name.label});
     }
   }
 
@@ -267,6 +300,7 @@ class seating {
   product_book const& products_ = *sale_.rules.products;
   std::optional<std::uint32_t> old_coaches_;
   std::uint32_t coaches_;
+  stop_index from_;
   formation const& made_up_;
   bool is_one_coach_;  // before and after
   departure_stock stock_;
@@ -299,7 +333,16 @@ new_seating reseat(book const& b,
                    std::vector<ticket_to_seat> const& tickets,
                    std::vector<seat_block> const& blocks) {
   auto const was_one_coach = had_one_coach(b, s, coaches, tickets, blocks);
-  auto out = seating{b, s, coaches, was_one_coach}.seat_all(tickets, blocks);
+  auto const seat_all = [&](seating_order order) {
+    return seating{b, s, coaches, was_one_coach}.seat_all(tickets, blocks, order);
+  };
+  auto out = seat_all(seating_order::fewest_moves);
+  // By the roadside, the number of a seat must not decide who is left behind.
+  if (coaches.from != stop_index{} &&
+      std::ranges::count(out.places, ticket_place::none, &departure_restocked::new_place::place) >
+          0) {
+    out = seat_all(seating_order::on_board_first);
+  }
   add_borrowers(b, out.places);
   return out;
 }

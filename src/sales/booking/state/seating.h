@@ -19,6 +19,7 @@ struct new_coaches {
   departure_stock const& old_stock;
   std::vector<departure_opened::class_stock> classes;
   std::uint16_t segments = 0;
+  stop_index from{};  // where they take over; rides that end there or earlier are over
 };
 
 // A live ticket, with the stops that it will have.

@@ -15,6 +15,15 @@ struct route_part {
   stop_index to{};
 };
 
+// What order_affected has granted to a ticket beyond `fee_free`.
+struct travel_rights {
+  bool is_lasting = false;
+  bool may_alight = false;  // it was checked in when it got a lasting right
+  bool is_kept = false;
+  bool may_be_moved = false;  // it is kept, and replacements were named since
+  friend bool operator==(travel_rights const&, travel_rights const&) = default;
+};
+
 // What the book remembers of a ticket once its departure has changed. A ticket without one is as it
 // was sold, on the present route of its departure.
 struct ticket_history {
@@ -25,6 +34,7 @@ struct ticket_history {
   bool notified_missed = false;
   seconds notified_delay{};
   std::shared_ptr<leg_facts const> alternative{};
+  travel_rights rights{};
 };
 
 }  // namespace chepiao

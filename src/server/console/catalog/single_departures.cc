@@ -1,3 +1,5 @@
+#include "server/console/catalog/single_departures.h"
+
 #include <algorithm>
 #include <chrono>
 #include <memory>
@@ -71,31 +73,13 @@ api_result<contract::SingleDeparture> copy_single_departure(
   auto const departs = body.departs_at.at;
   auto const now = c.time.now();
   auto in_force = c.catalogs.in_force();
-  auto schedule = *in_force.content.schedule;
+  auto const& schedule = *in_force.content.schedule;
   auto const later = TRY(departure_shift(schedule, *original, departs, now, kExtraAheadMax));
   auto extra = copy_of_departure(schedule, *original, later);
-  if (auto const number = plain_code(display_name(body.number.value_or(""))); !number.empty()) {
-    // The console suggests the original's number with a letter, which is still a trip id.
-    extra.number_assumed =
-        extra.number_assumed && number.starts_with(plain_code(display_name(extra.number)));
-    extra.number = number;
-  }
-  if (body.formation) {
-    auto const coaches = schedule.formation_called(*body.formation);
-    if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
-    extra.formation = *coaches;
-  }
+  TRY(name_extra_departure(schedule, extra, body.number.value_or(""), body.formation));
   // Passengers could not tell the two apart, and a request that is sent twice must not add two.
-  if (std::ranges::any_of(schedule.services, [&](service const& run) {
-        return schedule.runs({run.id, extra.day}) &&
-               std::ranges::count(run.numbers, extra.number) > 0 &&
-               have_same_times(run.calls, extra.calls);
-      })) {
-    return refuse(refusal_code::departure_exists, "number");
-  }
-  auto const comment = fmt::format("+ {} {}", extra.number, departure_time_text(schedule, departs));
-  auto const id = add_extra_departure(schedule, std::move(extra), schedule.today(now));
-  return activate_single_departure(c, std::move(in_force), std::move(schedule), id, comment);
+  if (find_twin(schedule, extra)) return refuse(refusal_code::departure_exists, "number");
+  return activate_extra_departure(c, std::move(in_force), std::move(extra));
 }
 
 api_result<contract::SingleDeparture> shift_single_departure(
@@ -118,6 +102,45 @@ api_result<contract::SingleDeparture> shift_single_departure(
 }
 
 }  // namespace
+
+result<void> name_extra_departure(timetable const& schedule,
+                                  extra_departure& extra,
+                                  std::string_view typed_number,
+                                  std::optional<std::string> const& formation) {
+  if (auto const number = plain_code(display_name(typed_number)); !number.empty()) {
+    // The console suggests the original's number with a letter, which is still a trip id.
+    extra.number_assumed =
+        extra.number_assumed && number.starts_with(plain_code(display_name(extra.number)));
+    extra.number = number;
+  }
+  if (formation) {
+    auto const coaches = schedule.formation_called(*formation);
+    if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
+    extra.formation = *coaches;
+  }
+  return {};
+}
+
+std::optional<departure_id> find_twin(timetable const& schedule, extra_departure const& extra) {
+  auto const twin = std::ranges::find_if(schedule.services, [&](service const& run) {
+    return schedule.runs({run.id, extra.day}) &&
+           std::ranges::count(run.numbers, extra.number) > 0 &&
+           have_same_times(run.calls, extra.calls);
+  });
+  if (twin == schedule.services.end()) return std::nullopt;
+  return departure_id{twin->id, extra.day};
+}
+
+api_result<contract::SingleDeparture> activate_extra_departure(request_context const& c,
+                                                               stored_version in_force,
+                                                               extra_departure extra) {
+  auto schedule = *in_force.content.schedule;
+  auto const number = extra.number;
+  auto const id = add_extra_departure(schedule, std::move(extra), schedule.today(c.time.now()));
+  auto const departs = schedule.departs_at(schedule.services.back(), id.day, {});
+  auto const comment = fmt::format("+ {} {}", number, departure_time_text(schedule, departs));
+  return activate_single_departure(c, std::move(in_force), std::move(schedule), id, comment);
+}
 
 void add_single_departure_endpoints(endpoint_table& table) {
   table.add<op::copyRun>(copy_single_departure);

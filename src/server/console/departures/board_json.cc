@@ -86,6 +86,7 @@ contract::ChartTicket chart_ticket_json(timetable const& schedule, chart_ticket 
                             .channel = enum_entry(kOrderChannels, each.channel),
                             .test = each.is_test,
                             .lost = each.is_lost,
+                            .kept = contract::only_if(each.is_kept, true),
                             .coach = t.coach,
                             .seat = t.label,
                             .class_ = chart_class(schedule, t.place_class).code};
@@ -204,7 +205,8 @@ contract::DepartureChart chart_json(departure_chart const& chart,
   // As the routes that change a departure decide it.
   out.operable = schedule.runs(d.id) && !d.is_cancelled() && !d.is_closed &&
                  (d.is_opened || d.arrives_at(last_stop_of(d)) > now);
-  out.settled = std::ranges::none_of(chart.tickets, &chart_ticket::is_lost);
+  out.settled = std::ranges::none_of(
+      chart.tickets, [](chart_ticket const& each) { return each.is_lost && !each.is_kept; });
   out.formation = chart.coaches != nullptr ? chart.coaches->name : d.formation;
   for (auto i = std::uint16_t{0}; i < d.stops; ++i) {
     out.stops.push_back(board_stop_json(d, stop_index{i}));

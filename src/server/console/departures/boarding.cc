@@ -69,6 +69,9 @@ contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
   auto const& schedule = catalog.schedule();
   auto out = contract::BoardingTicket{};
   out.ticket_id = to_text(view.ticket);
+  for (auto const id : view.moved_from) {
+    (out.moved_from ? *out.moved_from : out.moved_from.emplace()).emplace_back(to_text(id));
+  }
   set_boarding_offer(out, catalog.prices(), view);
   out.departure_id = to_text(departure);
   out.mode = name_of(mode_of(schedule, departure.service));
@@ -116,20 +119,27 @@ std::optional<ticket_claims> scanned_claims(request_context const& c, std::strin
   return bytes ? c.rail_signer.open(*bytes) : std::nullopt;
 }
 
-// A gate may say which departure it serves; tickets for others do not open it.
-async_result<void> check_gate_departure(request_context const& c,
-                                        contract::CheckIn const& body,
-                                        ticket_claims const& claims) {
-  auto const served = body.departure_id ? parse_departure_id(*body.departure_id) : claims.departure;
-  if (!served) return refuse(refusal_code::unknown_departure, "departure_id");
-  if (served == claims.departure) return result<void>{};
-  // The barcode may be from before the departure got this id.
-  return find_live_order(c, claims.ticket.order, std::nullopt)
-      .then([served, index = claims.ticket.index](auto const& order) -> result<void> {
-        if (!order || index >= order->tickets.size() || order->tickets[index].departure != served) {
-          return refuse(refusal_code::other_departure, "departure_id");
-        }
-        return {};
+// The ticket that a barcode stands for by now. A gate may say which departure it serves; tickets
+// for others do not open it.
+async_result<ticket_id> scanned_ticket(request_context const& c,
+                                       contract::CheckIn const& body,
+                                       ticket_claims const& claims) {
+  auto const served = body.departure_id ? parse_departure_id(*body.departure_id) : std::nullopt;
+  if (body.departure_id && !served) return refuse(refusal_code::unknown_departure, "departure_id");
+  return async_result<ticket_id>::from(
+             [&](auto done) { c.sales.find_moved_ticket(claims.ticket, served, std::move(done)); })
+      .then([&c, served, printed = claims.ticket,
+             printed_for = claims.departure](ticket_id id) -> async_result<ticket_id> {
+        if (!served || (id == printed && served == printed_for)) return result<ticket_id>{id};
+        // The barcode may be from before the departure got this id.
+        return find_live_order(c, id.order, std::nullopt)
+            .then([served, id](auto const& order) -> result<ticket_id> {
+              if (!order || id.index >= order->tickets.size() ||
+                  order->tickets[id.index].departure != served) {
+                return refuse(refusal_code::other_departure, "departure_id");
+              }
+              return id;
+            });
       });
 }
 
@@ -231,9 +241,7 @@ async_result<check_in_response> check_barcode_in(request_context const& c,
         .then([&c, id](auto const& decided) { return answer_check_in(c, id, decided); });
   };
   if (auto const claims = scanned_claims(c, body.barcode)) {
-    return check_gate_departure(c, body, *claims).then([submit, id = claims->ticket] {
-      return submit(id);
-    });
+    return scanned_ticket(c, body, *claims).then(submit);
   }
   auto const pass = open_pass_seal(c.ticket_signer.public_key(), body.barcode);
   if (!pass) return refuse(refusal_code::ticket_invalid, "barcode");

@@ -50,7 +50,7 @@ crew_manifest::line manifest_line(crew_manifest const& m,
   auto out = crew_manifest::line{};
   out.coach = t.coach;
   out.seat = t.label;
-  if (t.place != ticket_place::seat) {
+  if (t.place != ticket_place::seat && t.place != ticket_place::vacated) {
     out.seat =
         t.place == ticket_place::lap ? m.word("不占座", "On lap") : m.word("无座", "Standing");
   }

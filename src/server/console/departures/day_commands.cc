@@ -6,19 +6,18 @@
 #include <utility>
 #include <variant>
 
+#include "platform/text/json_fields.h"
 #include "sales/command/refusals.h"
 #include "server/common/place_lookup.h"
 #include "server/console/departures/day_commands.h"
 
 namespace chepiao::api::console {
-namespace {
 
-// The first call at the named place, at or after `first`.
 result<stop_ref> first_call_at(timetable const& schedule,
                                known_departure departure,
                                std::string_view name,
                                char const* field,
-                               std::size_t first = 0) {
+                               std::size_t first) {
   auto const stations = TRY(stations_named(schedule, name, field));
   auto const& calls = departure.run->calls;
   for (auto i = first; i < calls.size(); ++i) {
@@ -29,7 +28,17 @@ result<stop_ref> first_call_at(timetable const& schedule,
   return refuse(refusal_code::not_served, field);
 }
 
-}  // namespace
+result<std::vector<departure_id>> replacement_departures(
+    std::optional<std::vector<boost::json::value>> const& move_to) {
+  auto out = std::vector<departure_id>{};
+  if (!move_to) return out;
+  for (auto const& each : *move_to) {
+    auto const id = each.is_string() ? parse_departure_id(each.get_string()) : std::nullopt;
+    if (!id) return refuse(refusal_code::unknown_departure, path_in("move_to", out.size()));
+    out.push_back(*id);
+  }
+  return out;
+}
 
 result<command_body> delay_command(timetable const& schedule,
                                    known_departure departure,

@@ -1,5 +1,11 @@
 #pragma once
 
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include <boost/json/value.hpp>
+
 #include "catalog/timetable/timetable.h"
 #include "contract/schemas/BlockSeats.h"
 #include "contract/schemas/DelayRun.h"
@@ -13,6 +19,16 @@
 // `chepiao departure` send. Refusals: unknown_station, ambiguous_station, not_served.
 
 namespace chepiao::api::console {
+
+// The first call at the named place, at or after `first`.
+result<stop_ref> first_call_at(timetable const&,
+                               known_departure,
+                               std::string_view name,
+                               char const* field,
+                               std::size_t first = 0);
+
+result<std::vector<departure_id>> replacement_departures(
+    std::optional<std::vector<boost::json::value>> const& move_to);
 
 template <typename Body>
 using departure_command = result<command_body>(timetable const&, known_departure, Body const&);

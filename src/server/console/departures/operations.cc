@@ -11,7 +11,6 @@
 #include "catalog/timetable/service_mode.h"
 #include "contract/departures.h"
 #include "platform/base/await_result.h"
-#include "platform/text/json_fields.h"
 #include "sales/live_catalog/itinerary_of.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/common/delay_minutes.h"
@@ -119,22 +118,13 @@ auto departure_handler(departure_command<Body>* make) {
   };
 }
 
-result<std::vector<departure_id>> replacement_departures(
-    std::optional<std::vector<boost::json::value>> const& move_to) {
-  auto out = std::vector<departure_id>{};
-  if (!move_to) return out;
-  for (auto const& each : *move_to) {
-    auto const id = each.is_string() ? parse_departure_id(each.get_string()) : std::nullopt;
-    if (!id) return refuse(refusal_code::unknown_departure, path_in("move_to", out.size()));
-    out.push_back(*id);
-  }
-  return out;
-}
-
-result<command_body> cancel_run_command(timetable const&,
+result<command_body> cancel_run_command(timetable const& schedule,
                                         known_departure departure,
                                         contract::CancelRun const& body) {
-  return cancel_departure{departure.id, TRY(replacement_departures(body.move_to))};
+  auto out = cancel_departure{departure.id, TRY(replacement_departures(body.move_to)),
+                              body.keep_tickets.value_or(false)};
+  if (body.at) out.at = TRY(first_call_at(schedule, departure, *body.at, "at"));
+  return out;
 }
 
 result<command_body> shorten_run_command(timetable const& schedule,
@@ -144,15 +134,17 @@ result<command_body> shorten_run_command(timetable const& schedule,
   auto const& calls = departure.run->calls;
   auto const stations =
       station_pair{calls[std::to_underlying(part.from)].at, calls[std::to_underlying(part.to)].at};
-  return shorten_departure{departure.id, part.from, part.to,
-                           TRY(replacement_departures(body.move_to)), stations};
+  return shorten_departure{departure.id, part.from,
+                           part.to,      TRY(replacement_departures(body.move_to)),
+                           stations,     body.keep_tickets.value_or(false)};
 }
 
 result<command_body> restock_run_command(timetable const&,
                                          known_departure departure,
                                          contract::RestockRun const& body) {
   auto replacements = TRY(replacement_departures(body.move_to));
-  return restock_departure{departure.id, body.formation, std::move(replacements)};
+  return restock_departure{departure.id, body.formation, std::move(replacements),
+                           body.keep_tickets.value_or(false)};
 }
 
 result<contract::Formations> list_run_formations(request_context const& c) {

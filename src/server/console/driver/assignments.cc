@@ -1,3 +1,5 @@
+#include "server/console/driver/assignments.h"
+
 #include <algorithm>
 #include <set>
 #include <string>
@@ -74,22 +76,6 @@ result<contract::DepartureDrivers> get_departure_drivers(request_context const& 
                                     .refused_check_ins = refused_check_ins_json(c, departure.id)};
 }
 
-// Those who are `assigned` may stay without the role, which single sign-on gives only for hours.
-result<std::vector<account_id>> drivers_named(request_context const& c,
-                                              std::vector<contract::text> const& usernames,
-                                              std::vector<account_id> const& assigned,
-                                              char const* field) {
-  auto out = std::vector<account_id>{};
-  for (auto const& each : usernames) {
-    auto const account = c.accounts.account_named(each);
-    if (!account || (!may_drive(c, *account) && std::ranges::count(assigned, *account) == 0)) {
-      return refuse(refusal_code::not_a_driver, path_in(field, out.size()));
-    }
-    out.push_back(*account);
-  }
-  return out;
-}
-
 result<contract::DepartureDrivers> put_departure_drivers(
     request_context const& c, result<contract::DriverAssignment> const& input) {
   auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
@@ -107,6 +93,21 @@ result<contract::DepartureDrivers> put_departure_drivers(
 }
 
 }  // namespace
+
+result<std::vector<account_id>> drivers_named(request_context const& c,
+                                              std::vector<contract::text> const& usernames,
+                                              std::vector<account_id> const& assigned,
+                                              char const* field) {
+  auto out = std::vector<account_id>{};
+  for (auto const& each : usernames) {
+    auto const account = c.accounts.account_named(each);
+    if (!account || (!may_drive(c, *account) && std::ranges::count(assigned, *account) == 0)) {
+      return refuse(refusal_code::not_a_driver, path_in(field, out.size()));
+    }
+    out.push_back(*account);
+  }
+  return out;
+}
 
 void add_driver_assignment_endpoints(endpoint_table& table) {
   table.add<op::getDepartureDrivers>(get_departure_drivers);

@@ -8,7 +8,9 @@
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
 #include "contract/driver.h"
+#include "platform/base/await_result.h"
 #include "sales/command/refusals.h"
+#include "sales/pipeline/pipeline.h"
 #include "server/common/caller.h"
 #include "server/common/refusals.h"
 #include "server/console/counter/staff_order.h"
@@ -80,15 +82,28 @@ result<void> apply_boarding_mark(request_context const& c,
   return {};
 }
 
+// A mark that was made offline may reach the server after the operator has divided the ride.
+result<ticket_id> ticket_on_same_departure(request_context const& c, ticket_id marked) {
+  auto const order = TRY(load_staff_order(c, marked.order)).order;
+  if (marked.index >= order.tickets.size())
+    return refuse(refusal_code::unknown_ticket, "ticket_id");
+  if ((order.changed >> marked.index & 1U) == 0) return marked;
+  auto const departure = order.tickets[marked.index].departure;
+  auto const id = TRY(await_result<ticket_id>(
+      [&](auto done) { c.sales.find_moved_ticket(marked, departure, std::move(done)); }));
+  auto const moved = TRY(load_staff_order(c, id.order)).order;
+  return moved.tickets.at(id.index).departure == departure ? id : marked;
+}
+
 // The ticket names the departure, whose id may have changed while a device was offline.
 result<contract::MarkedTicket> mark_boarding(request_context const& c,
                                              result<contract::BoardingMark> const& input) {
   TRY(idempotency_key(c.request));
   auto const body = TRY(input);
-  auto const id = parse_ticket_id(body.ticket_id);
+  auto id = parse_ticket_id(body.ticket_id);
   if (!id) return refuse(refusal_code::invalid_field, "ticket_id");
+  id = TRY(ticket_on_same_departure(c, *id));
   auto const [order, is_past] = TRY(load_staff_order(c, id->order));
-  if (id->index >= order.tickets.size()) return refuse(refusal_code::unknown_ticket, "ticket_id");
   auto const seen_at = body.seen_at ? std::optional{body.seen_at->at} : std::nullopt;
   auto const departure = order.tickets[id->index].departure;
   TRY(followed_departure(c, to_text(departure), seen_at));
