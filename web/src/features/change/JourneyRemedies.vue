@@ -2,7 +2,7 @@
 // A disrupted journey: what happened, and the new routes and refunds that its passengers can have free of charge.
 import { computed, ref, shallowRef } from 'vue'
 import type { Booking, BookingJourney } from '@/api/types'
-import { ticketsOf } from '@/features/itinerary/bookingTickets'
+import { ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import { clockTime, dayOf, dayText, listText, money } from '@/i18n/format'
@@ -15,6 +15,14 @@ const { booking, journey } = defineProps<{ booking: Booking; journey: BookingJou
 
 const canTravel = computed(() => journey.status === 'disrupted')
 const namesOn = ({ passengers }: BookingJourney): string => listText(passengers.map(({ name }) => name))
+const isIfUnused = computed(() => journey.remedies?.if_unused)
+const isForRest = computed(() => (journey.remedies?.first_open_leg ?? 1) > 1)
+// Where a passenger who is under way is left, or will be.
+const setDownAt = computed(() => {
+  const open = journey.legs[(journey.remedies?.first_open_leg ?? 1) - 1]
+  return !canTravel.value && journey.progress !== 'not_begun' && open !== journey.legs[0] ? placeName(open?.from) : undefined
+})
+const hasOutward = (ids: string[]): boolean => booking.journeys.slice(0, booking.journeys.indexOf(journey)).some((other) => ticketIdsOf(other).some((id) => ids.includes(id)))
 const names = computed(() => namesOn(journey))
 const isPartOfParty = computed(() => booking.journeys.some((other) => namesOn(other) !== names.value))
 // Those who can still travel need their tickets first.
@@ -23,8 +31,8 @@ const refunding = shallowRef<string[]>()
 const refunds = computed(() => {
   const { refund, refund_with_return: withReturn } = journey.remedies ?? {}
   return [
-    refund && { ...refund, label: 'remedy.refund' },
-    withReturn && { ...withReturn, label: refund ? 'remedy.refundWithReturn' : 'remedy.refundReturn' },
+    refund && { ...refund, label: isForRest.value ? 'remedy.refundRest' : 'remedy.refund' },
+    withReturn && { ...withReturn, label: hasOutward(withReturn.ticket_ids) ? 'remedy.refundTrip' : refund ? 'remedy.refundWithReturn' : 'remedy.refundReturn' },
   ].flatMap((offer) => offer ?? [])
 })
 </script>
@@ -37,7 +45,8 @@ const refunds = computed(() => {
       </h2>
       <p v-if="isPartOfParty" class="font-medium wrap-anywhere">{{ names }}</p>
       <DisruptionCauses :booking="booking" :journey="journey" />
-      <p v-if="canTravel">{{ $t('remedy.stillValid') }}</p>
+      <p v-if="setDownAt" class="font-medium">{{ $t('remedy.goOnFrom', { stop: setDownAt }) }}</p>
+      <p v-if="canTravel">{{ $t(isIfUnused ? 'remedy.ifUnused' : isForRest ? 'remedy.restStillValid' : 'remedy.stillValid') }}</p>
       <UiButton v-if="canTravel" class="mt-2" :aria-expanded="wantsOptions" @click="wantsOptions = !wantsOptions">{{ $t('remedy.options') }}</UiButton>
     </div>
     <div v-if="!canTravel || wantsOptions" class="space-y-3 p-4 sm:px-5">

@@ -46,7 +46,9 @@ const seatsAway = (booking: Booking, leg: JourneyLeg): string[] => ticketsOf(boo
 function moves(booking: Booking, leg: JourneyLeg): string[] {
   const isMoved = leg.fee_free && seatsAway(booking, leg).length === 0
   const old = replacedBy(booking, leg).filter((each) => each.status === 'cancelled' || (isMoved && each.departure_id !== leg.departure_id))
-  const cancelled = old.filter(({ status }) => status === 'cancelled')
+  // The part before a breakdown stays on its departure, and only the rest is cancelled.
+  if (old.some((each) => each.departure_id === leg.departure_id)) return []
+  const cancelled = old.filter(({ status }) => status === 'cancelled').map((each) => ({ ...each, from: leg.from }))
   return old.length ? [...cancelled.map((each) => sentence('not_running', each)), sentence('moved', leg)] : []
 }
 

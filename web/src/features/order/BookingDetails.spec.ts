@@ -22,7 +22,7 @@ function page(changes: Partial<Booking>) {
 const missed = sampleJourney({ journey_id: 'abc-2', status: 'broken', legs: [sampleJourneyLeg({ state: 'missed' })] })
 const replaces = { order_id: 'old', reference: '', fee: yuan(0), ticket_ids: ['old-1'] }
 const oldOrder = (status: Order['status'], legs = [sampleOrderLeg()]) => sampleOrder({ order_id: 'old', status, legs, tickets: [sampleTicket(1, { ticket_id: 'old-1', status: status as 'TICKETED' })] })
-const cancelledTrain = [sampleOrderLeg({ service: 'G9', status: 'cancelled' })]
+const cancelledTrain = [sampleOrderLeg({ departure_id: '9-20261231', service: 'G9', status: 'cancelled' })]
 const refundedMoney = { ...sampleBooking().money, refunded: yuan(553) }
 
 it('warns of a broken journey before payment, and wishes no good trip after it', async () => {

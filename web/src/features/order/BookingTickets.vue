@@ -7,6 +7,7 @@ import type { Booking, BookingJourney, Ticket } from '@/api/types'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { actionsOf, ticketsAllowing, type ActionKind } from '@/features/itinerary/openTickets'
+import { progressText } from '@/features/itinerary/progressText'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
@@ -56,6 +57,7 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
           {{ $t('change.journey') }}
         </RouterLink>
       </div>
+      <p v-if="progressText(journey)" class="font-medium text-rail-deep" data-progress>{{ progressText(journey) }}</p>
       <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
       <template v-for="leg in journey.legs.filter(({ state }) => state !== 'lost')" :key="leg.leg">
         <LegNews :leg="leg" :is-open="countOf(refundable, leg.ticket_ids) > 0" />

@@ -24,7 +24,7 @@ export default {
   example: {
     eu_rail: '欧盟铁路',
     eu_coach: '欧盟长途客车',
-    delay_repay: '英国 Delay Repay',
+    delay_repay: '英国铁路晚点赔付',
   },
   enabled: '补偿晚点',
   automatic: '自动发放',

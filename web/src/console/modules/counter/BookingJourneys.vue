@@ -4,6 +4,7 @@ import type { Booking, BookingJourney } from '@/api/types'
 import { disruptionCauses } from '@/features/itinerary/causeText'
 import DisruptionCauses from '@/features/itinerary/DisruptionCauses.vue'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
+import { progressText } from '@/features/itinerary/progressText'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useAccessStore } from '@/stores/access'
@@ -27,11 +28,12 @@ const refundsOf = ({ remedies }: BookingJourney) => (['refund', 'refund_with_ret
     :description="journey.passengers.map(({ name }) => name || $t('c.counter.noName')).join(', ')"
     :data-journey="journey.status"
   >
+    <p v-if="progressText(journey)" class="mb-2 font-medium">{{ progressText(journey) }}</p>
     <JourneyItinerary :journey="journey" class="max-w-xl" />
     <UiNotice v-if="journey.status !== 'confirmed' && disruptionCauses(booking, journey).length" tone="warn" class="mt-4 space-y-1">
       <DisruptionCauses :booking="booking" :journey="journey" />
       <p v-for="{ name, until } in refundsOf(journey).slice(0, 1)" :key="name" class="font-medium">
-        {{ $t('c.counter.remedy.until', { time: `${dayText(dayOf(until))} ${clockTime(until)}` }) }}
+        {{ $t(journey.remedies?.if_unused ? 'c.counter.remedy.ifUnused' : 'c.counter.remedy.until', { time: `${dayText(dayOf(until))} ${clockTime(until)}` }) }}
       </p>
     </UiNotice>
     <div v-if="journey.remedies" class="mt-3 flex flex-wrap gap-2 empty:hidden print:hidden">

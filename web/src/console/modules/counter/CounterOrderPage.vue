@@ -5,6 +5,7 @@ import { useRouter } from 'vue-router'
 import type { Money } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
 import { money } from '@/i18n/format'
+import LateJourneys from '@/features/compensation/LateJourneys.vue'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -76,6 +77,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
           <BookingNotices :booking="data" />
           <BookingCard :booking="data" />
           <BookingJourneys :booking="data" @open="step = $event" />
+          <LateJourneys v-if="access.may('getAnyCompensation')" :booking="data" as-staff :read-only="!access.may('claimAnyCompensation')" @claimed="booking.reload" />
           <PageSection v-if="allTickets(data).length" :heading="$t('c.counter.tickets')">
             <TicketLines :tickets="currentTickets(data).length ? currentTickets(data) : allTickets(data)" :booking="data" />
           </PageSection>

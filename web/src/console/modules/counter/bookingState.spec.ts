@@ -50,7 +50,7 @@ it('offers the remedies that the caller may carry out', async () => {
 
 it('names the cancelled train of a journey that was moved', async () => {
   await signInWith('getAnyBooking')
-  const old = { order_id: 'old', legs: [sampleOrderLeg({ service: 'G9', status: 'cancelled' })], tickets: [sampleTicket(1, { ticket_id: 'old-1', status: 'CHANGED' })] }
+  const old = { order_id: 'old', legs: [sampleOrderLeg({ departure_id: '9-20261231', service: 'G9', status: 'cancelled' })], tickets: [sampleTicket(1, { ticket_id: 'old-1', status: 'CHANGED' })] }
   const moved = bookingOf(old, { replaces: { order_id: 'old', reference: '', fee: total, ticket_ids: ['old-1'] } })
   const view = mount(BookingJourneys, { props: { booking: { ...moved, journeys: [sampleJourney({ status: 'disrupted' })] } } })
   expect(view.text()).toMatch(/G9 is cancelled.*now for train G101/)

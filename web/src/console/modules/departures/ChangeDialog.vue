@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { toast } from '@/console/composables/toast'
 import { useResource } from '@/console/composables/useResource'
+import CheckField from '@/console/ui/CheckField.vue'
 import FormDialog from '@/console/ui/FormDialog.vue'
 import { serviceTitle } from '@/features/journey/serviceTitle'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -24,6 +25,7 @@ const served = servedRange(chart.stops)
 const range = ref(served)
 const formation = ref('')
 const replacements = ref<string[]>([])
+const keepsTickets = ref(true)
 
 const formations = useResource(async () => (kind === 'restock' ? (await departuresApi.formations()).filter(({ name }) => name !== chart.formation) : []))
 const formationOptions = computed(() => (formations.data ?? []).map((each) => ({ value: each.name, text: t('c.departures.change.formationOption', each) })))
@@ -42,7 +44,7 @@ const isReady = computed(() => change.value !== undefined && !impact.pending)
 
 const { run: confirm, pending, problem } = useAsyncAction(async () => {
   if (!change.value || !isReady.value) return
-  await departuresApi.change(id, kind, change.value, replacements.value)
+  await departuresApi.change(id, kind, change.value, { move_to: replacements.value, keep_tickets: keepsTickets.value })
   toast(t(`c.departures.change.${kind}.done`))
   emit('changed')
   emit('close')
@@ -64,6 +66,7 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
     <StopRangeSelect v-if="kind === 'shorten'" v-model="range" :stops="chart.stops" :from-label="$t('c.departures.change.origin')" :to-label="$t('c.departures.change.terminus')" />
     <UiSelect v-if="formationOptions.length" v-model="formation" :label="$t('c.departures.change.formation')" :options="formationOptions" />
     <ReplacementPicker v-model="replacements" :departure="chart.departure" />
+    <CheckField v-model="keepsTickets" :label="$t('c.departures.change.keep')" :hint="$t('c.departures.change.keepHint')" />
     <UiProblem v-if="formations.problem" :problem="formations.problem" :retry="formations.reload" />
     <UiProblem v-else-if="impact.problem" :problem="impact.problem" :retry="impact.reload" />
     <UiNotice v-else-if="counts" :tone="counts.passengers || counts.without_extra_seat ? 'warn' : 'info'">

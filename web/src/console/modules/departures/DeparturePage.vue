@@ -61,6 +61,7 @@ const summary = computed(() => {
     <AsyncContent v-slot="{ data }" :of="chart">
       <UiNotice v-if="!data.up_to_date" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
       <UiNotice v-if="!data.settled" tone="warn">{{ $t('c.departures.settling') }}</UiNotice>
+      <UiNotice v-else-if="data.tickets.some(({ kept }) => kept)" tone="warn">{{ $t('c.departures.breakdown.waiting', { count: data.tickets.filter(({ kept }) => kept).length }) }}</UiNotice>
       <UiNotice v-if="data.departure.reported_cancelled" tone="danger">{{ $t('c.departures.reportedCancelledText') }}</UiNotice>
       <DepartureFigures :chart="data" />
       <DepartureCause :id="id" />

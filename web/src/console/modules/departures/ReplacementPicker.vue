@@ -7,7 +7,7 @@ import { useResource } from '@/console/composables/useResource'
 import FormField from '@/console/ui/FormField.vue'
 import { serviceTitle } from '@/features/journey/serviceTitle'
 import { isSold } from '@/features/journey/legOffers'
-import { clockTime, dayOf, dayText } from '@/i18n/format'
+import { addDays, clockTime, dayOf, dayText } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
 import UiChip from '@/ui/UiChip.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -16,22 +16,29 @@ import type { BoardDeparture } from './api'
 // As many as the server takes.
 const most = 16
 
-const { departure } = defineProps<{ departure: BoardDeparture }>()
+// `between` are station codes; by default, the departure's ends.
+const { departure, between } = defineProps<{ departure: BoardDeparture; between?: { from: string; to: string } }>()
 const ids = defineModel<string[]>({ required: true })
 
 const store = useSettingsStore()
 const date = ref(store.clampDate(departure.date))
 const offered = useResource(
   async (signal) => {
-    const journeys = await api.journeys({ from: departure.origin.station.code, to: departure.terminus.station.code, date: store.clampDate(date.value) }, signal)
-    const free = journeys.filter(({ classes }) => classes.some(({ available }) => available > 0))
-    return free.flatMap(({ legs }) => legs).filter((leg) => leg.departure_id !== departure.departure_id && isSold(leg))
+    // In the evening, the next departure may be after midnight.
+    const first = store.clampDate(date.value)
+    const days = new Set([first, store.clampDate(addDays(first || departure.date, 1))])
+    const found = await Promise.all([...days].map((day) => api.journeys({ from: departure.origin.station.code, to: departure.terminus.station.code, ...between, date: day }, signal)))
+    const free = found.flat().filter(({ classes }) => classes.some(({ available }) => available > 0))
+    const usable = free.flatMap(({ legs }) => legs).filter((leg) => leg.departure_id !== departure.departure_id && isSold(leg))
+    return usable.filter((leg, i) => usable.findIndex((other) => other.departure_id === leg.departure_id) === i)
   },
   { watch: date },
 )
 
 const chosen = ref<Leg[]>([])
 const places = computed(() => new Map(ids.value.map((id, index) => [id, index + 1])))
+
+const timeOf = ({ departs_at: time }: Leg): string => (dayOf(time) === date.value ? clockTime(time) : `${dayText(dayOf(time))} ${clockTime(time)}`)
 
 function toggle(leg: Leg) {
   const others = chosen.value.filter(({ departure_id: id }) => id !== leg.departure_id)
@@ -63,7 +70,7 @@ function toggle(leg: Leg) {
         @click="toggle(leg)"
       >
         <span v-if="places.has(leg.departure_id)" class="me-1.5 font-semibold">{{ places.get(leg.departure_id) }}.</span>
-        {{ serviceTitle(leg) }}<span class="ms-1.5 text-muted">{{ clockTime(leg.departs_at) }}</span>
+        {{ serviceTitle(leg) }}<span class="ms-1.5 text-muted">{{ timeOf(leg) }}</span>
       </UiChip>
     </div>
   </fieldset>

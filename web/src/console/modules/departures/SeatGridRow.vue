@@ -25,7 +25,7 @@ const cells = computed(() =>
   cellsOf(row, stops.length - 1).map((cell) => {
     const { ticket } = cell
     const name = ticket && names?.get(ticket.ticket_id)?.name
-    const parts = [name, ticket?.booking_reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && typeName(ticket), ticket && extrasText(ticket), ticket?.lost && t('c.departures.statuses.lost')]
+    const parts = [name, ticket?.booking_reference, t(`c.departures.statuses.${cell.status}`), rangeText(stops, cell), ticket && typeName(ticket), ticket && extrasText(ticket), ticket?.lost && t(`c.departures.statuses.${ticket.kept ? 'kept' : 'lost'}`)]
     return { ...cell, name, description: parts.filter(Boolean).join(' · ') }
   }),
 )

@@ -34,8 +34,10 @@ export const departuresApi = {
   switchSales: (id: string, how: 'close' | 'open') => post(`/admin/departures/{id}/${how}`, { path: { id }, body: {} }),
   copy: (id: string, body: Body<'/admin/departures/{id}/copy'>) => post('/admin/departures/{id}/copy', { path: { id }, body }),
   shift: (id: string, departs_at: string) => post('/admin/departures/{id}/shift', { path: { id }, body: { departs_at } }),
-  change: (id: string, kind: ChangeKind, change: Change, moveTo: string[]) =>
-    post(`/admin/departures/{id}/${kind}`, { path: { id }, body: { ...change, move_to: moveTo } }),
+  change: (id: string, kind: ChangeKind, change: Change, passengers: Schemas['CancelRun']) =>
+    post(`/admin/departures/{id}/${kind}`, { path: { id }, body: { ...change, ...passengers } }),
+  breakdown: (id: string, body: Schemas['Breakdown']) => post('/admin/departures/{id}/breakdown', { path: { id }, body }),
+  drivers: (id: string, signal: AbortSignal) => get('/admin/departures/{id}/drivers', { path: { id }, signal }).then(({ candidates }) => candidates),
   async setBlocked(id: string, how: 'block' | 'release', { seats, ...stops }: SeatSelection) {
     for (let first = 0; first < seats.length; first += seatsPerRequest) {
       await post(`/admin/departures/{id}/${how}`, { path: { id }, body: { seats: seats.slice(first, first + seatsPerRequest), ...stops } })

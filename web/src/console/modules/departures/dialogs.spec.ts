@@ -40,7 +40,7 @@ it('says whom a cancellation affects before anything happens', async () => {
   expect(view.text()).toMatch(/cannot be undone.*Passengers affected: 12 \(orders: 7\).*Waitlist orders affected: 3/)
   expect(client.post).not.toHaveBeenCalled()
   await submit(view)
-  expect(client.post).toHaveBeenCalledExactlyOnceWith('/admin/departures/{id}/cancel', { path, body: { move_to: [] } })
+  expect(client.post).toHaveBeenCalledExactlyOnceWith('/admin/departures/{id}/cancel', { path, body: { move_to: [], keep_tickets: true } })
   expect(view.emitted('changed')).toHaveLength(1)
 })
 
@@ -58,7 +58,7 @@ it('moves passengers to the departures chosen, in that order, and offers none wi
   for (const train of ['G105', 'G103']) await button(view, train)?.trigger('click')
   expect(view.findAll('ol li').map((item) => item.text().slice(0, 4))).toEqual(['G105', 'G103'])
   await submit(view)
-  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/cancel', { path, body: { move_to: ['G105', 'G103'] } })
+  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/cancel', { path, body: { move_to: ['G105', 'G103'], keep_tickets: true } })
 })
 
 it('shortens only to less than it runs now', async () => {
@@ -66,7 +66,7 @@ it('shortens only to less than it runs now', async () => {
   expect(button(view, 'Shorten route')?.attributes('disabled')).toBeDefined()
   await view.findAll('select')[1]?.setValue('2')
   await submit(view)
-  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/shorten', { path, body: { from: 'VNP', to: 'NKH', move_to: [] } })
+  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/shorten', { path, body: { from: 'VNP', to: 'NKH', move_to: [], keep_tickets: true } })
 })
 
 it('offers other coaches than those it has', async () => {
@@ -75,7 +75,7 @@ it('offers other coaches than those it has', async () => {
   expect(view.findAll('option').map((option) => option.text())).toEqual(['CRH2A (610 seats)'])
   expect(view.text()).toMatch(/without a seat: at least 2.*without their wheelchair seat.*extra: 1/)
   await submit(view)
-  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/restock', { path, body: { formation: 'CRH2A', move_to: [] } })
+  expect(client.post).toHaveBeenCalledWith('/admin/departures/{id}/restock', { path, body: { formation: 'CRH2A', move_to: [], keep_tickets: true } })
 })
 
 it('sends a delay only when it is a number of minutes', async () => {

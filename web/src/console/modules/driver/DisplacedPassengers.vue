@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Those whom the departure can no longer carry. Those on board come first.
 import { computed } from 'vue'
+import { placeName } from '@/i18n/placeName'
 import PageSection from '../../ui/PageSection.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import type { DriverDeparture } from '../gate/api'
@@ -18,9 +19,12 @@ const rows = computed(() => [...passengers].sort((a, b) => Number(b.checked_in) 
       <li v-for="(row, index) in rows" :key="index" class="space-y-1 px-4 py-3">
         <p class="text-lg font-semibold wrap-anywhere"><bdi>{{ row.name || $t('c.counter.noName') }}</bdi></p>
         <p class="text-muted">{{ text.route(row) }} · <span class="font-mono whitespace-nowrap">{{ row.reference }}</span></p>
+        <p v-if="row.moved_to" class="font-medium">
+          {{ $t('c.driver.displaced.movedTo', { service: row.moved_to.service, stop: placeName(row.moved_to.from), time: text.time(row.moved_to.departs_at) }) }}
+        </p>
         <p class="flex flex-wrap gap-2">
           <StatusTag v-if="row.checked_in" tone="warn">{{ $t('c.driver.states.checked_in') }}</StatusTag>
-          <StatusTag>{{ $t(row.moved ? 'c.driver.displaced.moved' : 'c.driver.displaced.refunded') }}</StatusTag>
+          <StatusTag>{{ $t(`c.driver.displaced.${row.moved ? 'moved' : row.kept ? 'kept' : 'refunded'}`) }}</StatusTag>
         </p>
       </li>
     </ul>

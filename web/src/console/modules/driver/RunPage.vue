@@ -4,7 +4,8 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { Clock, ScanLine, Ticket } from 'lucide-vue-next'
-import { duration, minutesBetween } from '@/i18n/format'
+import { delayText } from '@/features/journey/delayText'
+import { minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -73,7 +74,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
     :description="list && text.route(list.departure)"
     :back="{ to: '/driver', text: $t('c.driver.title') }"
   >
-    <template #tags><StatusTag v-if="lateMinutes && stop?.served" tone="warn">{{ $t('journey.late', { delay: duration(lateMinutes) }) }}</StatusTag></template>
+    <template #tags><StatusTag v-if="lateMinutes && stop?.served" tone="warn">{{ delayText(lateMinutes) }}</StatusTag></template>
     <UiNotice v-if="list && !offline.isOnline" tone="warn">{{ $t('c.driver.offline', { time: text.time(list.downloadedAt) }) }}</UiNotice>
     <UiProblem v-else :problem="download.problem" :retry="download.reload" />
     <template v-if="run && stop?.served">
@@ -88,7 +89,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
       <RecentSales v-if="run.voidable_sales.length && offline.isOnline && access.may('voidOnBoardSale')" :run="run" @voided="download.reload" />
       <ScanDialog v-if="dialog === 'scan'" :run="run" :stop-index="stopIndex" @pass="(scannedPass = $event), (dialog = 'sale')" @close="dialog = undefined" />
       <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" :scanned-pass="scannedPass" @changed="download.reload" @close="dialog = undefined" />
-      <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="lateMinutes" @changed="download.reload" @close="dialog = undefined" />
+      <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="Math.max(lateMinutes, 0)" @changed="download.reload" @close="dialog = undefined" />
     </template>
     <template v-else-if="run">
       <UiNotice tone="danger">{{ $t('c.driver.cancelled') }}</UiNotice>

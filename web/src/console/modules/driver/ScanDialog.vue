@@ -1,15 +1,17 @@
 <script setup lang="ts">
 // The gate's camera and verdict, for one departure and with the passenger's name.
-import { computed, onMounted } from 'vue'
+import { computed, onMounted, ref } from 'vue'
 import { networkProblem } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
+import FormField from '../../ui/FormField.vue'
 import type { DriverDeparture } from '../gate/api'
 import CameraScanner from '../gate/CameraScanner.vue'
 import { signalVerdict, unlockSound } from '../gate/feedback'
 import { listedPass, type ListedPass } from '../gate/listedPass'
 import { useOfflineStore } from '../gate/offlineStore'
+import { cleanBarcode } from '../gate/scannedText'
 import { verifyTicket } from '../gate/ticketSignature'
 import { useGate } from '../gate/useGate'
 import VerdictPanel from '../gate/VerdictPanel.vue'
@@ -42,6 +44,13 @@ const boardingPass = computed<(ListedPass & { number: number }) | undefined>((sh
   return shown?.number === last.number ? shown : undefined
 })
 
+const typed = ref('')
+function enter(): void {
+  const barcode = cleanBarcode(typed.value)
+  typed.value = ''
+  if (barcode) void scan(barcode)
+}
+
 onMounted(unlockSound)
 </script>
 
@@ -55,6 +64,9 @@ onMounted(unlockSound)
       </PassBoarding>
       <UiButton v-else-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
       <VerdictPanel v-if="!boardingPass" :scan="scans[0]" @admit="admit(scans[0]!)" />
+      <form @submit.prevent="enter">
+        <FormField v-model="typed" :label="$t('c.gate.barcode')" :hint="$t('c.gate.barcodeHint')" autocomplete="off" autocapitalize="off" spellcheck="false" />
+      </form>
     </div>
   </UiDialog>
 </template>

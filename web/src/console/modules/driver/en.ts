@@ -80,6 +80,8 @@ export default {
     title: 'No longer carried: {count}',
     onBoard: 'Checked in, but no longer carried as booked. Please tell them: {names}',
     moved: 'Moved to another departure',
+    movedTo: 'Goes on with {service} from {stop}, {time}',
+    kept: 'No onward seat yet: chooses a new route or a refund',
     refunded: 'Ticket cancelled',
   },
   refunds: {

@@ -78,6 +78,8 @@ export default {
     title: '不再承运：{count} 人',
     onBoard: '以下乘客已检票，但无法按原行程承运，请告知：{names}',
     moved: '已改乘其他班次',
+    movedTo: '在{stop}换乘 {service}，{time} 发车',
+    kept: '尚未安排后续行程，可改乘或退票',
     refunded: '车票已取消',
   },
   refunds: {

@@ -126,6 +126,15 @@ describe('offline', () => {
     return page
   }
 
+  it('admits the barcode of a moved ticket once, on the departure that it was moved to', async () => {
+    const moved = ticket(7, { moved_from: [`${orderId}-5`] })
+    const page = await opened([{ ...list, tickets: [moved] }], '/gate?departure=24-20261231')
+    page.checkIn.mockRejectedValue(noNetwork)
+    vi.mocked(api.permissions).mockRejectedValue(noNetwork)
+    expect(await page.scan(barcode(5, { service: 23 }))).toMatch(/^Valid\s*Offline/)
+    expect([await page.scan(barcode(5, { service: 23 })), await page.scan(barcode(7))]).toEqual(Array(2).fill(expect.stringContaining('Already checked in')))
+  })
+
   it.each([
     ['a ticket of the list', barcode(1), /^Valid\s*Offline/],
     ['one that was checked in before the download', barcode(2), /Already checked in/],

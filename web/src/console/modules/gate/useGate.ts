@@ -6,7 +6,7 @@ import { gateApi, type BoardingTicket } from './api'
 import { isSettledByList } from './listedPass'
 import { isRefusal, useOfflineStore, wasReached } from './offlineStore'
 import { verifyTicket } from './ticketSignature'
-import { judgeOffline, refusal, reservationOf, type Verdict } from './verdict'
+import { judgeOffline, listedTicketOf, refusal, reservationOf, type Verdict } from './verdict'
 
 export interface Scan {
   number: number
@@ -48,7 +48,7 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   function unsentScanOf(barcode: string) {
     const claims = offline.unsent.length > 0 ? claimsOf(barcode) : undefined
     if (!claims) return offline.unsent.find(({ unsent }) => unsent?.barcode === barcode)
-    const ticketId = 'passId' in claims ? reservationOf(claims, state())?.ticket_id : claims.ticketId
+    const ticketId = 'passId' in claims ? reservationOf(claims, state())?.ticket_id : (listedTicketOf(claims, state())?.ticket_id ?? claims.ticketId)
     return offline.unsent.find(({ ticket }) => ticket.ticket_id === ticketId)
   }
 

@@ -48,6 +48,17 @@ export function reservationOf({ passId }: PassClaims, { lists, scans, served, no
     .sort((a, b) => isOver(a) - isOver(b) || distance(a) - distance(b))[0]
 }
 
+// The listed ticket that a barcode stands for: its own, or one that the operator has moved it to. It is found by its
+// id, since a new timetable may have given the departure another id than the barcode has.
+export function listedTicketOf({ ticketId }: TicketClaims, { lists, scans, served }: GateState): BoardingTicket | undefined {
+  const isElsewhere = ({ departure_id }: BoardingTicket) => Number(Boolean(served) && served !== departure_id)
+  const isUsed = (ticket: BoardingTicket) => Number(ticket.checked_in || scans.some((scan) => scan.ticket.ticket_id === ticket.ticket_id))
+  return lists
+    .flatMap(({ tickets }) => tickets)
+    .filter(({ ticket_id, moved_from }) => ticket_id === ticketId || moved_from?.includes(ticketId))
+    .sort((a, b) => isElsewhere(a) - isElsewhere(b) || isUsed(a) - isUsed(b))[0]
+}
+
 function refusalOf(ticket: BoardingTicket, { lists, served, now }: GateState, departsAt = now): Verdict | undefined {
   const list = lists.find(({ departure }) => departure.id === ticket.departure_id)
   if (served && served !== ticket.departure_id) return refusal('other_departure', ticket)
@@ -69,8 +80,7 @@ export function judgeOffline(claims: TicketClaims | PassClaims | undefined, gate
   if (!claims) return refusal('ticket_invalid')
   if ('passId' in claims) return judgePass(claims, gate)
   const { lists } = gate
-  // By its id, since a new timetable may have given the departure another id than the barcode has.
-  const listed = lists.flatMap(({ tickets }) => tickets).find(({ ticket_id }) => ticket_id === claims.ticketId)
+  const listed = listedTicketOf(claims, gate)
   const ticket = listed ?? ticketOf(claims, lists)
   const list = lists.find(({ departure }) => departure.id === ticket.departure_id)
   return refusalOf(ticket, gate, claims.departsAt) ?? (listed ? { kind: 'admit', ticket, offline: true } : { kind: 'check', ticket, listedAt: list?.downloadedAt })
