@@ -41,7 +41,12 @@ async function objectsOf(branches) {
   // Staff see the code only of a card that was sold at a counter.
   const counterGift = await boss.ok('POST', 'admin/counter/card-orders', { card: { product: 'gift' }, username: 'owner' })
   await boss.ok('POST', `admin/orders/${counterGift.order_id}/payments`, { method: 'counter' })
+  // A driver sees only their own sales, on their own departures.
+  const sale = await boss.ok('POST', 'admin/counter/orders', branches.order())
+  await boss.ok('POST', `admin/orders/${sale.order_id}/payments`, { method: 'counter' })
+  await boss.ok('PUT', `admin/departures/${branches.departure}/drivers`, { this_day: [boss.name] })
   return [
+    [/driver\/orders\/\{id\}/, { id: sale.order_id }],
     [/counter\/orders\/\{id\}\/voucher$/, { id: counterGift.order_id }],
     [/orders\/\{id\}\/pass\b/, { id: pass.order_id }],
     [/orders\/\{id\}\/voucher\b/, { id: gift.order_id }],

@@ -151,6 +151,8 @@ async function checkWaitlist(o, feed) {
   const [sold, choice] = [await o.buy(leg), { departure_id: leg.departure_id, from: 'A', to: 'D', class: leg.classes.at(-1).class }]
   const { coaches } = await o.get(`admin/departures/${leg.departure_id}/chart`)
   await o.call('POST', `admin/departures/${leg.departure_id}/block`, { seats: coaches.map(({ coach }) => ({ coach })) })
+  const [{ coach, seat }] = (await o.get(`orders/${sold}`)).tickets
+  await o.call('POST', `admin/departures/${leg.departure_id}/release`, { seats: [{ coach, seat }] })
   const waiting = await o.joinWaitlist(choice)
   feed.entities = [tripUpdate({ id: 't1', date: day(11), relationship: canceled })]
   await o.becomes('a full train is cancelled', async () => (await o.get(`orders/${sold}`)).legs[0].status, 'cancelled')

@@ -12,6 +12,8 @@ export const dateOf = (dayNumber) => new Date(epoch + 8 * hour + dayNumber * day
 
 export const seatClass = 'second'
 export const seats = ['1A', '1B', '1C', '1D', '2A', '2B', '2C', '2D']
+/** The vehicle that can take over on the way has only the first row. */
+export const spareSeats = seats.slice(0, 4)
 export const connectionMinutes = 10
 export const presaleDays = 30
 export const feeFreeDelayMinutes = 60
@@ -35,7 +37,9 @@ export const feedServices = {
 }
 /** It runs only on the days for which the dispatcher has copied another service. */
 export const extraService = { number: '17', copyOf: '13' }
-export const services = { ...feedServices, [extraService.number]: calls(15, 'ALD', 'BIR', 'CED', 'DAM') }
+/** Each runs only on a day on which it relieves a coach of the main line at its first stop. */
+export const reliefServices = { 18: calls(0, 'BIR', 'CED', 'DAM'), 19: calls(0, 'CED', 'DAM'), 16: calls(0, 'CED', 'BIR', 'ALD'), 10: calls(0, 'BIR', 'ALD') }
+export const services = { ...feedServices, ...reliefServices, [extraService.number]: calls(15, 'ALD', 'BIR', 'CED', 'DAM') }
 const lineOf = (service) => (service.startsWith('1') ? 'main' : 'branch')
 /** A second driver has some services, so that it shows if assignments end up on other coaches. */
 export const driversOf = (service) => (['11', '14', '23'].includes(service) ? ['driver', 'relief'] : ['driver'])
@@ -147,8 +151,8 @@ export function writeFeed(folder, { rate, shifts, keys = 'usual', routes = 'usua
     'formations.toml': [
       'default = "van"',
       `class = ${toml([{ code: seatClass, zh: '二等座', en: 'Seat' }])}`,
-      `coach = ${toml([{ type: 'V', blocks: [{ class: seatClass, letters: 'AB-CD', rows: seats.length / 4 }] }])}`,
-      `formation = ${toml([{ name: 'van', coaches: ['V'] }])}`,
+      `coach = ${toml(Object.entries({ V: seats, S: spareSeats }).map(([type, all]) => ({ type, blocks: [{ class: seatClass, letters: 'AB-CD', rows: all.length / 4 }] })))}`,
+      `formation = ${toml([{ name: 'van', coaches: ['V'] }, { name: 'spare', coaches: ['S'] }])}`,
     ],
     'quotas.toml': [
       'channels = ["web", "counter", "agency"]',

@@ -8,7 +8,7 @@ import { rideText, runOf } from './notation.mjs'
 import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
 import { limitOf, usedToday } from './staff.mjs'
-import { isHeld, overlaps } from './tally.mjs'
+import { isHeld, overlaps, stopIndex } from './tally.mjs'
 import { isSameRide } from './world.mjs'
 
 const differs = (what, found, expected) => JSON.stringify(found) !== JSON.stringify(expected)
@@ -23,19 +23,26 @@ const describe = (ticket) =>
     .filter(Boolean).join(' ')
 const sold = ({ id, price, fare, extras: codes, nonRefundable }) => [id, price, fare, codes, nonRefundable]
 
+const isBefore = (ticket, stop, other) => stopIndex(ticket.service, stop) < stopIndex(ticket.service, other)
+const wasInOtherVehicle = ({ swaps }, ticket) => swaps.has(runOf(ticket)) && !isBefore(ticket, swaps.get(runOf(ticket)).at, ticket.to)
+/** The tickets that a step has sold or moved, without the parts of a divided one that stay on its coach. */
+const newlyPlaced = (event) => newlyHeld(event).filter((ticket) =>
+  !(ticket.partOf && event.byOperator && event.before.tickets.some((old) => ticket.replaces.includes(old.id) && runOf(old) === runOf(ticket))))
+
 const stock = {
   'a seat is sold once': {
-    eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => !ticket.lap), (ticket) =>
+    eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => ticket.seat && !wasInOtherVehicle(tally, ticket)), (ticket) =>
       tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket))
       && `${ticket.seat} on ${rideText(ticket)} is taken`),
   },
   "an extra's seat goes to its holder first, and to anybody else last": {
-    eachBooking(event, { tally }) {
+    eachBooking(event, { tally, touched }) {
       const [kept] = extras.wheelchair.seats
       const hadSeat = (ticket) => event.before.tickets.some((old) => isSameRide(old, ticket)
         || (ticket.replaces.includes(old.id) && old.who === ticket.who && old.seat === ticket.seat))
-      const given = event.before.tickets.filter(isHeld)
-      return first(newlyHeld(event).filter((ticket) => ticket.seat && !hadSeat(ticket) && !ticket.extras.includes('seat')), (ticket) => {
+      // A disruption frees seats party by party, and the waitlist gets them as they come.
+      const given = (event.disrupted && event.booking.via === 'waitlist' ? [...touched.values()] : [event.before]).flatMap(({ tickets }) => tickets.filter(isHeld))
+      return first(newlyPlaced(event).filter((ticket) => ticket.seat && !hadSeat(ticket) && !ticket.extras.includes('seat')), (ticket) => {
         const free = tally.freeSeats(ticket).filter((seat) => !given.some((old) => old.seat === seat && overlaps(old, ticket)))
         return (ticket.extras.includes('wheelchair') ? free.includes(kept) : ticket.seat === kept && free.length > 0)
           && `${ticket.who} has ${ticket.seat} on ${rideText(ticket)}, where ${free} are free`
@@ -60,7 +67,12 @@ const stock = {
     eachBooking: (event, world) => isFirstSale(event) && first(event.booking.tickets, (ticket) => ticket.pass && world.isPassReversed(ticket.pass) && 'it was taken'),
   },
   'only a coach that runs and has not left is sold': {
-    eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => !tally.isOnSale(ticket) && `${rideText(ticket)} was sold`),
+    eachBooking: (event, { tally }) => first(newlyPlaced(event), (ticket) => !tally.isOnSale(ticket) && `${rideText(ticket)} was sold`),
+  },
+  'a blocked coach gives no seat to anybody new': {
+    eachBooking: (event, { tally }) => first(newlyPlaced(event), (ticket) => ticket.seat && tally.blocked.has(runOf(ticket))
+      && !event.before.tickets.some((old) => ticket.replaces.includes(old.id) && runOf(old) === runOf(ticket) && old.seat === ticket.seat)
+      && `${ticket.seat} on ${rideText(ticket)} was sold`),
   },
 }
 
@@ -89,7 +101,7 @@ const oneAnswer = {
     check: misListed,
   },
   'a ticket shows the expected time': {
-    eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket)), (ticket) =>
+    eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket) && !ticket.isUnseated), (ticket) =>
       differs(rideText(ticket), new Date(ticket.expected), new Date(tally.departs(ticket)))),
   },
   'the terms of a departure give the fee of a refund': {
@@ -184,7 +196,7 @@ const noTrap = {
   'an extra is not added to a part of a journey in silence': {
     needs: 'settlement',
     check({ step, given, received, settlement: { had, journey } }, { tally }) {
-      const others = had.filter((ticket) => ticket.who === step.who && !given.includes(ticket) && !tally.hasLeft(ticket)
+      const others = had.filter((ticket) => ticket.who === step.who && !given.includes(ticket) && !tally.hasLeft(ticket) && tally.carries(ticket)
         && journey.legs.some((leg) => leg.ticket_ids.includes(ticket.id)))
       const added = received.flatMap((ticket) => ticket.extras.filter((code) => !given.find((old) => isSameRide(old, ticket))?.extras.includes(code)))
       return step.op === 'extras' && !step.partOfJourney
@@ -271,6 +283,35 @@ const nobodyStranded = {
       return isAhead && !remedies && !(rides.every((ride) => tally.runs(ride)) && tally.connects(rides)) && `${rides.map(rideText)} has no remedies`
     }),
   },
+  'everybody arrives, or has an offer from where they stand': {
+    eachBooking: ({ booking }, { tally }) => !booking.unpaidOrder && first(booking.journeys, ({ rides, legs, tickets, remedies }) => {
+      const broken = rides.findIndex((ride, i) => !tally.carries(ride) || legs[i].state === 'lost')
+      const wentOn = (leg) => tickets.some((ticket) => ticket.checkedIn && leg.ticket_ids.includes(ticket.id))
+      // Whoever has checked in further on has found a way, and the rest may be over by now.
+      if (broken < 0 || legs.slice(broken + 1).some(wentOn) || rides.slice(broken).some(tally.isClosed)) return undefined
+      const travelled = rides.slice(0, broken).filter((ride, i) => tally.hasLeft(ride) && legs[i].state === 'valid' && tally.connects(rides.slice(0, i + 1))).length
+      return !remedies ? `${rides.map(rideText)} has no remedies`
+        : (remedies.first_open_leg > broken + 1 || (remedies.first_open_leg <= travelled && !legs[remedies.first_open_leg - 1].schedule_change))
+          && `${rides.map(rideText)} is offered from leg ${remedies.first_open_leg}`
+    }),
+  },
+  'a disruption leaves alone what is travelled': {
+    needs: 'disrupted',
+    eachBooking: ({ booking, before, disrupted, swappedAt }, { tally }) => first(before.tickets, (old) => {
+      const cut = tally.cuts.get(runOf(disrupted))
+      const end = swappedAt ?? cut?.to
+      if (old.status !== 'TICKETED' || runOf(old) !== runOf(disrupted) || !end || (cut && isBefore(old, old.from, cut.from))) return undefined
+      const own = booking.live.filter((ticket) => ticket.id === old.id || (ticket.who === old.who && ticket.replaces.includes(old.id)))
+      const isAboard = isBefore(old, old.from, end) && (old.checkedIn || tally.hasLeft(old))
+      const stays = own.some((ticket) => runOf(ticket) === runOf(old) && ticket.from === old.from && ticket.checkedIn === old.checkedIn)
+      return isAboard && !(stays && own.some(({ to }) => to === old.to)) && `${old.who} on ${rideText(old)} has ${own.map(rideText)}`
+    }),
+  },
+  'a ticket that a long delay has left unused can be given up until its departure closes': {
+    eachBooking: ({ booking }, { tally, compensated }) => !booking.unpaidOrder && first(booking.journeys, ({ rides, tickets, remedies }) =>
+      tickets.some((ticket) => ticket.isVeryLate && ticket.status === 'TICKETED') && !tickets.some(({ id, checkedIn }) => checkedIn || compensated.has(id))
+      && !rides.some(tally.isClosed) && !remedies && `${rides.map(rideText)} has no remedies`),
+  },
   'a long delay makes a ticket free to give up': {
     needs: 'addedDelay',
     eachBooking: ({ booking, disrupted, addedDelay }, { tally }) => first(booking.live, (ticket) => runOf(ticket) === runOf(disrupted) && !ticket.checkedIn
@@ -303,14 +344,30 @@ const lastMessage = {
   'the lists of driver and gate have everybody with a ticket': {
     needs: 'manifest',
     check: ({ manifest: { run, tickets } }, { tally }) => differs('passengers', tickets.map((ticket) => `${ticket.ticket_id} ${ticket.seat}`).sort(),
-      tally.held(run).filter((ticket) => ticket.status === 'TICKETED').map((ticket) => `${ticket.id} ${ticket.seat}`).sort()),
+      tally.held(run).filter((ticket) => ticket.status === 'TICKETED' && tally.carries(ticket)).map((ticket) => `${ticket.id} ${ticket.seat}`).sort()),
+  },
+  'the barcode of a divided ticket stands for its parts': {
+    needs: 'manifest',
+    check: ({ manifest: { run, tickets } }, { tally }) => first(tally.held(run).filter((ticket) => ticket.isContinuation), (ticket) => {
+      const listed = tickets.find(({ ticket_id: id }) => id === ticket.id)
+      return listed && !listed.moved_from?.some((id) => ticket.replaces.includes(id)) && `${ticket.id} stands for ${listed.moved_from}`
+    }),
+  },
+  'a journey that runs as booked shows how far it has come': {
+    eachBooking: ({ booking }, { tally }) => !booking.unpaidOrder && first(booking.journeys, ({ rides, legs, tickets, progress }) => {
+      if (legs.some(({ state }) => state !== 'valid') || tickets.some(({ checkedIn }) => checkedIn) || rides.some(tally.isClosed)) return undefined
+      const ride = rides.findLast(tally.hasLeft)
+      return differs(`progress of ${rides.map(rideText)}`, progress,
+        !ride ? 'not_begun' : tally.arrives(ride) > tally.now() ? 'aboard' : ride === rides.at(-1) ? 'arrived' : 'set_down')
+    }),
   },
 }
 
 const pastStays = {
   'a restart or an import leaves sold tickets as they are': {
     needs: 'keepsSales',
-    eachBooking: ({ booking, before }) => first(before.tickets.filter((ticket) => ticket.status === 'TICKETED'), (ticket) =>
+    // A ticket that cannot be travelled is refunded when its departure closes.
+    eachBooking: ({ booking, before }, { tally }) => first(before.tickets.filter((ticket) => ticket.status === 'TICKETED' && (tally.carries(ticket) || !tally.isClosed(ticket))), (ticket) =>
       differs('ticket', booking.live.filter(({ id }) => id === ticket.id).map(sold), [sold(ticket)])),
   },
   'a closed day keeps its figures': {

@@ -1,6 +1,7 @@
 // What tickets cost and which fees their terms allow, worked out from the company's data and the manual alone.
 import { discounts, distance, extras, fares, hour, pass, passDistance, promoCodes, rateOf, services, shiftOf, types } from './company.mjs'
 import { rideText } from './notation.mjs'
+import { stopIndex } from './tally.mjs'
 
 export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
 export const share = (amount, percent) => Math.round(amount * percent / 100)
@@ -16,13 +17,20 @@ export const ticketsFor = (rides, party, edition) => rides.flatMap((ride) => par
   extras: [...person.extras, ...(ride.seats && !person.lap ? ['seat'] : [])],
 })))
 
+const segmentsOf = ({ service, from, to }) => stopIndex(service, to) - stopIndex(service, from)
+/** All segments take equally long, so a part of a divided ticket has its share by their number. */
+const partShare = (ticket) => (ticket.partOf ? segmentsOf(ticket) / segmentsOf(ticket.partOf) : 1)
+export const extrasPriceOf = (ticket, codes = ticket.extras) =>
+  sum(codes, (code) => Math.round(extrasPrice([code]) * (ticket.partOf?.extras.includes(code) ? partShare(ticket) : 1)))
+
 export function listPrice(ticket) {
   if (!ticket.fare || ticket.lap) return 0
+  if (ticket.partOf) return Math.round(listPrice(ticket.partOf) * partShare(ticket))
   const kilometres = distance(ticket.from, ticket.to) - (ticket.pass ? passDistance(ticket) : 0)
   return fareShare(fareShare(kilometres * ticket.rate, types[ticket.type]), fares[ticket.fare].product.percent)
 }
 
-export const fullPrice = (ticket) => listPrice(ticket) + extrasPrice(ticket.extras)
+export const fullPrice = (ticket) => listPrice(ticket) + extrasPriceOf(ticket)
 
 const earnsDiscounts = (ticket) => listPrice(ticket) > 0 && !ticket.pass && fares[ticket.fare].product.discounts !== false
 
@@ -50,7 +58,7 @@ const discountedFares = (tickets) => tickets.map((ticket) => fareShare(listPrice
 export const reachesMinimum = (tickets, promo) => sum(discountedFares(tickets)) >= (promoCodes[promo].minimum_total ?? 0)
 
 function total(tickets, farePrices, { percent_off: percent = 0, amount_off: amount = 0 } = {}) {
-  return Math.max(0, sum(farePrices) - share(sum(farePrices), percent) - amount) + sum(tickets, (ticket) => extrasPrice(ticket.extras))
+  return Math.max(0, sum(farePrices) - share(sum(farePrices), percent) - amount) + sum(tickets, (ticket) => extrasPriceOf(ticket))
 }
 
 /** The price of these tickets in one purchase. */

@@ -13,6 +13,7 @@ const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
 // A connection that only a delay makes possible is not sold.
 const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides)
   || rides.some((ride, i) => i > 0 && tally.scheduled(ride, ride.from) - tally.scheduled(rides[i - 1], rides[i - 1].to) < connectionMinutes * minute)
+const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => !tally.runs(ride))
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
 const isAfterSale = (_, { given }) => Boolean(given)
 const leavesLapChild = (_, { booking }) => booking?.tickets.some((ticket) => ticket.lap)
@@ -37,8 +38,9 @@ const reasons = {
   product_sold_out: someRide((tally, ride, { party }) => ride.fare && tally.freeContingent(ride, ride.fare) < party.length),
   product_not_offered: someRide((_, { fare }, { via }) => via === 'waitlist' && fares[fare]?.product.capacity),
   departed: (world, request) => someRide((tally, ride) => tally.hasLeft(ride))(world, request) || hasLeft(world, request),
-  departure_cancelled: someRide((tally, ride) => !tally.runs(ride)),
-  not_served: someRide((tally, ride, { via }) => !tally.runs(ride) || (via === 'watch' && tally.hasLeft(ride))),
+  departure_cancelled: isNotRun,
+  past_date: ({ tally }, { kind, given }) => kind === 'extras' && given.some((ticket) => ticket.day < tally.today),
+  not_served: (world, request) => isNotRun(world, request) || (request.via === 'watch' && request.rides.some(world.tally.hasLeft)),
   not_assigned: someRide((tally, ride) => tally.hasLeft(ride) || ride.day >= tally.today + 7),
   not_on_sale: isBeyondPresale,
   not_on_sale_yet: isBeyondPresale,

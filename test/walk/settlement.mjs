@@ -1,6 +1,6 @@
 // What a refund, a change or other extras should cost: the price of what remains, less that of what was there, plus fees.
 import { day, hour, services } from './company.mjs'
-import { directPrice, extrasPrice, fullPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
+import { directPrice, extrasPriceOf, fullPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
 import { stopIndex } from './tally.mjs'
 import { isSameRide, rideOf } from './world.mjs'
 
@@ -20,7 +20,7 @@ function isBounded(tally, route, booked) {
 function droppedExtras(ticket, received) {
   const own = received.filter((each) => each.who === ticket.who)
   const successors = own.some((each) => isSameRide(each, ticket)) ? own.filter((each) => isSameRide(each, ticket)) : own
-  return extrasPrice(ticket.extras.filter((code) => code !== 'seat' && !successors.some((each) => each.extras.includes(code))))
+  return extrasPriceOf(ticket, ticket.extras.filter((code) => code !== 'seat' && !successors.some((each) => each.extras.includes(code))))
 }
 
 /** The fees for the tickets that one passenger gives up. */

@@ -18,6 +18,12 @@ export class Tally {
   report = undefined
   /** By departure: the stops between which it still runs, or null if it is cancelled. */
   cuts = new Map()
+  /** By departure, then by station: the {arrival, departure} minutes that a breakdown has put in place of its delay. */
+  stopDelays = new Map()
+  /** By departure: the seats of a vehicle that has taken over, and the stop where it did. */
+  swaps = new Map()
+  /** The departures whose coach is blocked. */
+  blocked = new Set()
   /** By departure, then by id: every ticket that the server has shown. */
   #tickets = new Map()
 
@@ -35,8 +41,13 @@ export class Tally {
 
   exists = (run) => run.service in feedServices || runOf(run) in this.edition.shifts
   delay = (ride) => this.delays.get(runOf(ride)) ?? (this.report && runOf(this.report.run) === runOf(ride) ? this.report.minutes : 0)
-  departs = (ride) => this.scheduled(ride, ride.from) + this.delay(ride) * minute
-  arrives = (ride) => this.scheduled(ride, ride.to) + this.delay(ride) * minute
+  delayAt = (run, station, event) => this.stopDelays.get(runOf(run))?.[station][event] ?? this.delay(run)
+  departs = (ride) => this.scheduled(ride, ride.from) + this.delayAt(ride, ride.from, 'departure') * minute
+  arrives = (ride) => this.scheduled(ride, ride.to) + this.delayAt(ride, ride.to, 'arrival') * minute
+  isClosed = (run) => this.scheduled(run, services[run.service].at(-1).station) + dayLength <= this.now()
+  /** Whether the ticket can be travelled. */
+  carries = (ticket) => this.runs(ticket) && !ticket.isUnseated
+  seatsOf = (run) => this.swaps.get(runOf(run))?.seats ?? seats
   timeLeft = (ride) => this.departs(ride) - this.now()
   /** Refund terms count from it, and an early coach does not shorten them. */
   deadline = (ride) => Math.max(this.departs(ride), this.scheduled(ride, ride.from))
@@ -44,7 +55,7 @@ export class Tally {
   hasLeft = (ride) => this.timeLeft(ride) < 0
   isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
   connects = (rides) => rides.every((ride, i) => i === 0
-    || this.departs(ride) - this.arrives(rides[i - 1]) >= (runOf(ride) === runOf(rides[i - 1]) ? 0 : connectionMinutes * minute))
+    || this.departs(ride) - this.arrives(rides[i - 1]) >= (runOf(ride) === runOf(rides[i - 1]) || ride.isContinuation ? 0 : connectionMinutes * minute))
 
   runs(ride) {
     const cut = this.cuts.get(runOf(ride))
@@ -79,20 +90,21 @@ export class Tally {
   }
 
   freeSeats(ride) {
+    if (this.blocked.has(runOf(ride))) return []
     const taken = this.held(ride).filter((ticket) => overlaps(ticket, ride)).map((ticket) => ticket.seat)
-    return seats.filter((seat) => !taken.includes(seat))
+    return this.seatsOf(ride).filter((seat) => !taken.includes(seat))
   }
 
   /** The seats that a buyer gets whatever the counter has sold of its quota. */
   certainSeats(ride, atCounter) {
     const isLimited = !atCounter && ride.service === counterQuota.service
-    return Math.max(0, this.freeSeats(ride).length - (isLimited ? seats.length * counterQuota.percent / 100 : 0))
+    return Math.max(0, this.freeSeats(ride).length - (isLimited ? this.seatsOf(ride).length * counterQuota.percent / 100 : 0))
   }
 
   /** The places of an extra that are free on every segment of the ride. */
   freeExtras(ride, code) {
     const calls = services[ride.service].slice(stopIndex(ride.service, ride.from), stopIndex(ride.service, ride.to) + 1)
-    const users = this.held(ride).filter((ticket) => ticket.extras.includes(code))
+    const users = this.held(ride).filter((ticket) => ticket.extras.includes(code) && !ticket.isUnseated)
     const loads = calls.slice(1).map((call, i) => users.filter((user) => overlaps(user, { ...ride, from: calls[i].station, to: call.station })).length)
     return (extras[code].capacity ?? Infinity) - Math.max(...loads)
   }

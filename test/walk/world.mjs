@@ -3,7 +3,7 @@ import { dateOf, day, epoch, rateOf, seatClass, shiftOf } from './company.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { isExplained } from './refusals.mjs'
 import { Refusal, until } from './stage.mjs'
-import { isHeld, Tally } from './tally.mjs'
+import { isHeld, stopIndex, Tally } from './tally.mjs'
 
 const passRefusals = ['pass_not_valid', 'pass_used_up', 'pass_blocked', 'journey_conflict', 'ticket_exists']
 const dayOfId = (id) => Math.floor((Date.UTC(id.slice(-8, -4), id.slice(-4, -2) - 1, id.slice(-2)) - epoch) / day)
@@ -63,7 +63,10 @@ export class Booking {
   get journeys() {
     return this.view.journeys.map((journey) => ({
       ...journey,
-      rides: journey.legs.map(rideOf),
+      rides: journey.legs.map((leg) => {
+        const { isContinuation, isUnseated } = this.tickets.find(({ id }) => id === leg.ticket_ids[0])
+        return { ...rideOf(leg), isContinuation, isUnseated }
+      }),
       tickets: journey.passengers.flatMap((person) => person.ticket_ids).map((id) => this.tickets.find((ticket) => ticket.id === id)),
     }))
   }
@@ -117,7 +120,7 @@ export class World {
 
   /** The bookings that may still change. */
   get open() {
-    const isAhead = (ticket) => isHeld(ticket) && this.tally.arrives(ticket) > this.tally.now() - day
+    const isAhead = (ticket) => isHeld(ticket) && (this.tally.arrives(ticket) > this.tally.now() - day || !this.tally.carries(ticket))
     return [...this.bookings.values()].filter((booking) => booking.unpaidOrder || booking.isWaiting || booking.tickets.some(isAhead))
   }
 
@@ -147,7 +150,7 @@ export class World {
         service: shown.service, day: dayOfId(shown.departure_id), from: shown.from.code, to: shown.to.code,
         id: shown.ticket_id, order: order.order_id, status: shown.status, seat: shown.seat, price: shown.price.amount,
         who: shown.passenger.name[0] ?? known.get(shown.ticket_id)?.who ?? nameless(order, i),
-        type: shown.passenger.type, lap: shown.place === 'lap',
+        type: shown.passenger.type, lap: shown.place === 'lap', isUnseated: shown.place === 'none',
         fare: shown.product?.code, pass: shown.pass?.pass_id,
         extras: (shown.extras ?? []).map(({ code }) => code).sort(), nonRefundable: shown.non_refundable?.amount ?? 0,
         kept: shown.discounts?.find(({ kind }) => kind === 'kept')?.amount.amount ?? 0,
@@ -156,12 +159,19 @@ export class World {
       }
       // A ticket that is only reissued or moved keeps its price list, and one from the waitlist has that of the request.
       const isOriginal = (old) => old && isSameRide(isMoved ? { ...old, service: ticket.service, day: ticket.day } : old, ticket)
-      const original = known.get(ticket.id) ?? ticket.replaces.map((id) => known.get(id)).find(isOriginal)
+      const old = ticket.replaces.map((id) => known.get(id))
+      // A breakdown divides a ticket at a stop, and each part has its share of the price.
+      const whole = isMoved && !known.has(ticket.id) && order.legs.length > 1 ? old.find((each) => each.who === ticket.who && isPartOf(ticket, each)) : undefined
+      const original = known.get(ticket.id) ?? whole ?? old.find(isOriginal)
       const isReissued = known.has(ticket.id) || isMoved || ticket.replaces.length === order.tickets.length
       ticket.rate = (isReissued ? original?.rate : undefined) ?? rateOf(order.waits_for ? booking.edition : this.tally.edition, ticket)
       ticket.shift = known.get(ticket.id)?.shift ?? shiftOf(this.tally.edition, ticket)
+      ticket.isContinuation = known.get(ticket.id)?.isContinuation ?? (Boolean(whole) && shown.leg > 1)
+      const divided = isReissued ? original?.partOf ?? whole : undefined
+      ticket.partOf = divided && { ...divided, extras: divided.extras.filter((code) => ticket.extras.includes(code)) }
+      ticket.isVeryLate = known.get(ticket.id)?.isVeryLate
       ticket.isOwed = original?.isOwed
-      ticket.takesNoRide = original?.takesNoRide
+      ticket.takesNoRide = original?.takesNoRide || (Boolean(whole?.pass) && !ticket.isContinuation && ticket.to !== whole.to)
       known.set(ticket.id, ticket)
       this.tally.record(ticket)
       return ticket
@@ -246,5 +256,8 @@ export class World {
     return map?.free === this.tally.freeSeats(wish).length
   }
 }
+
+const isPartOf = ({ from, to }, whole) =>
+  stopIndex(whole.service, whole.from) <= stopIndex(whole.service, from) && stopIndex(whole.service, to) <= stopIndex(whole.service, whole.to)
 
 export const isSameRide = (a, b) => a.who === b.who && rideText(a) === rideText(b) && a.fare === b.fare

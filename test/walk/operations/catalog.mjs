@@ -68,7 +68,7 @@ async function departuresOf({ call }, day) {
 }
 
 /** Takes `edition` as the one in force, and reads the ids, offers and drivers of the coming days. */
-async function adopt(world, edition, byOperator) {
+export async function adopt(world, edition, byOperator) {
   const { tally } = world
   tally.edition = edition
   // Parallel requests would each sign in anew.

@@ -159,9 +159,10 @@ export const corrections = {
       await stage.restartAt(stage.clock.now() + 40 * day, 'kill')
       // Guests who never paid are erased by then.
       for (const { isGuest, owner } of world.bookings.values()) if (isGuest) stage.tokens.delete(owner)
-      await until('holds and waitlist requests to expire', async () => {
-        await world.readAll(open.filter((booking) => booking.unpaidOrder || booking.isWaiting))
-        return !open.some((booking) => booking.unpaidOrder || booking.isWaiting)
+      const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || !booking.live.every(world.tally.carries)
+      await until('holds, waitlist requests and kept tickets to end', async () => {
+        await world.readAll(open.filter(isPending))
+        return !open.some(isPending)
       })
       return {}
     },

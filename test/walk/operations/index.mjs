@@ -15,5 +15,9 @@ import { passes } from './passes.mjs'
 import { reading } from './reading.mjs'
 import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
+import { travel } from './travel.mjs'
 
-export const operations = { ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery }
+export const operations = {
+  ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery,
+  ...travel,
+}

@@ -13,7 +13,7 @@ function misbelief({ tally, stage }, booking) {
   if (!emails.some(({ hasPdf }) => hasPdf)) return 'no email has the tickets'
   // The offer of compensation speaks only of journeys that are over.
   const { text } = emails.findLast(({ subject }) => !/^(You are due|您可领取)/.test(subject))
-  return booking.live.filter((ticket) => tally.isOnSale(ticket) && !ticket.checkedIn).map((ticket) => {
+  return booking.live.filter((ticket) => tally.isOnSale(ticket) && !ticket.checkedIn && !ticket.isUnseated).map((ticket) => {
     const times = [0, ...untoldMinutes[tally.delay(ticket)] ?? []].map((minutes) => clockTime(tally.departs(ticket) + minutes * minute))
     const isTold = times.some((time) => text.includes(time)) && text.includes(ticket.seat ?? '')
     return !isTold && `${rideText(ticket)} leaves at ${times[0]} with seat ${ticket.seat}, but the last email says:\n${text}`

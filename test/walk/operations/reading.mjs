@@ -115,7 +115,7 @@ export const reading = {
       const actions = booking.view.actions.find((each) => each.ticket_id === ticket.id)
       const seat = world.tally.freeSeats(ticket).at(-1)
       const reseat = { ticket_ids: [ticket.id], legs: [world.leg({ ...ticket, fare: undefined, seats: [seat] })] }
-      const canReseat = actions && seat && !ticket.lap && world.tally.certainSeats(ticket) > 0
+      const canReseat = actions && seat && !ticket.lap && !ticket.isUnseated && world.tally.certainSeats(ticket) > 0
       return { ticket, refund, terms, actions, seat: canReseat && await quote('change', reseat) }
     },
   },
@@ -158,6 +158,12 @@ export const reading = {
       const { totals: { income } } = await report(world, 'revenue')
       figures.push(['the revenue report', income.amount, sum(bookings.filter((each) => !each.isWaiting && !each.unpaidOrder), ({ net }) => net)])
       figures.push(...staffFigures(world, await report(world, 'staff')))
+      for (const { code, uses } of (await call('boss', 'GET', 'admin/promo-codes')).promo_codes) {
+        const buyers = bookings.filter(({ view }) => view.orders[0].promo_code === code)
+        const isLost = ({ view: { journeys } }) => journeys.length > 0 && journeys.every(({ status }) => status === 'cancelled')
+        const [least, most] = [buyers.filter(({ live }) => live.length > 0), buyers.filter((each) => !isLost(each))]
+        figures.push([`the uses of ${code}`, uses, Math.min(Math.max(uses, least.length), most.length)])
+      }
       const { days } = await call('auditor', 'GET', 'admin/closed-days')
       return { figures, closedDays: days.filter(({ day }) => day < dateOf(world.tally.today)) }
     },

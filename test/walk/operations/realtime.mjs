@@ -17,8 +17,9 @@ function updateOf(tally, run, minutes) {
 
 /** Until a departure is due, it returns to what staff announced. Later its last times stay. */
 function drop(tally) {
-  const { run, beneath } = tally.report
-  const isDue = tally.scheduled(run, callsOf(run)[0].station) + Math.min(tally.delay(run), 0) * minute <= tally.now()
+  const { run, beneath, stopsBeneath } = tally.report
+  const isDue = tally.scheduled(run, callsOf(run)[0].station) + Math.min(tally.delayAt(run, callsOf(run)[0].station, 'departure'), 0) * minute <= tally.now()
+  if (!tally.delays.has(runOf(run)) && !isDue) tally.stopDelays.set(runOf(run), stopsBeneath)
   if (!tally.delays.has(runOf(run))) tally.delays.set(runOf(run), isDue ? tally.delay(run) : beneath)
   tally.report = undefined
 }
@@ -38,7 +39,8 @@ export const realtime = {
       const addedDelay = minutes - tally.delay(run)
       const changed = [run, tally.report?.run ?? run].map(runOf)
       if (tally.report) drop(tally)
-      tally.report = { run, minutes, beneath: tally.delay(run) }
+      tally.report = { run, minutes, beneath: tally.delay(run), stopsBeneath: tally.stopDelays.get(runOf(run)) }
+      tally.stopDelays.delete(runOf(run))
       tally.delays.delete(runOf(run))
       const isAffected = (ticket) => isHeld(ticket) && changed.includes(runOf(ticket))
       await world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
