@@ -140,14 +140,14 @@ seats_blocked block_free_seats(sale const& s, departure_row const& row) {
   auto map = block_map{&row, train->segments()};
   for (auto const& blocked : row.blocked_coaches) {
     for (auto const& of : coaches.classes) {
-      for (auto seat = std::uint16_t{0}; seat < of.seats.size(); ++seat) {
+      for (auto seat = std::size_t{0}; seat < of.seats.size(); ++seat) {
         if (!is_same_number(coaches.coaches[of.seats[seat].coach].number, blocked.coach) ||
             std::ranges::binary_search(blocked.released, of.seats[seat].label)) {
           continue;
         }
         for (auto i = std::size_t{0}; i < train->segments(); ++i) {
           if (std::ranges::binary_search(blocked.leaving, train->calls[i].at)) {
-            map.set({of.place_class, seat_index{seat}}, i, i + 1, true);
+            map.set({of.place_class, static_cast<seat_index>(seat)}, i, i + 1, true);
           }
         }
       }

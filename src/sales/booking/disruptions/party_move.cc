@@ -263,8 +263,8 @@ party_move move_party(
   auto events = std::vector<event>{};
   add_openings(s.rules, {&*place, 1}, events);
   auto const all = ticket_indices(~std::uint64_t{0} >> (64 - tickets.size()));
-  auto const id =
-      add_exchange(b, s, party, {.money = {}, .tickets = std::move(tickets)}, now, events);
+  auto const id = add_exchange(
+      b, s, party, {.order = {}, .money = {}, .tickets = std::move(tickets)}, now, events);
   keep_fee_free(id, all, events);  // the passengers did not choose this departure
   return events;
 }
@@ -292,14 +292,16 @@ party_move split_party(book const& b,
   }
   auto const all = ~std::uint64_t{0} >> (64 - tickets.size());
   auto const of_rest = all >> origins.size() << origins.size();
-  auto const id =
-      add_exchange(b, s, party, {.money = {}, .tickets = std::move(tickets)}, now, events);
+  auto const id = add_exchange(
+      b, s, party, {.order = {}, .money = {}, .tickets = std::move(tickets)}, now, events);
   auto free = onward ? of_rest : 0;
-  for (auto i = std::uint8_t{0}; i < origins.size(); ++i) {
+  for (auto i = std::size_t{0}; i < origins.size(); ++i) {
     auto const old = b.ticket(origins[i]);
     if (old.checked_in) {
-      events.emplace_back(
-          ticket_checked_in{.departure = row.id, .order = id, .ticket = i, .seen_at = now});
+      events.emplace_back(ticket_checked_in{.departure = row.id,
+                                            .order = id,
+                                            .ticket = static_cast<std::uint8_t>(i),
+                                            .seen_at = now});
     } else if (!has_boarded(b, old, now)) {
       free |= ticket_bit(i);
     }

@@ -11,6 +11,7 @@
 #include "catalog/timetable/position.h"
 #include "platform/base/await_result.h"
 #include "retail/documents/ticket_seal.h"
+#include "sales/command/boarding_passes.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
