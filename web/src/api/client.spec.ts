@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { connectChallenges, connectSession, get, post, remove, url } from './client'
-import { silenceFor, silenceMs } from './deadline'
+import { fetchInTime, silenceFor, silenceMs } from './deadline'
 import { followEvents } from './eventStream'
 import { ApiError, asProblem } from './problem'
 
@@ -208,6 +208,13 @@ describe('a stalled connection', () => {
     expect(outcome).toHaveBeenCalledWith(expect.objectContaining({ timeout: 'read' }))
   })
 
+  it("returns the browser's own response, with its body unread", async () => {
+    const response = new Response('text')
+    fetched.mockResolvedValue(response)
+    expect(await fetchInTime('/')).toBe(response)
+    expect(await response.text()).toBe('text')
+  })
+
   it('gives jobs and documents longer, but not the driver', () => {
     const paths = ['/admin/driver/departures', '/orders/a/tickets.pdf', '/admin/orders', '/admin/catalog/drafts/d/activation', '/admin/order-export']
     expect(paths.map(silenceFor)).toEqual([silenceMs.usual, silenceMs.slow, silenceMs.slow, silenceMs.job, silenceMs.job])
@@ -215,7 +222,7 @@ describe('a stalled connection', () => {
 
   it('connects again to a public stream that falls silent, until it is refused', async () => {
     const event = new TextEncoder().encode('event: availability\ndata: 1\n\n')
-    fetched.mockResolvedValueOnce(new Response(new ReadableStream({ start: (body) => body.enqueue(event) }))).mockResolvedValue(answer(404))
+    fetched.mockResolvedValueOnce(new Response(new ReadableStream({ start: (body) => body.enqueue(event) }), { headers: { 'content-type': 'text/event-stream' } })).mockResolvedValue(answer(404))
     const onEvent = vi.fn()
     const ended = followEvents('/stream', new AbortController().signal, onEvent)
     await vi.runAllTimersAsync()

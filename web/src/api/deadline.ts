@@ -22,7 +22,8 @@ export function silenceFor(path: string): number {
 // To callers it is a network failure. Only its text differs.
 export const timeoutError = (method = 'GET'): ApiError => new ApiError({ ...networkProblem, timeout: method === 'GET' ? 'read' : 'write' })
 
-// fetch, which rejects with timeoutError once the server has been silent for `ms`. So does reading the body.
+// fetch, which rejects with timeoutError once the server has been silent for `ms`. It resolves when the whole body is there.
+// For an event stream it resolves at the headers, and reading the body has the deadline.
 export async function fetchInTime(address: string, init: RequestInit = {}, ms = silenceMs.usual): Promise<Response> {
   const controller = new AbortController()
   const { signal } = init
@@ -39,9 +40,13 @@ export async function fetchInTime(address: string, init: RequestInit = {}, ms = 
   }
 
   const response = await inTime(fetch(address, { ...init, signal: controller.signal }))
-  // A browser may give these statuses an empty body, but lets no Response be made with one.
-  const reader = [204, 304].includes(response.status) ? undefined : response.body?.getReader()
-  if (!reader) return release(), response
+  if (!response.body || !response.headers.get('content-type')?.startsWith('text/event-stream')) {
+    // A copy is read, because Chromium often records a request as cancelled if its own body is read in parts.
+    const copy = response.clone().body?.getReader()
+    while (copy && !(await inTime(copy.read())).done);
+    return release(), response
+  }
+  const reader = response.body.getReader()
   const body = new ReadableStream<Uint8Array>({
     async pull(out) {
       const part = await inTime(reader.read())

@@ -24,8 +24,7 @@ async function visit({ browser = ['de'], languages = ['en', 'zh', 'de', 'fr', 'e
     const name = /locales\/(.*)\.json/.exec(url)?.[1]
     if (name) requested.push(name)
     const body = name ? catalog(name) : url.endsWith('/settings') ? { languages, modes } : { texts }
-    const ok = !failing?.test(url)
-    return { ok, status: ok ? 200 : 502, headers: new Headers(), json: async () => (ok ? body : {}) }
+    return failing?.test(url) ? new Response('{}', { status: 502 }) : new Response(JSON.stringify(body))
   })
   const shop = { ...(await import('.')), ...(await import('./shopLanguage')), ...(await import('./serverTexts')), ...(await import('./format')), ...(await import('./placeName')) }
   await shop.startShopLanguage()

@@ -27,7 +27,7 @@ beforeEach(async () => {
   vi.stubGlobal('fetch', async (url: string) => {
     const orders = passes.map((card, index) => sampleOrder({ order_id: `pass${index}`, card }))
     const body = { extras: url.includes('/no-bikes/') ? [] : [sampleExtra()], orders, products: [] }
-    return { ok: true, status: 200, headers: new Headers(), json: async () => body }
+    return new Response(JSON.stringify(body))
   })
   sessionStorage.clear()
   localStorage.clear()
