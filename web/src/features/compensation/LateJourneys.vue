@@ -11,7 +11,9 @@ import { clockTime, dayOf, dayText, duration, listText, money } from '@/i18n/for
 import { placeName } from '@/i18n/placeName'
 import { reasonText } from '@/i18n/serverTexts'
 import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { givesUpFreeRefund } from './freeRefund'
 
 const { booking, asStaff, readOnly } = defineProps<{ booking: Booking; asStaff?: boolean; readOnly?: boolean }>()
 const emit = defineEmits<{ claimed: [] }>()
@@ -61,6 +63,7 @@ const isWorthSaying = ({ code }: NonNullable<Schemas['LateJourney']['refusal']>)
       </UiButton>
     </div>
     <div v-if="data.due.amount && !readOnly" class="space-y-2">
+      <UiNotice v-if="givesUpFreeRefund(booking, data)" tone="warn">{{ $t('compensation.refundInstead') }}</UiNotice>
       <UiButton variant="primary" :pending="claim.pending.value" @click="claim.run">{{ $t('compensation.claim', { amount: money(data.due) }) }}</UiButton>
       <p class="text-sm text-muted">{{ $t('compensation.final') }}</p>
     </div>
