@@ -3,6 +3,7 @@ import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import * as client from '@/api/client'
 import type { Booking, Schemas, TicketAction } from '@/api/types'
+import { addConsoleMessages } from '@/console/i18n'
 import { refusedAction, sampleActions, sampleBooking, sampleJourney, sampleJourneyLeg, sampleTicket, yuan } from '@/test-samples'
 import LateJourneys from './LateJourneys.vue'
 
@@ -47,4 +48,11 @@ it.each([
   const text = (await shown(booking)).text()
   expect(text).toContain('Claim ¥138')
   expect(text).not.toContain('did not travel')
+})
+
+it('speaks to staff about the passenger', async () => {
+  addConsoleMessages()
+  const text = (await shown(withSecondTicket(free), true)).text()
+  expect(text).toMatch(/The passenger is due ¥138.*whether the passenger travelled.*the way the passenger paid/)
+  expect(text).not.toMatch(/You are due|you did not travel|you paid/)
 })

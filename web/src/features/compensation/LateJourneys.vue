@@ -19,6 +19,8 @@ const { booking, asStaff, readOnly } = defineProps<{ booking: Booking; asStaff?:
 const emit = defineEmits<{ claimed: [] }>()
 
 const base = computed(() => (asStaff ? '/admin/bookings/{reference}' : '/bookings/{reference}'))
+// The texts that address their reader.
+const section = computed(() => (asStaff ? 'c.compensation.forStaff' : 'compensation'))
 const path = computed(() => ({ reference: booking.booking_id }))
 const { data, loadQuietly } = useLoad((signal) => get(`${base.value}/compensation`, { path: path.value, signal }))
 watch(() => booking, loadQuietly, { immediate: true })
@@ -55,7 +57,7 @@ const isWorthSaying = ({ code }: NonNullable<Schemas['LateJourney']['refusal']>)
       </p>
       <p v-if="journey.paid.amount" role="status">{{ $t('compensation.paid', { amount: money(journey.paid) }) }}</p>
       <p v-if="journey.claim_until">
-        {{ $t(journey.automatic ? 'compensation.automatic' : 'compensation.due', { amount: money(journey.due), time: timeText(journey.claim_until) }) }}
+        {{ $t(`${section}.${journey.automatic ? 'automatic' : 'due'}`, { amount: money(journey.due), time: timeText(journey.claim_until) }) }}
       </p>
       <p v-else-if="journey.refusal && isWorthSaying(journey.refusal)">{{ reasonText({ zh: journey.refusal.detail_zh, en: journey.refusal.detail }, journey.refusal.code) }}</p>
       <UiButton v-if="!readOnly" variant="quiet" class="-mx-2 px-2!" :disabled="certificate.pending.value" @click="certificate.run(journey.journey_id)">
@@ -63,9 +65,9 @@ const isWorthSaying = ({ code }: NonNullable<Schemas['LateJourney']['refusal']>)
       </UiButton>
     </div>
     <div v-if="data.due.amount && !readOnly" class="space-y-2">
-      <UiNotice v-if="givesUpFreeRefund(booking, data)" tone="warn">{{ $t('compensation.refundInstead') }}</UiNotice>
+      <UiNotice v-if="givesUpFreeRefund(booking, data)" tone="warn">{{ $t(`${section}.refundInstead`) }}</UiNotice>
       <UiButton variant="primary" :pending="claim.pending.value" @click="claim.run">{{ $t('compensation.claim', { amount: money(data.due) }) }}</UiButton>
-      <p class="text-sm text-muted">{{ $t('compensation.final') }}</p>
+      <p class="text-sm text-muted">{{ $t(`${section}.final`) }}</p>
     </div>
     <UiProblem :problem="claim.problem.value ?? certificate.problem.value" />
   </section>

@@ -14,6 +14,12 @@ export default {
     settled: 'Paid',
     lapsed: 'No longer due',
   },
+  forStaff: {
+    due: 'The passenger is due {amount}, which can be claimed until {time}.',
+    automatic: 'The passenger is due {amount}. It will be paid automatically, or you can claim it for them now.',
+    refundInstead: 'Ask whether the passenger travelled. If not, give the full refund instead: after the claim, it is no longer possible.',
+    final: 'It goes back the way the passenger paid, or as a voucher for a pass. The tickets can then no longer be refunded or changed.',
+  },
   cause: 'Cause',
   causeIs: 'Cause of a delay or cancellation: {cause}',
   noCause: 'None recorded',

@@ -12,6 +12,12 @@ export default {
     settled: '已发放',
     lapsed: '已失效',
   },
+  forStaff: {
+    due: '旅客可获补偿 {amount}，须在 {time} 之前领取。',
+    automatic: '旅客可获补偿 {amount}。系统会自动发放，也可以现在代旅客领取。',
+    refundInstead: '请先确认旅客是否已乘车。如未乘车，请改为办理全额退票；领取补偿后将不能再退票。',
+    final: '补偿按旅客的原支付方式退回；使用通票的行程以代金券发放。领取后车票不能再退票或改签。',
+  },
   cause: '原因',
   causeIs: '晚点或停运原因：{cause}',
   noCause: '未登记',
