@@ -1,6 +1,6 @@
 // What has gone wrong on a journey, one sentence for each cause. Passengers and staff read the same sentences.
 import type { Booking, BookingJourney, JourneyLeg, Order, OrderLeg } from '@/api/types'
-import { delayMinutes, earlyMinutes } from '@/features/order/orderLegs'
+import { delayMinutes, deviationOf } from '@/features/order/orderLegs'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { i18n } from '@/i18n'
@@ -25,7 +25,7 @@ const sentence = (cause: string, leg: OrderLeg, before?: OrderLeg): string =>
 function causesOnLeg(leg: JourneyLeg, before: JourneyLeg | undefined): string[] {
   // A journey's first train is missed because of the journey before it.
   const state = leg.state === 'missed' && !before ? 'missedFirst' : leg.state
-  const causes = [leg.schedule_change && 'retimed', earlyMinutes(leg) ? 'early' : leg.status === 'delayed' && 'delayed', state !== 'valid' && state]
+  const causes = [leg.schedule_change && 'retimed', deviationOf(leg), state !== 'valid' && state]
   return causes.flatMap((cause) => (cause ? sentence(cause, leg, before) : []))
 }
 

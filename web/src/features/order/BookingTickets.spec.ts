@@ -42,6 +42,13 @@ it('says that a train leaves early', () => {
   expect(view.find('[role=status]').text()).toMatch(/15 min early.*06:00–11:40/)
 })
 
+it('expects nothing of a late train that has arrived', () => {
+  vi.setSystemTime('2027-01-31T12:00:00+08:00')
+  const legs = [sampleJourneyLeg({ status: 'delayed', expected_arrives_at: '2026-12-31T12:00:00+08:00' })]
+  const view = mount(BookingTickets, { props: { booking: sampleBooking({ journeys: [sampleJourney({ legs })] }) } })
+  expect(view.find('[role=status]').text()).toContain('Ran about 20 min late: 31 Dec 06:15–12:00.')
+})
+
 it('says what to do when a refund would leave a child alone', async () => {
   const problem = { code: 'child_alone', status: 422, text: { zh: '儿童须与成人同行', en: 'A child travels with an adult' }, field: 'ticket_ids' }
   vi.spyOn(api, 'refundQuote').mockRejectedValue(new ApiError(problem))

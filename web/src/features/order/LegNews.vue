@@ -6,7 +6,7 @@ import { asItRuns } from '@/features/ticket/asItRuns'
 import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
-import { delayMinutes, earlyMinutes } from './orderLegs'
+import { delayMinutes, deviationOf, earlyMinutes } from './orderLegs'
 
 // What has changed on one leg since the sale. Shows nothing if nothing has. `isOpen`: it has tickets to give back.
 const { leg, isOpen } = defineProps<{ leg: JourneyLeg; isOpen: boolean }>()
@@ -32,8 +32,7 @@ const times = ({ departs_at, arrives_at }: Times) =>
     </p>
     <p v-if="cancelled">{{ $t('leg.cancelled', { mode: leg.mode }) }}</p>
     <template v-else>
-      <p v-if="early">{{ $t('leg.early', { delay: duration(early), times: times(now) }) }}</p>
-      <p v-else-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delayMinutes(leg)), times: times(now) }) }}</p>
+      <p v-if="deviationOf(leg)">{{ $t(`leg.${deviationOf(leg)}`, { delay: duration(early || delayMinutes(leg)), times: times(now) }) }}</p>
       <p v-if="leg.departure_platform">{{ $t('leg.platform', { mode: leg.mode, platform: leg.departure_platform }) }}</p>
       <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { mode: leg.mode, platform: leg.arrival_platform }) }}</p>
     </template>
