@@ -105,14 +105,34 @@ bool ended_with_its_departure(order_view const& order) {
          std::ranges::any_of(order.routes, [](auto const& each) { return each.status.cancelled; });
 }
 
-bool leaves_early(booking_update const& update, order_news const& news) {
+bool any_route(booking_update const& update, order_news const& news, auto const& matches) {
   auto const& routes = update.order(news.order).routes;
   for (auto i = std::size_t{0}; i < routes.size(); ++i) {
-    if ((news.tickets >> i & 1U) != 0 && routes[i].status.early_by > seconds{0}) {
+    if ((news.tickets >> i & 1U) != 0 && matches(routes[i])) {
       return true;
     }
   }
   return false;
+}
+
+// A delay may be announced for stops that the train has left, so a later time does not count.
+bool may_have_boarded(booking_update const& update) {
+  return std::ranges::any_of(update.news, [&](order_news const& news) {
+    return news.kind == letter_kind::train_delayed &&
+           any_route(update, news, [&](ticket_route const& route) {
+             return route.current().from.at - route.status.early_by <= news.at;
+           });
+  });
+}
+
+headline delay_headline(draft const& d, order_news const& news) {
+  auto const is_early = any_route(
+      d.update, news, [](ticket_route const& route) { return route.status.early_by > seconds{0}; });
+  auto const values = text_map{{"reference", d.reference()}};
+  auto const subject = is_early ? d.say("email.subject.early") : d.say("email.subject.delayed");
+  if (may_have_boarded(d.update)) return {subject, d.say("email.news.delayed_under_way", values)};
+  return {subject, is_early ? d.say("email.news.leaves_early", values)
+                            : d.say("email.news.delayed", values)};
 }
 
 headline train_headline(draft const& d, order_news const& news) {
@@ -127,12 +147,7 @@ headline train_headline(draft const& d, order_news const& news) {
     case letter_kind::order_moved:
       return move_headline(d, news);
     case letter_kind::train_delayed:
-      if (leaves_early(d.update, news)) {
-        return {d.say("email.subject.early"),
-                d.say("email.news.leaves_early", {{"reference", reference}})};
-      }
-      return {d.say("email.subject.delayed"),
-              d.say("email.news.delayed", {{"reference", reference}})};
+      return delay_headline(d, news);
     case letter_kind::platform_changed:
       return {d.say("email.subject.platform"),
               d.say("email.news.platform", {{"reference", reference}})};

@@ -232,6 +232,32 @@ TEST_F(letters_about_orders, say_that_a_train_leaves_early) {
   EXPECT_TRUE(email_says(all[0], "Departs: Sun 22 Nov 2026, 07:45 (expected, 15 min early)"));
 }
 
+TEST_F(letters_about_orders, give_no_advice_on_boarding_once_its_time_has_passed) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto const email_at = [&](seconds after_scheduled_departure) {
+    auto update = update_of(store_.find_booking(order_number(1)).value(),
+                            {{.kind = letter_kind::train_delayed, .order = order_number(1)}},
+                            *catalog_.current());
+    update.news.front().at =
+        update.first_order().routes.at(0).current().from.at + after_scheduled_departure;
+    return booking_email(update, world_.schedule, buyers_,
+                         {"alice@example.org", outbound::language::en});
+  };
+  auto const announce = [&](std::int32_t departure_s, std::int32_t arrival_s) {
+    told_of({departure_status_set{test::ticket_from_to(0, 0, 1).departure,
+                                  {{departure_s, arrival_s}, {}}},
+             order_affected{order_number(1), order_change::delayed, {0}, {}, true}});
+  };
+  announce(0, 3600);
+  EXPECT_TRUE(email_says(email_at(seconds{-60}), "get to the station early"));
+  EXPECT_FALSE(email_says(email_at(seconds{60}), "early"));
+  EXPECT_TRUE(email_says(email_at(seconds{60}), "About 1 h late"));
+  announce(-900, -900);
+  EXPECT_TRUE(email_says(email_at(seconds{-960}), "be ready to board"));
+  EXPECT_FALSE(email_says(email_at(seconds{-840}), "be ready to board"));
+}
+
 TEST_F(letters_about_orders, skip_the_hold_of_a_guest_and_call_that_of_an_account_unpaid) {
   buy(1, kAlice);
   auto const stopped = order_affected{order_number(1), order_change::not_running, {0}, {}, true};
