@@ -231,7 +231,8 @@ void add_amounts(draft& d) {
   }
   auto tables = std::vector<amount_rows>{};
   for (auto const& news : d.update.news) {
-    if (news.is_sale()) {
+    // A move costs nothing, so it has amounts to show only if money goes back.
+    if (news.is_sale() && (news.kind != letter_kind::order_moved || news.amount > minor_units{})) {
       tables.push_back(sale_rows(d, news));
     }
   }
@@ -242,6 +243,7 @@ void add_amounts(draft& d) {
     tables.push_back(refund_rows(d));
   }
   if (tables.empty()) {
+    if (d.update.kind() == letter_kind::order_moved) return;
     tables.push_back(booking_rows(d));
   }
   // Nothing was paid, as for a ride on a pass.

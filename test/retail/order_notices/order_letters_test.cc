@@ -595,6 +595,7 @@ TEST_F(letters_about_orders, tell_once_who_was_moved) {
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0].kind, letter_kind::order_moved);
   EXPECT_TRUE(email_says(all[0], "G2 Bton – Cton, Sun 22 Nov 2026, 10:00"));
+  EXPECT_FALSE(email_says(all[0], "Payment")) << "no money has changed hands";
 }
 
 TEST_F(letters_about_orders, tell_who_waited_what_came_of_it) {
