@@ -63,6 +63,7 @@ export default async function ({ open, step, t, server }) {
     await button(d('sell')).click()
     await page.locator('[data-tender=cash]').click()
     await visible(page.locator('[data-barcode] svg'))
+    assert.match(await page.locator('[data-barcode] figcaption').innerText(), /→[^]*\d\d:\d\d/)
     await driver.inspect('sold')
     await holdToCamera(await office.context.newPage(), await page.locator('[data-barcode] svg').evaluate((svg) => new XMLSerializer().serializeToString(svg)))
     await page.bringToFront()

@@ -18,7 +18,8 @@ const emit = defineEmits<{ voided: [] }>()
 const text = useGateText()
 const access = useAccessStore()
 const shown = ref<VoidableSale>()
-const places = (sale: VoidableSale) => run.passengers.filter(({ reference }) => reference === sale.reference).map(({ ticket }) => text.place(ticket)).join(' · ')
+const ticketsOf = (sale: VoidableSale) => run.passengers.filter(({ reference }) => reference === sale.reference).map(({ ticket }) => ticket)
+const places = (sale: VoidableSale) => ticketsOf(sale).map((ticket) => text.place(ticket)).join(' · ')
 
 async function voidSale(sale: VoidableSale) {
   if (await confirmVoid(run.departure_id, sale)) emit('voided')
@@ -37,6 +38,6 @@ async function voidSale(sale: VoidableSale) {
         <UiButton variant="danger" @click="voidSale(sale)">{{ $t('c.driver.sale.void') }}</UiButton>
       </li>
     </ul>
-    <UiDialog v-if="shown" :heading="shown.reference" @close="shown = undefined"><SoldTickets :order-id="shown.order_id" :reference="shown.reference" /></UiDialog>
+    <UiDialog v-if="shown" :heading="shown.reference" @close="shown = undefined"><SoldTickets :order-id="shown.order_id" :reference="shown.reference" :ride="ticketsOf(shown)[0]" /></UiDialog>
   </PageSection>
 </template>

@@ -48,7 +48,7 @@ async function voidSale() {
         <p class="text-2xl font-semibold">{{ sold.tickets.map((ticket) => placeText(ticket)).join(' · ') }}</p>
         <p class="font-mono text-lg" data-reference>{{ sold.reference }}</p>
       </div>
-      <SoldTickets :order-id="sold.order_id" :reference="sold.reference" />
+      <SoldTickets :order-id="sold.order_id" :reference="sold.reference" :ride="sold.tickets[0]" />
       <div class="sticky bottom-0 flex gap-2 bg-card py-2">
         <UiButton v-if="access.may('voidOnBoardSale')" variant="danger" @click="voidSale">{{ $t('c.driver.sale.void') }}</UiButton>
         <UiButton variant="primary" class="min-h-14 grow" @click="$emit('close')">{{ $t('c.driver.sale.finish') }}</UiButton>

@@ -10,10 +10,14 @@ import { passengerLanguage } from '../counter/passengerLanguage'
 import PassengerLanguageSelect from '../counter/PassengerLanguageSelect.vue'
 import PaperSelect from '../counter/PaperSelect.vue'
 import { usePrinter } from '../counter/usePrinter'
+import type { BoardingTicket } from '../gate/api'
+import { useGateText } from '../gate/useGateText'
 import { driverApi } from './api'
 
-const { orderId, reference } = defineProps<{ orderId: string; reference: string }>()
+// `ride`: any of its tickets, since a sale on board is for one ride.
+const { orderId, reference } = defineProps<{ orderId: string; reference: string; ride?: Pick<BoardingTicket, 'from' | 'to' | 'service' | 'departs_at'> }>()
 
+const text = useGateText()
 const access = useAccessStore()
 const barcodes = useResource(async (signal) => (access.may('getOnBoardBarcodes') ? driverApi.barcodes(orderId, signal) : []))
 const { print, pending, problem } = usePrinter(() => reference, (query) => driverApi.ticketsPdf(orderId, { ...query, lang: passengerLanguage.value }))
@@ -25,7 +29,13 @@ const { print, pending, problem } = usePrinter(() => reference, (query) => drive
     <p v-if="barcodes.data?.length" class="text-center text-muted">{{ $t('c.driver.sale.photograph') }}</p>
     <figure v-for="({ ticket_id, svg }, index) in barcodes.data" :key="ticket_id" class="text-center" data-barcode>
       <CodePicture :svg="svg" :label="$t('c.driver.sale.barcode', { number: index + 1, count: barcodes.data!.length })" class="mx-auto size-64 rounded-xl p-2" />
-      <figcaption v-if="barcodes.data!.length > 1" class="text-sm text-muted">{{ index + 1 }} / {{ barcodes.data!.length }}</figcaption>
+      <figcaption>
+        <template v-if="ride">
+          <p class="font-semibold wrap-anywhere">{{ text.route(ride) }}</p>
+          <p>{{ text.train(ride) }}</p>
+        </template>
+        <p v-if="barcodes.data!.length > 1" class="text-sm text-muted">{{ index + 1 }} / {{ barcodes.data!.length }}</p>
+      </figcaption>
     </figure>
     <div v-if="access.may('printOnBoardTickets')" class="flex flex-wrap gap-2">
       <UiButton class="grow" :pending="pending" @click="print()"><Printer class="size-4" aria-hidden="true" />{{ $t('c.ui.print') }}</UiButton>

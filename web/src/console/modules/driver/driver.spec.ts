@@ -152,6 +152,14 @@ it('repeats an unanswered sale under its own id after the departure has got anot
   sessionStorage.clear()
 })
 
+it('shows the route and date with the barcode of a sale', async () => {
+  await signInWith('markBoarding', 'voidOnBoardSale', 'getOnBoardBarcodes')
+  vi.spyOn(driverApi, 'barcodes').mockResolvedValue([{ ticket_id: 'abc-1', svg: '<svg></svg>' }])
+  const { view, press } = await opened({ voidable_sales: [{ order_id: 'abc', reference: 'KKKK-MMMM', total: { amount: 900, currency: 'EUR' } }] })
+  await press('Ticket')
+  expect(view.get('[data-barcode]').text()).toMatch(/Beijing South → Shanghai Hongqiao.*G101 · 31 Dec 08:00/)
+})
+
 describe('a pass without a reservation', () => {
   const passes = ['p1', 'p2'].map((pass_id) => ({ pass_id }))
   const pass_boarding = { groups: [{ class: 'second', boards: [0, 1], alights: [1, 2], passes }], free: [{ class: 'second', from: 1, counts: [1] }] }

@@ -47,7 +47,7 @@ export function useGateText() {
     route,
     place: usePlaceText(),
     className: useClassName(),
-    train: ({ service, departs_at }: BoardingTicket) => [service, departs_at && time(departs_at)].filter(Boolean).join(' · '),
+    train: ({ service, departs_at }: Pick<BoardingTicket, 'service' | 'departs_at'>) => [service, departs_at && time(departs_at)].filter(Boolean).join(' · '),
     departure: (departure: DepartureSummary) => `${departure.service} · ${time(departure.departsAt)} · ${route(departure)}`,
     reason: explain('reasons'),
     conflict: explain('conflictReasons'),
