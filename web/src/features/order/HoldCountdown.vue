@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { useCountdown } from '@/composables/useCountdown'
 
-const { until } = defineProps<{ until: string }>()
+const { until, label = 'order.timeLeft' } = defineProps<{ until: string; label?: 'order.timeLeft' | 'order.timeLeftToConfirm' }>()
 const emit = defineEmits<{ over: [] }>()
 
 const { seconds, text } = useCountdown(() => until)
@@ -23,10 +23,10 @@ watch(
 
 <template>
   <div>
-    <p class="text-sm text-muted">{{ $t('order.timeLeft') }}</p>
+    <p class="text-sm text-muted">{{ $t(label) }}</p>
     <p
       role="timer"
-      :aria-label="$t('order.timeLeft')"
+      :aria-label="$t(label)"
       class="text-4xl font-semibold tracking-tight"
       :class="seconds < 60 ? 'text-danger' : 'text-ink'"
     >

@@ -69,7 +69,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <VoucherPayment :order="order" class="mb-4" />
     <PaymentMethods v-if="method && methods.length > 1" v-model="method" :methods="methods" class="mb-5" />
     <div class="flex flex-wrap items-center justify-between gap-4">
-      <HoldCountdown v-if="order.hold_expires_at" :until="order.hold_expires_at" @over="emit('stale')" />
+      <HoldCountdown v-if="order.hold_expires_at" :until="order.hold_expires_at" :label="due.amount ? 'order.timeLeft' : 'order.timeLeftToConfirm'" @over="emit('stale')" />
       <div class="flex flex-wrap gap-3 max-sm:w-full">
         <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="!method || needsOtherBrowser(method)" @click="payNow()">
           {{ due.amount ? $t('order.pay', { amount: money(charged) }) : $t('order.getTickets') }}

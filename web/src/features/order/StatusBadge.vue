@@ -7,6 +7,7 @@ defineProps<{ status: BookingSummary['status']; isCard?: boolean }>()
 const looks: Partial<Record<BookingSummary['status'], string>> = {
   INIT: 'bg-warn-soft text-warn',
   RESERVED: 'bg-warn-soft text-warn',
+  unconfirmed: 'bg-warn-soft text-warn',
   PAID: 'bg-warn-soft text-warn',
   TICKETED: 'bg-rail-soft text-rail-deep',
   partlyRefunded: 'bg-rail-soft text-rail-deep',

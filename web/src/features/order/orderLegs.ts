@@ -5,6 +5,9 @@ import { minutesBetween } from '@/i18n/format'
 
 export const isUnpaid = ({ status }: Order): boolean => status === 'RESERVED' || status === 'INIT'
 
+// Nothing is due, as for a ride on a pass, but the seats are only held until the buyer confirms.
+export const awaitsConfirmation = ({ status, due, total }: Order): boolean => status === 'RESERVED' && !(due ?? total).amount
+
 // The larger of a leg's delays at its two ends.
 export function delayMinutes(leg: OrderLeg): number {
   const [scheduled, expected] = [leg.schedule_change ?? leg, asItRuns(leg)]

@@ -27,6 +27,10 @@ const now = computed(() => asItRuns(ticket))
 const soldTime = (end: 'departs_at' | 'arrives_at') => (ticket[end] && ticket[end] !== now.value[end] ? clockTime(ticket[end]) : '')
 const valid = computed(() => ticket.status === 'TICKETED')
 const checkedIn = computed(() => valid.value && ticket.checked_in)
+const statusText = computed(() => {
+  if (checkedIn.value) return t('ticket.checkedIn')
+  return ticket.status === 'RESERVED' && ticket.pass && !ticket.price.amount ? t('order.status.unconfirmed') : t(`ticket.status.${ticket.status}`)
+})
 const over = computed(() => ['CANCELLED', 'CHANGED', 'EXPIRED', 'REFUNDED'].includes(ticket.status))
 const className = computed(() => nameOf({ name: ticket.class_name, name_en: ticket.class_name_en }))
 const days = computed(() =>
@@ -59,7 +63,7 @@ const labels = computed(() => ({
         :class="over ? 'bg-paper' : 'bg-rail-soft text-rail-deep'"
       >
         <span>{{ now.departs_at ? dayText(dayOf(now.departs_at), 'long') : $t('ticket.withdrawn') }}</span>
-        <span class="font-medium">{{ checkedIn ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}</span>
+        <span class="font-medium">{{ statusText }}</span>
       </header>
       <p v-if="ticket.test" class="bg-warn-soft px-5 py-1 text-sm font-semibold text-warn">{{ $t('ticket.test') }}</p>
       <div class="grid grid-cols-[1fr_auto_1fr] items-center gap-3 px-5 pt-4">

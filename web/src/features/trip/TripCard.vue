@@ -7,7 +7,7 @@ import CardSummary from '@/features/card/CardSummary.vue'
 import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { unpaidRefund } from '@/features/itinerary/unpaidRefund'
-import { isUnpaid } from '@/features/order/orderLegs'
+import { awaitsConfirmation, isUnpaid } from '@/features/order/orderLegs'
 import StatusBadge from '@/features/order/StatusBadge.vue'
 import { productText as pt } from '@/features/product/productText'
 import { usePlaceText } from '@/features/ticket/placeText'
@@ -31,6 +31,7 @@ const dueText = computed(() => {
   const { replaces, due, total, hold_expires_at } = unpaid.value ?? {}
   if (!total || !hold_expires_at) return ''
   const values = { amount: money(due ?? total), time: clockTime(hold_expires_at) }
+  if (awaitsConfirmation(unpaid.value!)) return t('trip.confirmBy', values)
   return replaces?.extras_only ? pt('extras.payBy', values) : t(replaces ? 'trip.payChangeBy' : 'trip.payBy', values)
 })
 const seatsOn = (leg: JourneyLeg): string => ticketsOf(booking, leg.ticket_ids).filter(isLive).map(placeText).join(' · ')

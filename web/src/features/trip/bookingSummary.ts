@@ -1,10 +1,11 @@
 // What the heading of a booking and its card in a list say about it.
 import type { Booking, BookingJourney, Money, Order, OrderStatus } from '@/api/types'
 import { allTickets, isLive } from '@/features/itinerary/bookingTickets'
+import { awaitsConfirmation } from '@/features/order/orderLegs'
 import { journeysOfOrder } from './directions'
 
 export interface BookingSummary {
-  status: OrderStatus | 'partlyRefunded'
+  status: OrderStatus | 'partlyRefunded' | 'unconfirmed'
   // Of the valid tickets, or else of the last ones.
   price: Money
   // If only some tickets were refunded.
@@ -29,7 +30,7 @@ export function summaryOf(booking: Booking): BookingSummary {
   const [status, total] = [shownStatus(latest), latest.total]
   const orders = ticketedOrders(booking)
   const valid = orders.flatMap(({ tickets }) => tickets.filter(isLive))
-  if (!valid.length) return { status, price: total }
+  if (!valid.length) return { status: awaitsConfirmation(latest) ? 'unconfirmed' : status, price: total }
   const price = { ...total, amount: valid.reduce((sum, ticket) => sum + ticket.price.amount, 0) }
   const rebooked = orders.flatMap(({ replaces }) => replaces?.ticket_ids ?? [])
   const refunded = allTickets(booking).filter((ticket) => ticket.status === 'REFUNDED' && !rebooked.includes(ticket.ticket_id))
