@@ -17,6 +17,7 @@ import { stopTime } from '../departures/stops'
 import { driverList } from '../gate/listSources'
 import MergePanel from '../gate/MergePanel.vue'
 import { listsMax, useOfflineStore } from '../gate/offlineStore'
+import ScanConflicts from '../gate/ScanConflicts.vue'
 import { useGateText } from '../gate/useGateText'
 import { driverApi } from './api'
 import ShiftPanel from './ShiftPanel.vue'
@@ -49,7 +50,8 @@ watch(() => departures.data, () => storeLists())
     <template #tags><StatusTag v-if="!offline.isOnline" tone="warn">{{ $t('c.gate.offline') }}</StatusTag></template>
     <ShiftPanel v-if="offline.isOnline" />
     <UiProblem v-if="offline.isOnline || !rows.length" :problem="departures.problem ?? storeProblem" :retry="departures.reload" />
-    <MergePanel :conflicts-text="$t('c.driver.conflictsText')" />
+    <MergePanel />
+    <ScanConflicts :conflicts-text="$t('c.driver.conflictsText')" />
     <PageSection v-for="day in days" :key="day" :heading="dayText(day, 'long')" flush>
       <ul class="divide-y divide-line">
         <li v-for="row in rows.filter(({ departsAt }) => dayOf(departsAt) === day)" :key="row.id">

@@ -17,6 +17,7 @@ import LoadingRows from '../../ui/LoadingRows.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import MergePanel from '../gate/MergePanel.vue'
 import { useOfflineStore } from '../gate/offlineStore'
+import ScanConflicts from '../gate/ScanConflicts.vue'
 import { useGateText } from '../gate/useGateText'
 import DelayDialog from './DelayDialog.vue'
 import DisplacedPassengers from './DisplacedPassengers.vue'
@@ -77,6 +78,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
     <template #tags><StatusTag v-if="lateMinutes && stop?.served" tone="warn">{{ delayText(lateMinutes) }}</StatusTag></template>
     <UiNotice v-if="list && !offline.isOnline" tone="warn">{{ $t('c.driver.offline', { time: text.time(list.downloadedAt) }) }}</UiNotice>
     <UiProblem v-else :problem="download.problem" :retry="download.reload" />
+    <ScanConflicts :conflicts-text="$t('c.driver.conflictsText')" />
     <template v-if="run && stop?.served">
       <UiNotice v-if="unserved" tone="warn">{{ $t('c.driver.unserved', { stops: unserved }) }}</UiNotice>
       <UiNotice v-if="stranded" tone="danger">{{ $t('c.driver.displaced.onBoard', { names: stranded }) }}</UiNotice>
@@ -98,6 +100,6 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
     <LoadingRows v-else-if="!download.problem" />
     <RefundsDue :id="id" :refunds="run?.refunds_due" :disabled="!offline.isOnline || !access.may('payOutOnBoard')" @paid="download.reload" />
     <DisplacedPassengers :passengers="run?.displaced" />
-    <MergePanel :conflicts-text="$t('c.driver.conflictsText')" />
+    <MergePanel />
   </ConsolePage>
 </template>

@@ -207,6 +207,24 @@ describe('a pass without a reservation', () => {
     expect(view.get('[data-pass-boarding]').text()).toBe('The last place was sold meanwhile')
     expect(view.text()).toMatch(/Conflicts.*Pass without a reservation, Coimbra → Porto/)
   })
+
+  it('keeps a refused ride above the passengers, also after a restart, until it is dismissed', async () => {
+    const before = await scanning()
+    await before.scan('p1')
+    await before.press('Porto · 1 free')
+    before.record.mockRejectedValue(refusal('unknown_pass', 404))
+    await useOfflineStore().merge()
+    before.view.unmount()
+    const { view, press } = await opened({ pass_boarding })
+    await useOfflineStore().prune()
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(view.text()).toMatch(/refunded or voided.*Coimbra → Porto.*Getting on/)
+    expect(view.get('[role=alert]').text()).toContain('This passenger has no ticket')
+    await press('Dismiss')
+    await view.get('dialog form').trigger('submit')
+    await flushPromises()
+    expect(view.text()).not.toContain('refunded or voided')
+  })
 })
 
 it.each([

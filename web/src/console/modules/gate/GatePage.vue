@@ -20,6 +20,7 @@ import MergePanel from './MergePanel.vue'
 import OfflineLists from './OfflineLists.vue'
 import { useOfflineStore } from './offlineStore'
 import RecentScans from './RecentScans.vue'
+import ScanConflicts from './ScanConflicts.vue'
 import { cleanBarcode } from './scannedText'
 import { useGate } from './useGate'
 import { useGateText } from './useGateText'
@@ -113,6 +114,7 @@ onMounted(() => window.matchMedia?.('(pointer: coarse)').matches || field.value?
       </div>
       <div class="min-w-0 space-y-4">
         <MergePanel />
+        <ScanConflicts />
         <PageSection :heading="t('c.gate.accepts')">
           <UiProblem v-if="departure.problem" :problem="departure.problem" :retry="departure.reload" />
           <p v-else class="font-medium">{{ !served ? t('c.gate.allDepartures') : departure.data?.id === served ? text.departure(departure.data) : t('common.loading') }}</p>

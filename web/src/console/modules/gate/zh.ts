@@ -24,6 +24,7 @@ export default {
   proof: '{type}：请核验{proof}',
   pass: '通票：{name}',
   passRide: '未预订座位的通票，{route}',
+  passRideRefused: '该旅客没有车票。如仍在车上，请重新扫描通票或补售车票。',
   asListed: '依据 {time} 下载的离线名单。如果是之后预订的，请扫描其车票。',
   scannedHere: '{time} 在本设备检票',
   notListed: '签名有效，但不在 {time} 下载的名单上：可能是之后购买的，也可能已退票或改签。',
