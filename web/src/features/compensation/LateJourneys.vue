@@ -7,13 +7,14 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import { saveFile } from '@/features/order/saveFile'
 import { language } from '@/i18n'
-import { clockTime, dayOf, dayText, duration, listText, money } from '@/i18n/format'
+import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { reasonText } from '@/i18n/serverTexts'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { givesUpFreeRefund } from './freeRefund'
+import { latenessText } from './latenessText'
 
 const { booking, asStaff, readOnly } = defineProps<{ booking: Booking; asStaff?: boolean; readOnly?: boolean }>()
 const emit = defineEmits<{ claimed: [] }>()
@@ -48,13 +49,7 @@ const isWorthSaying = ({ code }: NonNullable<Schemas['LateJourney']['refusal']>)
     <h2 class="text-lg font-semibold">{{ $t('compensation.title') }}</h2>
     <div v-for="journey in data.journeys" :key="journey.journey_id">
       <p class="font-medium">{{ placeName(journey.departure.station) }} – {{ placeName(journey.arrival.station) }} · {{ timeText(journey.departure.booked) }}</p>
-      <p class="text-muted">
-        {{ [
-          journey.departure.delay_minutes > Math.max(journey.arrival.delay_minutes, 0) && $t('compensation.left', { delay: duration(journey.departure.delay_minutes) }),
-          journey.arrival.delay_minutes > 0 && $t('compensation.arrived', { delay: duration(journey.arrival.delay_minutes) }),
-          listText(journey.causes.map((cause) => $t(`compensation.cause.${cause}`))),
-        ].filter(Boolean).join(' · ') }}
-      </p>
+      <p class="text-muted">{{ latenessText(journey) }}</p>
       <p v-if="journey.paid.amount" role="status">{{ $t('compensation.paid', { amount: money(journey.paid) }) }}</p>
       <p v-if="journey.claim_until">
         {{ $t(`${section}.${journey.automatic ? 'automatic' : 'due'}`, { amount: money(journey.due), time: timeText(journey.claim_until) }) }}

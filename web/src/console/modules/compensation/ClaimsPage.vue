@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { clockTime, dayOf, dayText, duration, listText, money } from '@/i18n/format'
+import { latenessText } from '@/features/compensation/latenessText'
+import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useList } from '../../composables/useList'
 import type { Column } from '../../ui/column'
@@ -34,12 +35,9 @@ const stateOf = ({ due, paid }: Claim): keyof typeof tones => (due.amount ? 'ope
         <StatusTag :tone="tones[stateOf(row)]">{{ t(`c.compensation.states.${stateOf(row)}`) }}</StatusTag>
       </template>
       <template #journey="{ row }">
-        <p v-for="{ journey_id, departure, arrival, causes } in row.journeys" :key="journey_id">
-          {{ placeName(departure.station) }} – {{ placeName(arrival.station) }} · {{ dayText(dayOf(departure.booked)) }} {{ clockTime(departure.booked) }}
-          <span class="block text-sm text-muted">
-            {{ t('compensation.arrived', { delay: duration(Math.max(arrival.delay_minutes, 0)) }) }}
-            <template v-if="causes.length"> · {{ listText(causes.map((cause) => t(`compensation.cause.${cause}`))) }}</template>
-          </span>
+        <p v-for="journey in row.journeys" :key="journey.journey_id">
+          {{ placeName(journey.departure.station) }} – {{ placeName(journey.arrival.station) }} · {{ dayText(dayOf(journey.departure.booked)) }} {{ clockTime(journey.departure.booked) }}
+          <span class="block text-sm text-muted">{{ latenessText(journey) }}</span>
         </p>
       </template>
       <template #due="{ row }">{{ money(row.due) }}</template>
