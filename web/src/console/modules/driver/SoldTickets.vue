@@ -10,12 +10,11 @@ import { passengerLanguage } from '../counter/passengerLanguage'
 import PassengerLanguageSelect from '../counter/PassengerLanguageSelect.vue'
 import PaperSelect from '../counter/PaperSelect.vue'
 import { usePrinter } from '../counter/usePrinter'
-import type { BoardingTicket } from '../gate/api'
-import { useGateText } from '../gate/useGateText'
+import { useGateText, type TicketRide } from '../gate/useGateText'
 import { driverApi } from './api'
 
 // `ride`: any of its tickets, since a sale on board is for one ride.
-const { orderId, reference } = defineProps<{ orderId: string; reference: string; ride?: Pick<BoardingTicket, 'from' | 'to' | 'service' | 'departs_at'> }>()
+const { orderId, reference } = defineProps<{ orderId: string; reference: string; ride?: TicketRide }>()
 
 const text = useGateText()
 const access = useAccessStore()

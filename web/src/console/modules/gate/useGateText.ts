@@ -10,6 +10,9 @@ import type { BoardingTicket } from './api'
 import type { DepartureSummary } from './gateStorage'
 import { useOfflineStore } from './offlineStore'
 
+// What the tickets of a list and those of an order have in common.
+export type TicketRide = Pick<BoardingTicket, 'from' | 'to' | 'service'> & { departs_at?: string | null }
+
 const nameOf = ({ name, name_en }: { name?: string; name_en?: string }) => (locale.value === 'zh' ? name : name_en) ?? ''
 
 export function useGateText() {
@@ -47,7 +50,7 @@ export function useGateText() {
     route,
     place: usePlaceText(),
     className: useClassName(),
-    train: ({ service, departs_at }: Pick<BoardingTicket, 'service' | 'departs_at'>) => [service, departs_at && time(departs_at)].filter(Boolean).join(' · '),
+    train: ({ service, departs_at }: TicketRide) => [service, departs_at && time(departs_at)].filter(Boolean).join(' · '),
     departure: (departure: DepartureSummary) => `${departure.service} · ${time(departure.departsAt)} · ${route(departure)}`,
     reason: explain('reasons'),
     conflict: explain('conflictReasons'),
