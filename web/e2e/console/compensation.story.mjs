@@ -65,7 +65,7 @@ export default async function ({ open, step, t, server: { bookings, departure, p
     await recordCause('technical')
     await buyer.page.reload()
     await visible(claimButton(buyer))
-    await visible(buyer.page.getByText(t('compensation.refundInstead')))
+    assert.equal(await buyer.page.getByText(t('compensation.refundInstead')).count(), 0, 'the free refund has ended with the departure')
     await buyer.inspect('due')
     const [file] = await Promise.all([buyer.page.waitForEvent('download'), buyer.button(t('compensation.certificate')).click()])
     assert.equal(readFileSync(await file.path(), 'latin1').slice(0, 4), '%PDF')
