@@ -26,7 +26,7 @@ export default {
   proof: '{type}: check {proof}',
   pass: 'Pass: {name}',
   passRide: 'Pass without a reservation, {route}',
-  passRideRefused: 'This passenger has no ticket. If they are still on board, scan the pass again or sell one.',
+  passRideRefused: 'This passenger has no ticket. If they are still on board, scan the pass again or sell a ticket.',
   asListed: 'By the offline list of {time}. If the seat was reserved later, scan its ticket.',
   scannedHere: 'Scanned on this device, {time}',
   notListed: 'Genuine, but not on the list of {time}: bought later, or refunded or changed.',
