@@ -1,3 +1,4 @@
+#include <chrono>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -87,6 +88,23 @@ TEST(staff, cuts_a_run_short_between_two_of_its_stations) {
   ASSERT_EQ(done.status, 200) << done.body;
   EXPECT_EQ(text_at(done, "/status"), "shortened");
   EXPECT_EQ(text_at(done, "/runs_to/name"), "Bton");
+}
+
+TEST(staff, sees_no_delay_on_a_run_that_has_ended_early_and_on_time) {
+  auto o = office{};
+  auto const midnight = instant{std::chrono::days{kToday.days + 1}} - std::chrono::hours{8};
+  o.world.advance(midnight + std::chrono::minutes{(8 * 60) + 30} - o.world.time.now());
+  o.staff = o.world.sign_in("staff");
+  auto const path = "/departures/" + departure();
+  ASSERT_EQ(o.post(path + "/delay", R"({"minutes":81,"from":"Bton"})").status, 200);
+  EXPECT_EQ(text_at(o.get(path + "/chart"), "/departure/delay_minutes"), "81");
+  auto const ended = o.post(path + "/breakdown", R"({"at":"Bton","remedy":"end"})");
+  ASSERT_EQ(ended.status, 200) << ended.body;
+  auto const chart = o.get(path + "/chart");
+  EXPECT_EQ(text_at(chart, "/departure/status"), "shortened");
+  EXPECT_EQ(text_at(chart, "/departure/delay_minutes"), "0");
+  EXPECT_EQ(text_at(chart, "/departure/terminus/delay_minutes"), "0");
+  EXPECT_EQ(text_at(chart, "/stops/1/delay_minutes"), "0");
 }
 
 TEST(staff, gives_money_back_without_a_fee_and_says_why) {

@@ -29,6 +29,15 @@ stop_index last_stop_of(departure_record const& d) {
   return stop_index{static_cast<std::uint16_t>(d.stops - 1)};
 }
 
+// Nothing leaves the stop at which a departure ends early, so only its arrival there can be late.
+departure_record as_served(departure_record d) {
+  if (auto const last = position(d.runs_to); !d.is_cancelled() && last < d.status.delays_s.size()) {
+    d.status.delays_s[last] =
+        static_cast<std::int32_t>(d.status.arrival_delay_at(d.runs_to).count());
+  }
+  return d;
+}
+
 contract::BoardStop board_stop_json(departure_record const& d, stop_index at) {
   auto const& stop = d.route.run.stops.at(position(at));
   auto const delay = d.status.delay_at(at);
@@ -161,7 +170,7 @@ std::optional<contract::DepartureChartQuota> chart_quota_json(departure_record c
 contract::BoardDeparture board_departure_json(timetable const& schedule,
                                               board_entry const& entry,
                                               instant now) {
-  auto const& d = entry.departure;
+  auto const d = as_served(entry.departure);
   auto const sums = occupancy_of(d);
   auto const is_reported_cancelled = !d.is_cancelled() && d.status.skips_all(d.stops);
   auto const* const run = schedule.find(d.id.service);
@@ -196,7 +205,7 @@ contract::DepartureChart chart_json(departure_chart const& chart,
                                     catalog_snapshot const& catalog,
                                     instant now,
                                     bool is_up_to_date) {
-  auto const& d = chart.departure;
+  auto const d = as_served(chart.departure);
   auto const& schedule = catalog.schedule();
   auto out = contract::DepartureChart();
   out.departure =
