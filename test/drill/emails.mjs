@@ -114,7 +114,7 @@ async function cancellations(shop) {
   await moved.buy([first, second])
   await shop.announce(first, 'cancel', { move_to: [replacement.departure_id] })
   const move = await moved.read()
-  shop.same('a move costs nothing, and has the new ticket', [move.text.includes(shop.pick('Extra paid', '补付')), move.booking.money.paid.amount, /\bK3\b/.test(ticketsIn(move))], [false, 39_000, true])
+  shop.same('a move costs nothing, and has the new ticket', [amountIn(move, shop.pick('Extra paid', '补付')), move.booking.money.paid.amount, /\bK3\b/.test(ticketsIn(move))], [undefined, 39_000, true])
 }
 
 async function waitlist(shop) {
