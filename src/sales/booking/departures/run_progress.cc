@@ -7,6 +7,7 @@
 #include "catalog/timetable/position.h"
 #include "sales/booking/state/announcement.h"
 #include "sales/booking/state/recorded_route.h"
+#include "sales/command/reachable_stop.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
@@ -77,8 +78,8 @@ result<run_progress> progress_of(
                              ? there.row->route.day_start
                              : itinerary_of(schedule, *schedule.find(id.service), id.day).day_start;
   auto const elapsed = std::chrono::floor<seconds>(now - day_start);
-  if (out.stop > first && elapsed < seconds{there.times[stop - 1].departs_s}) {
-    return refuse(refusal_code::stop_not_reached, "at");
+  if (out.stop > first) {
+    TRY(check_stop_reachable(day_start + seconds{there.times[stop - 1].departs_s}, now));
   }
   auto const due = day_start + seconds{there.times[stop].departs_s};
   auto const late = std::chrono::ceil<std::chrono::minutes>(continues_at.value_or(due) - due);

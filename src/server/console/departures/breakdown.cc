@@ -10,6 +10,7 @@
 #include "catalog/timetable/position.h"
 #include "contract/departures.h"
 #include "platform/base/await_result.h"
+#include "sales/command/reachable_stop.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/console/audit_snapshots.h"
 #include "server/console/catalog/single_departures.h"
@@ -49,9 +50,8 @@ result<checked_breakdown> check_breakdown(request_context const& c,
   }
   if (is_reached && at.index > view.runs_from) {
     auto const before = static_cast<stop_index>(position(at.index) - 1);
-    if (c.time.now() < c.schedule.departs_at(*departure.run, departure.id.day, before)) {
-      return refuse(refusal_code::stop_not_reached, "at");
-    }
+    TRY(check_stop_reachable(c.schedule.departs_at(*departure.run, departure.id.day, before),
+                             c.time.now()));
   }
   if (!is_reached && body.remedy == "swap") return refuse(refusal_code::invalid_field, "reached");
   if (body.remedy != "end" && (!body.continues_at || body.continues_at->at <= c.time.now())) {
