@@ -94,6 +94,9 @@ async function spareVehicle(check, company) {
   await company.breakDown('13@0', { at: 'BIR', remedy: 'swap', formation: 'spare', continues_at: clock(10, 45), drivers: ['relief'] })
   const journeys = [await company.legs(ann), await company.legs(bob)]
   check('a smaller vehicle takes those who bought first', String(journeys) === '13 ALD-DAM,13 ALD-BIR,13 BIR-DAM!', journeys)
+  const { orders } = await company.call('bob', 'GET', `bookings/${bob}`)
+  const seats = orders.at(-1).tickets.map(({ place, seat }) => `${place} ${seat || '-'}`)
+  check('the rest of the ride names no seat', /^seat \w+,none -$/.test(seats), seats)
   const text = await company.lastEmail('bob', 'only as far as Stop BIR')
   const list = () => company.call('relief', 'GET', `admin/driver/departures/${company.id('13@0')}`)
   await until('the list to follow', async () => (await list()).displaced.some(({ kept }) => kept))
@@ -106,6 +109,21 @@ async function spareVehicle(check, company) {
   await company.breakDown('13@0', { at: 'BIR', remedy: 'relief', continues_at: clock(11, 15), only_unseated: true })
   const later = [await company.legs(ann), await company.legs(bob)]
   check('a relief coach can take only who is left', String(later) === '13 ALD-DAM,13 ALD-BIR,13R BIR-DAM', later)
+}
+
+async function noShow(check, company) {
+  const [ann, bob] = [await company.buy('ann', '15@0 ALD-DAM'), await company.buy('bob', '15@0 ALD-DAM', 4)]
+  await company.stage.restartAt(time(12, 11), 'stop')
+  const mark = (ticket, action) => company.call('driver', 'POST', 'admin/driver/boarding-marks', { ticket_id: ticket, action })
+  await mark(`${ann}-1`, 'no_show')
+  await company.breakDown('15@0', { at: 'BIR', remedy: 'swap', formation: 'spare', continues_at: clock(12, 45) })
+  const journeys = [await company.legs(ann), await company.legs(bob)]
+  check('a no-show who bought first gets a seat last', String(journeys) === '15 ALD-BIR,15 BIR-DAM!,15 ALD-DAM', journeys)
+  const absent = async () => (await company.call('driver', 'GET', `admin/driver/departures/${company.id('15@0')}`)).passengers.filter((each) => each.no_show)
+  const marked = await absent()
+  check('the mark stays on the divided ticket', marked.length === 1 && marked[0].name === 'ann A', JSON.stringify(marked))
+  await mark(marked[0].ticket.ticket_id, 'undo_no_show')
+  check('and can be taken back', (await absent()).length === 0)
 }
 
 async function commandLine(check, company) {
@@ -130,7 +148,7 @@ export async function drill(check) {
     await stage.reset()
     const company = new Company(stage)
     for (const buyer of ['ann', 'bob']) await company.call(buyer, 'PATCH', 'me', { language: 'en' })
-    for (const part of [reliefCoach, spareVehicle, commandLine]) await part(check, company)
+    for (const part of [reliefCoach, spareVehicle, noShow, commandLine]) await part(check, company)
     await stage.stop('stop')
     await stage.command('verify')
   } finally {

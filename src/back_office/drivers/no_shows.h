@@ -6,9 +6,9 @@
 
 #include "platform/base/ids.h"
 
-// The tickets that drivers have marked as no-shows, in back_office.db. A mark changes neither seats
-// nor money, and counts only while its ticket is not checked in. Any thread; both functions block
-// and throw sql::error.
+// The tickets that drivers have marked as no-shows, in back_office.db. A mark frees no seat,
+// and counts only while its ticket is not checked in. Any thread; both functions block and throw
+// sql::error.
 
 namespace chepiao {
 

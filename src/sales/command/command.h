@@ -423,6 +423,7 @@ struct cancel_departure {
   std::vector<departure_id> replacements;  // at most kReplacementsMax
   bool keeps_tickets = false;
   std::optional<stop_ref> at{};  // the last stop that it has reached; none: by its times
+  std::vector<order_id> absent{};  // their passengers have not turned up, and get seats last
 };
 struct shorten_departure {
   departure_id departure;
@@ -431,6 +432,7 @@ struct shorten_departure {
   std::vector<departure_id> replacements;
   std::optional<station_pair> stations{};
   bool keeps_tickets = false;
+  std::vector<order_id> absent{};  // as in cancel_departure
 };
 // Run it with the coaches of another formation of the timetable, by its name.
 struct restock_departure {
@@ -440,6 +442,7 @@ struct restock_departure {
   bool keeps_tickets = false;
   std::optional<stop_ref> at{};  // as in cancel_departure; with it, the formation may be the same
   std::optional<instant> continues_at{};  // from there; the rest of the run is as late
+  std::vector<order_id> absent{};         // as in cancel_departure
 };
 constexpr auto kReplacementsMax = std::size_t{16};
 

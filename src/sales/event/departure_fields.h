@@ -16,14 +16,16 @@ void list_fields(auto const& codec, is<departure_cancelled> auto& v) {
   using w = wire::Cancelled;
   codec(repeated<w::kReplacementsFieldNumber>(v.replacements),
         varint<w::kWithdrawnFieldNumber>(v.withdrawn),
-        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets));
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets),
+        repeated<w::kAbsentFieldNumber>(v.absent));
 }
 
 void list_fields(auto const& codec, is<departure_shortened> auto& v) {
   using w = wire::Shortened;
   codec(varint<w::kFromFieldNumber>(v.from), varint<w::kToFieldNumber>(v.to),
         repeated<w::kReplacementsFieldNumber>(v.replacements),
-        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets));
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets),
+        repeated<w::kAbsentFieldNumber>(v.absent));
 }
 
 void list_fields(auto const& codec, is<departure_restocked::new_place> auto& v) {
@@ -41,7 +43,8 @@ void list_fields(auto const& codec, is<departure_restocked> auto& v) {
         repeated<w::kClassesFieldNumber>(v.classes), repeated<w::kPlacesFieldNumber>(v.places),
         repeated<w::kReplacementsFieldNumber>(v.replacements),
         repeated<w::kBlocksFieldNumber>(v.blocks),
-        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets), varint<w::kAtFieldNumber>(v.at));
+        varint<w::kKeepsTicketsFieldNumber>(v.keeps_tickets), varint<w::kAtFieldNumber>(v.at),
+        repeated<w::kAbsentFieldNumber>(v.absent));
 }
 
 void list_fields(auto const& codec, is<departure_revised::ticket_update> auto& v) {

@@ -331,6 +331,7 @@ struct departure_cancelled {
   std::vector<departure_id> replacements;
   bool withdrawn = false;  // by a catalog version, so a later version may bring it back
   bool keeps_tickets = false;  // tickets that cannot be moved stay until their buyers choose
+  std::vector<order_id> absent{};  // their passengers have not turned up, and are moved last
   friend bool operator==(departure_cancelled const&, departure_cancelled const&) = default;
 };
 
@@ -341,6 +342,7 @@ struct departure_shortened {
   stop_index to{};
   std::vector<departure_id> replacements;
   bool keeps_tickets = false;  // as in departure_cancelled
+  std::vector<order_id> absent{};  // likewise
   friend bool operator==(departure_shortened const&, departure_shortened const&) = default;
 };
 
@@ -373,6 +375,7 @@ struct departure_restocked {
   std::vector<seat_block> blocks{};  // all that remain, in the new coaches
   bool keeps_tickets = false;        // as in departure_cancelled
   stop_index at{};                   // where the new vehicle takes over; 0: before the first stop
+  std::vector<order_id> absent{};    // as in departure_cancelled
   friend bool operator==(departure_restocked const&, departure_restocked const&) = default;
 };
 

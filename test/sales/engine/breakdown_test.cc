@@ -213,6 +213,36 @@ TEST_F(breakdown, too_small_a_relief_takes_those_who_have_checked_in) {
   EXPECT_EQ(legs_of(1), (legs{"G1 A-B", "G1 B-C!"}));
 }
 
+TEST_F(breakdown, seats_that_are_found_later_go_to_those_who_had_checked_in) {
+  sell(1, {leg(0, 1, 2)}, 3);
+  sell(2, {leg(0, 0, 2)}, 3);
+  wait_until(7, 55);
+  board({id(2), 0});
+  wait_until(8, 31);
+  operate(cancel_departure{kFirst, {}, true, stop(1)});
+  operate(cancel_departure{kFirst, {kSmall}, true});
+  EXPECT_EQ(journey(2).legs.back().departure, kSmall);
+  EXPECT_EQ(legs_of(1), legs{"G1 B-C!"});
+}
+
+TEST_F(breakdown, too_small_a_relief_takes_no_shows_last) {
+  sell(1, {leg(0, 0, 2)}, 3);
+  sell(2, {leg(0, 0, 2)}, 3);
+  wait_until(8, 40);
+  operate(cancel_departure{kFirst, {kSmall}, true, stop(1), {id(1)}});
+  EXPECT_EQ(journey(2).legs.back().departure, kSmall);
+  EXPECT_EQ(legs_of(1), (legs{"G1 A-B", "G1 B-C!"}));
+}
+
+TEST_F(breakdown, too_small_a_vehicle_takes_no_shows_last) {
+  sell(1, {leg(0, 0, 2)}, 3);
+  sell(2, {leg(0, 1, 2)}, 3);
+  wait_until(8, 31);
+  operate(restock_departure{kFirst, small_vehicle(), {}, true, stop(1), {}, {id(1)}});
+  EXPECT_EQ(legs_of(2), legs{"G1 B-C"});
+  EXPECT_EQ(legs_of(1), (legs{"G1 A-B", "G1 B-C!"}));
+}
+
 TEST_F(breakdown, a_split_keeps_discounts_extras_and_the_ride_of_a_pass) {
   create_code(code_terms(10));
   auto const group = buy(with_extra(with_code(hold_of(1, {leg(0, 0, 2)}, 4, kBuyer)), "bike"));

@@ -544,6 +544,15 @@ std::vector<departure_id> take_replacements(Wire const& in) {
   return out;
 }
 
+template <typename Wire>
+std::vector<order_id> take_absent(Wire const& in) {
+  auto out = std::vector<order_id>{};
+  for (auto const& order : in.absent()) {
+    out.push_back(take(true, order));
+  }
+  return out;
+}
+
 event take(departure_id departure, wire::Restocked const& in) {
   known(in);
   auto out = departure_restocked{.departure = departure,
@@ -554,7 +563,8 @@ event take(departure_id departure, wire::Restocked const& in) {
                                  .replacements = take_replacements(in),
                                  .blocks = take_blocks(in),
                                  .keeps_tickets = narrow<bool>(in.keeps_tickets()),
-                                 .at = narrow_id<stop_index>(in.at())};
+                                 .at = narrow_id<stop_index>(in.at()),
+                                 .absent = take_absent(in)};
   for (auto const& stock : in.classes()) {
     out.classes.push_back(take(stock));
   }
@@ -651,7 +661,8 @@ event take(wire::DepartureChanged const& in) {
       known(in.cancelled());
       return departure_cancelled{departure, take_replacements(in.cancelled()),
                                  narrow<bool>(in.cancelled().withdrawn()),
-                                 narrow<bool>(in.cancelled().keeps_tickets())};
+                                 narrow<bool>(in.cancelled().keeps_tickets()),
+                                 take_absent(in.cancelled())};
     case wire::DepartureChanged::kDescribed:
       return departure_described{departure, take(true, in.described())};
     case wire::DepartureChanged::kRevised:
@@ -665,7 +676,8 @@ event take(wire::DepartureChanged const& in) {
       return departure_shortened{departure, narrow_id<stop_index>(in.shortened().from()),
                                  narrow_id<stop_index>(in.shortened().to()),
                                  take_replacements(in.shortened()),
-                                 narrow<bool>(in.shortened().keeps_tickets())};
+                                 narrow<bool>(in.shortened().keeps_tickets()),
+                                 take_absent(in.shortened())};
     case wire::DepartureChanged::kServed:
       known(in.served());
       return disruption_served{departure};

@@ -560,6 +560,9 @@ struct put_event {
     put(to->mutable_departure(), in.departure);
     to->mutable_cancelled()->set_withdrawn(in.withdrawn ? 1 : 0);
     to->mutable_cancelled()->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
+    for (auto const& order : in.absent) {
+      put(to->mutable_cancelled()->add_absent(), order);
+    }
     for (auto const& other : in.replacements) {
       put(to->mutable_cancelled()->add_replacements(), other);
     }
@@ -570,6 +573,9 @@ struct put_event {
     to->mutable_shortened()->set_from(std::to_underlying(in.from));
     to->mutable_shortened()->set_to(std::to_underlying(in.to));
     to->mutable_shortened()->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
+    for (auto const& order : in.absent) {
+      put(to->mutable_shortened()->add_absent(), order);
+    }
     for (auto const& other : in.replacements) {
       put(to->mutable_shortened()->add_replacements(), other);
     }
@@ -580,6 +586,9 @@ struct put_event {
     auto* const to = changed->mutable_restocked();
     to->set_keeps_tickets(in.keeps_tickets ? 1 : 0);
     to->set_at(std::to_underlying(in.at));
+    for (auto const& order : in.absent) {
+      put(to->add_absent(), order);
+    }
     put_blocks(to, in.blocks);
     to->set_formation(in.formation);
     to->set_layout(in.layout);

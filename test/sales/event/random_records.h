@@ -195,6 +195,7 @@ class random_events {
   departure_restocked restocked() {
     auto out = departure_restocked{departure(), text(), number(), {}, {}, {departure()}, blocks()};
     out.keeps_tickets = flag();
+    out.absent = {order()};
     out.at = stop_index{static_cast<std::uint16_t>(number())};
     out.classes.resize(chance_.below(4), {place_class_id{3}, static_cast<std::uint16_t>(number()),
                                           static_cast<std::uint16_t>(number())});
@@ -323,7 +324,8 @@ class random_events {
       case 12:
         return waitlist_served{departure()};
       case 13:
-        return departure_cancelled{departure(), {departure(), departure()}, flag(), flag()};
+        return departure_cancelled{
+            departure(), {departure(), departure()}, flag(), flag(), {order()}};
       case 14:
         return departure_shortened{departure(),
                                    stop_index{static_cast<std::uint16_t>(number())},

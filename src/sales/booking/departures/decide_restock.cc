@@ -58,7 +58,8 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
                      .old_stock = *row->stock,
                      .classes = classes,
                      .segments = row->stock->segments(),
-                     .from = at},
+                     .from = at,
+                     .absent = asked.absent},
                     tickets_to_seat(b, *row), row->blocks);
   }
   there.events.emplace_back(departure_restocked{.departure = asked.departure,
@@ -69,7 +70,8 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
                                                 .replacements = asked.replacements,
                                                 .blocks = std::move(seated.blocks),
                                                 .keeps_tickets = asked.keeps_tickets,
-                                                .at = at});
+                                                .at = at,
+                                                .absent = asked.absent});
   there.events.insert(there.events.end(), seated.rights.begin(), seated.rights.end());
   return outcome{.events = std::move(there.events), .answer = {}};
 }

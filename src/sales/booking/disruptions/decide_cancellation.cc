@@ -28,10 +28,11 @@ outcome cut_to(
     runs = {};
     events.emplace_back(departure_cancelled{.departure = id,
                                             .replacements = request.replacements,
-                                            .keeps_tickets = request.keeps_tickets});
+                                            .keeps_tickets = request.keeps_tickets,
+                                            .absent = request.absent});
   } else {
-    events.emplace_back(
-        departure_shortened{id, runs.from, runs.to, request.replacements, request.keeps_tickets});
+    events.emplace_back(departure_shortened{id, runs.from, runs.to, request.replacements,
+                                            request.keeps_tickets, request.absent});
   }
   std::ranges::move(cut_waitlist(b, id, runs, now), std::back_inserter(events));
   return {.events = std::move(events), .answer = {}};

@@ -38,7 +38,16 @@ std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& r
   return with_companions(b, slot, mask) & ~listed_tickets(b.compensated(slot));
 }
 
-// The orders with such tickets: those who have checked in come first, then who bought first.
+// The check-in stays with the first part of a divided ticket, so any ticket of the order counts.
+bool has_checked_in(book const& b, std::uint32_t slot, departure_row const& row) {
+  return b.checked_in(slot) != 0 &&
+         std::ranges::any_of(ticket_indices(b.checked_in(slot)), [&](std::uint8_t index) {
+           return b.departure(b.ticket(b.order(slot), index)).id == row.id;
+         });
+}
+
+// The orders with such tickets: those who have checked in come first and the absent last, and
+// otherwise who bought first.
 std::vector<std::uint32_t> affected_orders(book const& b, departure_row const& row) {
   auto slots = std::vector<std::uint32_t>{};
   for (auto const slot : row.orders) {
@@ -46,10 +55,11 @@ std::vector<std::uint32_t> affected_orders(book const& b, departure_row const& r
       slots.push_back(slot);
     }
   }
+  auto const& absent = b.disrupted().terms_of(row.id).absent;
   std::ranges::sort(slots, {}, [&](std::uint32_t slot) {
-    auto const is_absent =
-        b.checked_in(slot) == 0 || (b.checked_in(slot) & affected(b, slot, row)) == 0;
-    return std::tuple{is_absent, b.order(slot).created_at(), b.order(slot).id};
+    auto const& o = b.order(slot);
+    return std::tuple{!has_checked_in(b, slot, row), std::ranges::count(absent, o.id) > 0,
+                      o.created_at(), o.id};
   });
   slots.erase(std::ranges::unique(slots).begin(), slots.end());
   return slots;

@@ -223,6 +223,8 @@ divided_party divide_at(book const& b, sale const& s, ticket_set const& party, s
   auto const& route = *recorded_route(row);
   auto const add_rest = [&](divided_party& to, held_ticket t) {
     t.leg = 1;
+    // It still named the seat of the first part, which may be somebody else's from here on.
+    if (t.place == ticket_place::none) t.coach = t.label = std::string{};
     t.boards_after = static_cast<std::uint8_t>(
         std::max(0, s.rules.schedule.today(recorded_departure(row, t.from)) - row.id.day));
     auto const stations = station_pair{route.stops[position(t.from)].station.id,

@@ -100,13 +100,13 @@ void book::apply(departure_cancelled const& e, instant) {
   row.withdrawn = e.withdrawn;
   row.withdrawn_to = e.withdrawn ? row.runs_to : stop_index{};
   run_only(e.departure, there->runs_from, there->runs_from);  // perhaps it was cut short before
-  begin_disruption(e.departure, {e.replacements, e.keeps_tickets});
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets, {}, e.absent});
 }
 
 void book::apply(departure_shortened const& e, instant) {
   CHECK(e.from < e.to);
   run_only(e.departure, e.from, e.to);
-  begin_disruption(e.departure, {e.replacements, e.keeps_tickets});
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets, {}, e.absent});
 }
 
 std::vector<book::ticket_ref> book::live_tickets_on(departure_row const& row) const {
@@ -179,7 +179,7 @@ void book::apply(departure_restocked const& e, instant) {
   there.layout = e.layout;
   there.blocks = e.blocks;
   restore_stock(slot);
-  begin_disruption(e.departure, {e.replacements, e.keeps_tickets, e.at});
+  begin_disruption(e.departure, {e.replacements, e.keeps_tickets, e.at, e.absent});
 }
 
 void book::apply(disruption_served const& e, instant) {

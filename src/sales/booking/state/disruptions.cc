@@ -56,7 +56,8 @@ void disruptions::load(byte_reader& in) {
 
 bool disruptions::has_further_terms() const {
   return std::ranges::any_of(rows_, [](auto const& entry) {
-    return entry.second.keeps_tickets || entry.second.swapped_at != stop_index{};
+    return entry.second.keeps_tickets || entry.second.swapped_at != stop_index{} ||
+           !entry.second.absent.empty();
   });
 }
 
@@ -64,6 +65,11 @@ void disruptions::save_further_terms(byte_writer& out) const {
   for (auto const& [id, row] : rows_) {
     put_flag(out, row.keeps_tickets);
     out.put(row.swapped_at);
+    out.put(static_cast<std::uint32_t>(row.absent.size()));
+    for (auto const order : row.absent) {
+      out.put(order.high);
+      out.put(order.low);
+    }
   }
 }
 
@@ -71,6 +77,9 @@ void disruptions::load_further_terms(byte_reader& in) {
   for (auto& [id, row] : rows_) {
     row.keeps_tickets = get_flag(in);
     row.swapped_at = in.get<stop_index>();
+    for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+      row.absent.push_back({in.get<std::uint64_t>(), in.get<std::uint64_t>()});
+    }
   }
 }
 

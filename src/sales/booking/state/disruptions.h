@@ -19,6 +19,7 @@ class disruptions {
     std::vector<departure_id> replacements;
     bool keeps_tickets = false;
     stop_index swapped_at{};
+    std::vector<order_id> absent{};
   };
 
   void begin(departure_id, terms);

@@ -31,7 +31,7 @@ struct party_on_board {
 
 enum class seating_order : std::uint8_t {
   fewest_moves,    // first those whose seats are there by their names
-  on_board_first,  // those who have checked in, then those whose stop is passed
+  on_board_first,  // those who have checked in, then those whose stop is passed; the absent last
 };
 
 // Whoever takes room on the departure: who bought first comes first.
@@ -86,6 +86,7 @@ class seating {
         old_coaches_{coaches.old_formation},
         coaches_{coaches.formation},
         from_{coaches.from},
+        absent_{coaches.absent},
         made_up_{s.rules.schedule.formations[coaches.formation]},
         is_one_coach_{was_one_coach && made_up_.coaches.size() == 1},
         stock_{service_day{}, coaches.segments, shapes(coaches)} {}
@@ -107,7 +108,8 @@ class seating {
     });
     if (order == seating_order::on_board_first) {
       std::ranges::stable_sort(parties, std::greater{}, [&](party_on_board const& party) {
-        return std::pair{party.is_checked_in, party.stops.from < from_};
+        auto const is_expected = std::ranges::count(absent_, book_.order(party.order).id) == 0;
+        return std::tuple{party.is_checked_in, is_expected, party.stops.from < from_};
       });
     }
     for (auto const& party : parties) {
@@ -301,6 +303,7 @@ class seating {
   std::optional<std::uint32_t> old_coaches_;
   std::uint32_t coaches_;
   stop_index from_;
+  std::span<order_id const> absent_;
   formation const& made_up_;
   bool is_one_coach_;  // before and after
   departure_stock stock_;

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "sales/booking/sale.h"
@@ -20,6 +21,7 @@ struct new_coaches {
   std::vector<departure_opened::class_stock> classes;
   std::uint16_t segments = 0;
   stop_index from{};  // where they take over; rides that end there or earlier are over
+  std::span<order_id const> absent{};  // they come last if seats are short on the way
 };
 
 // A live ticket, with the stops that it will have.

@@ -16,6 +16,7 @@
 #include "server/console/catalog/single_departures.h"
 #include "server/console/departures/day_commands.h"
 #include "server/console/driver/assignments.h"
+#include "server/console/driver/no_show_marks.h"
 #include "server/console/endpoints.h"
 #include "server/endpoint/endpoint_table.h"
 
@@ -132,11 +133,12 @@ api_result<contract::ReportBreakdownResult> report_breakdown(
   auto const body = TRY(input);
   auto of = TRY(check_breakdown(c, body));
   auto const id = of.departure.id;
+  auto const absent = TRY(absent_orders(c, id));
   auto out = contract::ReportBreakdownResult{.departure_id = to_text(id)};
   if (body.remedy == "swap") {
     auto const formation = body.formation.value_or(present_formation(c.schedule, of));
     TRY(submit_breakdown(c, restock_departure{id, formation, of.move_to, /*keeps_tickets=*/true,
-                                              of.at, body.continues_at->at}));
+                                              of.at, body.continues_at->at, absent}));
     add_day_drivers(c, id, of.drivers);
     return out;
   }
@@ -148,13 +150,14 @@ api_result<contract::ReportBreakdownResult> report_breakdown(
     out.relief_id = to_text(relief);
   }
   if (of.is_reached && of.last_stop == of.at.index) {
-    TRY(submit_breakdown(c, cancel_departure{id, of.move_to, /*keeps_tickets=*/true, of.at}));
+    TRY(submit_breakdown(c,
+                         cancel_departure{id, of.move_to, /*keeps_tickets=*/true, of.at, absent}));
   } else {
     auto const& calls = of.departure.run->calls;
     auto const ends =
         station_pair{calls[position(of.view.runs_from)].at, calls[position(of.last_stop)].at};
     TRY(submit_breakdown(c, shorten_departure{id, of.view.runs_from, of.last_stop, of.move_to, ends,
-                                              /*keeps_tickets=*/true}));
+                                              /*keeps_tickets=*/true, absent}));
   }
   return out;
 }

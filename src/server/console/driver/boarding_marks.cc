@@ -16,6 +16,7 @@
 #include "server/console/counter/staff_order.h"
 #include "server/console/departures/boarding.h"
 #include "server/console/driver/driver_access.h"
+#include "server/console/driver/no_show_marks.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
 
@@ -79,7 +80,8 @@ result<void> apply_boarding_mark(request_context const& c,
   auto const is_no_show = mark.action == "no_show";
   if (is_no_show) TRY(check_no_show(order, id));
   set_no_show(c.records, id, is_no_show);
-  return {};
+  if (is_no_show || !order.replaces) return {};
+  return clear_inherited_no_show(c, order.tickets[id.index].departure, id);
 }
 
 // A mark that was made offline may reach the server after the operator has divided the ride.

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "back_office/drivers/driver_assignments.h"
-#include "back_office/drivers/no_shows.h"
 #include "back_office/drivers/refusals.h"
 #include "back_office/order_notes/staff_commands.h"
 #include "back_office/reporting/reporting_store.h"
@@ -25,6 +24,7 @@
 #include "server/console/departures/day_commands.h"
 #include "server/console/driver/displaced_passengers.h"
 #include "server/console/driver/driver_access.h"
+#include "server/console/driver/no_show_marks.h"
 #include "server/console/driver/pass_rides.h"
 #include "server/console/endpoints.h"
 #include "server/console/staff_access.h"
@@ -118,8 +118,7 @@ std::vector<contract::DriverPassenger> driver_passengers_json(request_context co
                                                               departure_view const& view,
                                                               boarding_orders const& orders) {
   auto list = boarding_list_json(c.catalog, id, view);
-  auto const no_shows =
-      no_shows_among(c.records, contract::list_of(view.boarding, &boarding_view::ticket));
+  auto const no_shows = no_shows_in(c, view.boarding);
   auto out = std::vector<contract::DriverPassenger>{};
   for (auto const& each : view.boarding) {
     auto const& order = orders.at(each.ticket.order);
@@ -130,7 +129,7 @@ std::vector<contract::DriverPassenger> driver_passengers_json(request_context co
                    .reference = to_text(reference_of(order.booking())),
                    .from = position(each.from),
                    .to = position(each.to),
-                   .no_show = !each.checked_in && no_shows.contains(to_text(each.ticket))});
+                   .no_show = no_shows[out.size()]});
   }
   return out;
 }
