@@ -171,12 +171,13 @@ schemas:
 
   LateJourney:
     type: object
-    required: [journey_id, passengers, departure, arrival, causes, due, paid, automatic]
+    required: [journey_id, passengers, departure, arrival, measured_at, causes, due, paid, automatic]
     properties:
       journey_id: {type: string}
       passengers: {type: integer}
       departure: {$ref: JourneyTimes}
       arrival: {$ref: JourneyTimes}
+      measured_at: {type: string, enum: [arrival, departure], description: Which of the two delays counts.}
       causes: {type: array, items: {$ref: DelayCause}}
       due: {$ref: Money}
       paid: {$ref: Money}
@@ -199,6 +200,7 @@ schemas:
       reference: {type: string}
       due: {$ref: Money}
       paid: {$ref: Money}
+      due_at_counter: {$ref: Money, description: "The part of `paid` that staff have yet to pay out, if any."}
       journeys: {type: array, description: Those that have arrived at least five minutes late., items: {$ref: LateJourney}}
 
   CompensationClaim:

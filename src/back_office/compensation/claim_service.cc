@@ -9,6 +9,7 @@
 #include <memory>
 #include <utility>
 
+#include "back_office/departure_board/former_ids.h"
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/reporting/reporting_store.h"
 #include "identity/accounts/customer_directory.h"
@@ -27,11 +28,10 @@ scheme scheme_of(compensation_records const& records, timed_journey const& journ
   return at_purchase.is_enabled ? at_purchase : records.scheme_at(journey.departure.promised.at);
 }
 
-std::vector<delay_cause> causes_of(compensation_records const& records,
-                                   timed_journey const& journey) {
+std::vector<delay_cause> causes_of(claim_service const& claims, timed_journey const& journey) {
   auto out = std::vector<delay_cause>{};
   for (auto const id : journey.departures) {
-    if (auto const cause = records.cause_of(id); cause && std::ranges::count(out, *cause) == 0) {
+    if (auto const cause = claims.cause_of(id); cause && std::ranges::count(out, *cause) == 0) {
       out.push_back(*cause);
     }
   }
@@ -78,6 +78,18 @@ minor_units assessed_booking::paid() const {
     sum += total_amount(each.compensated);
   }
   return sum;
+}
+
+std::vector<departure_id> claim_service::ids_of(departure_id id) const {
+  return with.reporting.read([&](sql::connection& db) { return ids_of_departure(db, id); });
+}
+
+std::optional<delay_cause> claim_service::cause_of(departure_id id) const {
+  return with.records.cause_of(ids_of(id));
+}
+
+void claim_service::set_cause(departure_id id, std::optional<delay_cause> cause) {
+  with.records.set_cause(ids_of(id), cause);
 }
 
 result<sales_channel> claim_service::channel_of(order_id booking) const {
@@ -133,12 +145,9 @@ result<assessed_booking> claim_service::assess(order_id id) const {
       continue;
     }
     auto late = late_journey{std::move(journey)};
-    // An agency's funds paid its tickets, and it settles with its own customers.
-    if (TRY(channel_of(out.id())) != sales_channel::agency) {
-      late.terms = scheme_of(with.records, late);
-    }
+    late.terms = scheme_of(with.records, late);
     if (!was_paid && late.arrival.delay() < kLateFrom && !late.terms.measures_departure) continue;
-    late.causes = causes_of(with.records, late);
+    late.causes = causes_of(*this, late);
     late.is_no_show = is_no_show(out.stored, late);
     assess_journey(late, out.stored, find_pass, now);
     out.late.push_back(std::move(late));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <mutex>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -55,11 +56,16 @@ class claim_service {
   // returns, the order store has the payments. Refusals: those of compensate_tickets.
   std::vector<result<void>> pay(std::span<assessed_booking const>, account_id staff);
 
+  // The recorded cause of a departure's delay. It stays when the departure gets another id.
+  std::optional<delay_cause> cause_of(departure_id) const;
+  void set_cause(departure_id, std::optional<delay_cause>);
+
   dependencies const with;
 
  private:
   result<void> submit(compensate_tickets);
   result<void> add_copy(compensation_claim&, std::uint64_t last_recall) const;
+  std::vector<departure_id> ids_of(departure_id) const;
   result<sales_channel> channel_of(order_id booking) const;
   bool is_no_show(stored_booking const&, timed_journey const&) const;
 

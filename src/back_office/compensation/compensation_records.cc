@@ -49,17 +49,21 @@ void compensation_records::set_scheme(scheme const& terms, instant now) {
   });
 }
 
-bool compensation_records::has_any_scheme() const {
-  return db_.read([](sql::connection& db) {
-    return db.prepare("SELECT 1 FROM compensation_schemes LIMIT 1").step();
+std::optional<instant> compensation_records::first_scheme_at() const {
+  return db_.read([](sql::connection& db) -> std::optional<instant> {
+    auto row = db.prepare("SELECT since FROM compensation_schemes ORDER BY version LIMIT 1");
+    if (!row.step()) return std::nullopt;
+    return sql::value_at<instant>(row, 0);
   });
 }
 
-std::optional<delay_cause> compensation_records::cause_of(departure_id id) const {
+std::optional<delay_cause> compensation_records::cause_of(std::span<departure_id const> ids) const {
   return db_.read([&](sql::connection& db) -> std::optional<delay_cause> {
-    auto row = db.prepare("SELECT cause FROM delay_causes WHERE day = ? AND service = ?");
-    if (!fill(row, id.day.days, id.service).step()) return std::nullopt;
-    return sql::value_at<delay_cause>(row, 0);
+    for (auto const id : ids) {
+      auto row = db.prepare("SELECT cause FROM delay_causes WHERE day = ? AND service = ?");
+      if (fill(row, id.day.days, id.service).step()) return sql::value_at<delay_cause>(row, 0);
+    }
+    return std::nullopt;
   });
 }
 
@@ -76,13 +80,18 @@ std::map<departure_id, delay_cause> compensation_records::causes_since(service_d
   });
 }
 
-void compensation_records::set_cause(departure_id id, std::optional<delay_cause> cause) {
+void compensation_records::set_cause(std::span<departure_id const> ids,
+                                     std::optional<delay_cause> cause) {
   db_.write([&](sql::connection& db) {
-    run_once(db, "DELETE FROM reviewed_departures WHERE day = ? AND service = ?", id.day.days,
-             id.service);
-    run_once(db, "DELETE FROM delay_causes WHERE day = ? AND service = ?", id.day.days, id.service);
+    for (auto const id : ids) {
+      run_once(db, "DELETE FROM reviewed_departures WHERE day = ? AND service = ?", id.day.days,
+               id.service);
+      run_once(db, "DELETE FROM delay_causes WHERE day = ? AND service = ?", id.day.days,
+               id.service);
+    }
     if (cause) {
-      run_once(db, "INSERT INTO delay_causes VALUES (?, ?, ?)", id.day.days, id.service, *cause);
+      run_once(db, "INSERT INTO delay_causes VALUES (?, ?, ?)", ids.front().day.days,
+               ids.front().service, *cause);
     }
   });
 }
@@ -137,6 +146,16 @@ std::set<departure_id> compensation_records::reviewed_since(service_day day) con
       out.insert(id);
     }
     return out;
+  });
+}
+
+std::optional<service_day> compensation_records::last_reviewed_day() const {
+  return db_.read([](sql::connection& db) -> std::optional<service_day> {
+    auto row = db.prepare("SELECT day FROM reviewed_departures ORDER BY day DESC LIMIT 1");
+    if (!row.step()) return std::nullopt;
+    auto day = service_day{};
+    read_row(row, day.days);
+    return day;
   });
 }
 

@@ -33,12 +33,13 @@ class compensation_records {
   // Every edit is kept, so that a journey finds the terms of its time.
   scheme scheme_at(instant) const;
   void set_scheme(scheme const&, instant now);
-  bool has_any_scheme() const;
+  std::optional<instant> first_scheme_at() const;
 
-  std::optional<delay_cause> cause_of(departure_id) const;
+  // A departure is given by all the ids that it has had, the present one first.
+  std::optional<delay_cause> cause_of(std::span<departure_id const>) const;
   std::map<departure_id, delay_cause> causes_since(service_day) const;
   // The departure is then to be reviewed again.
-  void set_cause(departure_id, std::optional<delay_cause>);
+  void set_cause(std::span<departure_id const>, std::optional<delay_cause>);
 
   bool has_no_show(std::span<ticket_id const>) const;
 
@@ -49,6 +50,7 @@ class compensation_records {
 
   // Closed departures whose passengers have all been looked at.
   std::set<departure_id> reviewed_since(service_day) const;
+  std::optional<service_day> last_reviewed_day() const;
   void set_reviewed(std::span<departure_id const>, service_day forget_before);
 
  private:

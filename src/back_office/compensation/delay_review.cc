@@ -35,7 +35,7 @@ struct delay_review::recent_departure {
 };
 
 std::vector<delay_review::recent_departure> delay_review::recent_departures(
-    service_day since) const {
+    service_day since, service_day until) const {
   return claims_.with.reporting.read([&](sql::connection& db) {
     auto out = std::vector<recent_departure>{};
     auto row = db.prepare(
@@ -43,7 +43,7 @@ std::vector<delay_review::recent_departure> delay_review::recent_departures(
         " printf('%d %d %d %d %s', is_closed, runs_from, runs_to, tickets, hex(status))"
         " FROM departures WHERE day BETWEEN ? AND ?"
         " AND (is_closed OR status IS NOT NULL OR runs_from > 0 OR runs_to < stops - 1)");
-    for (fill(row, since.days, since.days + kDaysReviewed); row.step();) {
+    for (fill(row, since.days, until.days); row.step();) {
       auto& each = out.emplace_back();
       read_row(row, each.id.day.days, each.id.service, each.is_closed);
       each.state = row.text(3);
@@ -52,19 +52,26 @@ std::vector<delay_review::recent_departure> delay_review::recent_departures(
   });
 }
 
-void delay_review::run(std::stop_token const& stop) {
+std::size_t delay_review::run(std::stop_token const& stop) {
+  auto const lock = std::lock_guard{running_};
   auto const& with = claims_.with;
-  if (!with.records.has_any_scheme() || !with.reporting.catch_up()) return;
+  auto const first_scheme_at = with.records.first_scheme_at();
+  if (!first_scheme_at || !with.reporting.catch_up()) return 0;
   auto const now = with.time.now();
-  auto const since =
-      service_day{with.catalog.current()->schedule().today(now).days - kDaysReviewed};
+  auto const catalog = with.catalog.current();
+  auto const today = catalog->schedule().today(now);
+  // It goes on where it was, however long the server has been off.
+  auto const reached =
+      with.records.last_reviewed_day().value_or(catalog->schedule().today(*first_scheme_at));
+  auto const since = service_day{std::min(reached, today).days - kDaysReviewed};
   auto const reviewed = with.records.reviewed_since(since);
   auto const causes = with.records.causes_since(since);
-  auto departures = recent_departures(since);
-  if (!with.copies.catch_up()) return;
+  auto departures = recent_departures(since, today);
+  if (!with.copies.catch_up()) return 0;
 
   std::erase_if(reviews_, [&](auto const& each) { return each.first.day < since; });
   auto finished = std::vector<departure_id>{};
+  auto looked_at = std::size_t{0};
   for (auto& each : departures) {
     if (reviewed.contains(each.id) || stop.stop_requested()) continue;
     if (auto const cause = causes.find(each.id); cause != causes.end()) {
@@ -73,8 +80,9 @@ void delay_review::run(std::stop_token const& stop) {
     auto& last = reviews_[each.id];
     if (last.state == each.state && now < last.next) continue;
     last = {.state = each.state, .next = review(each.id, stop)};
+    ++looked_at;
     // One whose cause has changed meanwhile is left to the next run.
-    auto const cause = with.records.cause_of(each.id);
+    auto const cause = with.records.cause_of({&each.id, 1});
     if (each.is_closed && last.next == instant::max() &&
         cause == (causes.contains(each.id) ? std::optional{causes.at(each.id)} : std::nullopt)) {
       finished.push_back(each.id);
@@ -82,6 +90,7 @@ void delay_review::run(std::stop_token const& stop) {
     }
   }
   with.records.set_reviewed(finished, since);
+  return looked_at;
 }
 
 instant delay_review::review(departure_id id, std::stop_token const& stop) {

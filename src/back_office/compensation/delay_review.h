@@ -1,7 +1,9 @@
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <stop_token>
@@ -16,7 +18,7 @@ namespace chepiao::compensation {
 
 // Finds the late journeys of recent departures, lists them as claims, and pays or notifies their
 // buyers. A delayed, shortened or cancelled departure is looked at whenever it changes, and every
-// departure once it has closed. Repeating a review pays and sends nothing twice. One thread.
+// departure once it has closed. Repeating a review pays and sends nothing twice. Any thread.
 class delay_review {
  public:
   // Time for a dispatcher to correct the delay and record its cause.
@@ -31,8 +33,9 @@ class delay_review {
 
   delay_review(claim_service& claims, mail_port mail) : claims_{claims}, mail_{std::move(mail)} {}
 
-  // Blocks. What is refused is logged, and tried again by a later run. Throws sql::error.
-  void run(std::stop_token const& = {});
+  // Blocks, and returns how many departures it has looked at. What is refused is logged, and tried
+  // again by a later run. Throws sql::error.
+  std::size_t run(std::stop_token const& = {});
 
  private:
   struct recent_departure;
@@ -41,7 +44,7 @@ class delay_review {
     instant next{};
   };
 
-  std::vector<recent_departure> recent_departures(service_day since) const;
+  std::vector<recent_departure> recent_departures(service_day since, service_day until) const;
   // When it has to be looked at again, if nothing changes.
   instant review(departure_id, std::stop_token const&);
   bool is_paid_unasked(late_journey const&) const;
@@ -49,6 +52,7 @@ class delay_review {
 
   claim_service& claims_;
   mail_port mail_;
+  std::mutex running_;
   std::map<departure_id, last_review> reviews_;
 };
 

@@ -10,6 +10,7 @@
 
 #include "back_office/departure_board/board_orders.h"
 #include "back_office/departure_board/departure_rows.h"
+#include "back_office/departure_board/former_ids.h"
 #include "back_office/departure_board/unopened_departures.h"
 #include "catalog/timetable/position.h"
 #include "platform/db/values.h"
@@ -129,6 +130,7 @@ class departure_fold final : public reporting_fold {
     }
     count(affected, -1);
     replace_departure(e);
+    if (e.successor != e.departure) record_new_id(db_, e.departure, e.successor);
     for (auto const& each : e.tickets) {
       if (auto* const order = orders_.find(each.order)) {
         auto& ticket = order->tickets.at(each.ticket);
@@ -350,7 +352,8 @@ class departure_fold final : public reporting_fold {
 }  // namespace
 
 fold_definition departure_fold_definition() {
-  return {.schema = std::string{departure_tables()} + board_orders::schema() + kServiceStartsTable,
+  return {.schema = std::string{departure_tables()} + board_orders::schema() + kServiceStartsTable +
+                    std::string{former_ids_table()},
           .make = [](sql::connection& db) { return std::make_unique<departure_fold>(db); }};
 }
 

@@ -84,17 +84,17 @@ result<departure_id> known_departure_in_path(request_context const& c) {
 
 result<contract::DepartureCause> departure_cause(request_context const& c,
                                                  claim_service const& claims) {
-  auto const cause = claims.with.records.cause_of(TRY(known_departure_in_path(c)));
+  auto const cause = claims.cause_of(TRY(known_departure_in_path(c)));
   return contract::DepartureCause{.cause = cause.transform(delay_cause_name)};
 }
 
 result<contract::DepartureCause> set_departure_cause(request_context const& c,
-                                                     claim_service const& claims,
+                                                     claim_service& claims,
                                                      contract::DepartureCause const& body) {
   auto const id = TRY(known_departure_in_path(c));
   auto cause = std::optional<delay_cause>{};
   if (body.cause) cause = TRY(delay_cause_named(*body.cause, "cause"));
-  claims.with.records.set_cause(id, cause);
+  claims.set_cause(id, cause);
   return body;
 }
 

@@ -133,6 +133,14 @@ std::vector<job> daily_jobs(daily_work with) {
                  .text_en = "Updates the demand forecasts for bid prices",
                  .at = std::chrono::hours{4},
                  .work = logged("forecasts", with.refresh_forecasts)});
+  auto const review_delays = [with] {
+    return fmt::format("{} departures reviewed", with.review_delays());
+  };
+  out.push_back({.name = "compensation",
+                 .text_zh = "通知并发放晚点补偿",
+                 .text_en = "Announces and pays compensation for delays",
+                 .at = std::chrono::hours{5},
+                 .work = logged("compensation", review_delays)});
   out.push_back({.name = "reports",
                  .text_zh = "发送定时报表",
                  .text_en = "Mails the scheduled reports",

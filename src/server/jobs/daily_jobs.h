@@ -31,6 +31,7 @@ struct daily_work {
   std::function<std::string()> issue_credit_notes;
   std::function<std::string()> check_bills;  // of payment providers
   std::function<bool()> has_providers;
+  std::function<std::size_t()> review_delays;  // returns the number of departures
   std::function<std::string()> rewrite_tables = {};  // empty on SQLite
   std::function<std::string()> archive = {};         // empty in a cluster without --archive
 };

@@ -12,6 +12,7 @@
 #include "retail/documents/card_pdf.h"
 #include "sales/command/compensation_refusals.h"
 #include "sales/journeys/leg_title.h"
+#include "sales/read_model/funding.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/conversions.h"
@@ -121,6 +122,7 @@ contract::Compensation compensation_json(request_context const& c,
         .passengers = party.passengers,
         .departure = journey_times_json(journey.departure),
         .arrival = journey_times_json(journey.arrival),
+        .measured_at = journey.terms.measures_departure ? "departure" : "arrival",
         .causes = contract::list_of(journey.causes,
                                     [](auto cause) {
                                       return contract::text{
@@ -137,10 +139,14 @@ contract::Compensation compensation_json(request_context const& c,
     }
     return out;
   };
+  auto const at_counter = std::min(
+      booking.paid(), refunds_of(booking.stored).value_or(booking_refunds{}).due_at_counter);
   return {.order_id = to_text(booking.id()),
           .reference = to_text(reference_of(booking.id())),
           .due = money(booking.due()),
           .paid = money(booking.paid()),
+          .due_at_counter =
+              at_counter > minor_units{} ? std::optional{money(at_counter)} : std::nullopt,
           .journeys = contract::list_of(late_parties(booking), journey_json)};
 }
 

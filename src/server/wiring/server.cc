@@ -344,6 +344,7 @@ std::vector<job> server::list_daily_jobs() {
            },
        .check_bills = payments.bill_checker(*read_model.orders),
        .has_providers = [this] { return payments.office().providers() != payment::providers{}; },
+       .review_delays = [this] { return compensations.review.run(jobs.stopping()); },
        .rewrite_tables = table_rewrite_job(config.folder, jobs.stopping()),
        .archive = archive_job()});
 }

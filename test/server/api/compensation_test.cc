@@ -151,6 +151,22 @@ TEST_F(delay_claims, follow_the_bands_of_eu_rail) {
   EXPECT_EQ(outcome(order) + " " + paid(order), "500 0");
 }
 
+TEST_F(delay_claims, keep_the_cause_when_the_departure_gets_another_id) {
+  use("eu_rail");
+  auto const order = buy({ride("G1")});
+  set_cause("G1", "weather");
+  auto const before = at(ride("G1"), "/departure_id");
+  auto const shifted =
+      staff_post("departures/" + before + "/shift", {{"departs_at", "2026-11-23T08:20:00+08:00"}});
+  auto const path = "departures/" + at(shifted, "/departure_id");
+  ASSERT_NE(path, "departures/" + before);
+  staff_post(path + "/delay", {{"minutes", 90}});
+  go_to(hours{20});
+  EXPECT_EQ(outcome(order) + " " + at(look(path + "/cause"), "/cause"), "delay_excused weather");
+  accepted(send("PUT", "admin/" + path + "/cause", {}, staff));
+  EXPECT_EQ(outcome(order), "250");
+}
+
 TEST_F(delay_claims, follow_the_bands_of_delay_repay_whatever_the_cause) {
   use("delay_repay");
   auto const order = buy({ride("G1")});
@@ -165,6 +181,9 @@ TEST_F(delay_claims, follow_the_departure_under_eu_coach) {
   auto const order = buy({ride("G1")});
   go_to(hours{20});
   EXPECT_EQ(outcomes(order, {120, 121, 0}), "delay_too_short 500 not late");
+  delay("G1", 30);
+  EXPECT_EQ(at(look(claim_path(order)), "/journeys/0/measured_at"), "departure");
+  delay("G1", 0);
   staff_post("departures/" + at(ride("G1"), "/departure_id") + "/delay",
              {{"minutes", 200}, {"from", "Bton"}});
   EXPECT_EQ(outcome(order), "delay_too_short");
@@ -236,7 +255,8 @@ TEST_F(delay_claims, are_paid_once_and_topped_up_if_the_delay_grows) {
   world.restart();
   EXPECT_EQ(at(claim(order), "/code"), "already_compensated");
   EXPECT_EQ(outcomes(order, {0, 120}), "already_compensated 500");
-  EXPECT_EQ(at(claim(order), "/paid/amount"), "1000");
+  auto const claimed = claim(order);
+  EXPECT_EQ(at(claimed, "/paid/amount") + " " + at(claimed, "/due_at_counter/amount"), "1000 1000");
 
   auto const booking = get(booking_path(order));
   EXPECT_EQ(at(booking, "/money/due_at_counter/amount") + " " + at(booking, "/orders/0/status") +
@@ -339,6 +359,15 @@ TEST_F(delay_claims, are_paid_unasked_after_a_check_in_or_when_the_departure_clo
   review();
   EXPECT_EQ(paid(boarded) + " " + paid(others[0]) + " " + paid(others[1]) + " " + paid(others[2]),
             "250 250 500 250");
+}
+
+TEST_F(delay_claims, are_paid_unasked_after_weeks_without_a_review) {
+  use("delay_repay", {{"automatic", true}});
+  auto const order = buy({ride("G1")});
+  delay("G1", 15);
+  wait_days(20);
+  review();
+  EXPECT_EQ(paid(order), "250");
 }
 
 TEST_F(delay_claims, give_a_pass_its_share_as_credit) {

@@ -11265,6 +11265,8 @@ export interface components {
         };
         Compensation: {
             due: components["schemas"]["Money"];
+            /** @description The part of `paid` that staff have yet to pay out, if any. */
+            due_at_counter?: components["schemas"]["Money"];
             /** @description Those that have arrived at least five minutes late. */
             journeys: components["schemas"]["LateJourney"][];
             /** @description The booking's first order. */
@@ -13378,6 +13380,11 @@ export interface components {
             departure: components["schemas"]["JourneyTimes"];
             due: components["schemas"]["Money"];
             journey_id: string;
+            /**
+             * @description Which of the two delays counts.
+             * @enum {string}
+             */
+            measured_at: "arrival" | "departure";
             paid: components["schemas"]["Money"];
             passengers: number;
             /** @description Why nothing is due. As in `Problem`. */
