@@ -7,6 +7,7 @@ import { useFormat } from '../../composables/useFormat'
 import PageSection from '../../ui/PageSection.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 import OrderStatusTag from '../orders/OrderStatusTag.vue'
+import { tagStatus } from '../orders/orderText'
 import { isReissued } from './bookingState'
 
 defineProps<{ booking: Booking }>()
@@ -26,7 +27,7 @@ const format = useFormat()
         <div class="text-end">
           <p>{{ money(order.total) }}</p>
           <StatusTag v-if="order.status === 'CHANGED' && order.tickets.every((ticket) => isReissued(booking, ticket))">{{ $t('c.orders.reissued') }}</StatusTag>
-          <OrderStatusTag v-else :status="order.status" />
+          <OrderStatusTag v-else :status="tagStatus(order)" />
         </div>
       </li>
     </ol>

@@ -64,3 +64,8 @@ it('does not address staff as the passenger', async () => {
   expect(sentences).toHaveLength(5)
   expect(sentences.join(' ')).not.toMatch(/\b(you|your|we)\b/i)
 })
+
+it('awaits no payment for a held ride that costs nothing', () => {
+  expect(bookingStatus(bookingOf({ status: 'RESERVED', due: { ...total, amount: 0 } }))).toBe('unconfirmed')
+  expect(bookingStatus(bookingOf({ status: 'RESERVED', due: total }))).toBe('RESERVED')
+})

@@ -1,8 +1,9 @@
 import { serverNow } from '@/api/clock'
-import type { Booking, BookingJourney, Money, Order, OrderStatus, Ticket } from '@/api/types'
+import type { Booking, BookingJourney, Money, Order, Ticket } from '@/api/types'
 import { allTickets, isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
 import { idsInUnpaidChange, ticketsAllowing } from '@/features/itinerary/openTickets'
 import { shownStatus } from '@/features/trip/bookingSummary'
+import { tagStatus, type TagStatus } from '../orders/orderText'
 
 // A refund or change that staff have opened, with what is chosen at first.
 export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'seat' | 'extras' }
@@ -11,7 +12,7 @@ export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: '
 export const currentOrder = ({ orders }: Booking): Order =>
   orders.find(({ status }) => status === 'TICKETED') ?? orders.find(({ status }) => status === 'REFUNDED') ?? orders[0]!
 
-export const bookingStatus = (booking: Booking): OrderStatus => shownStatus(currentOrder(booking))
+export const bookingStatus = (booking: Booking): TagStatus => tagStatus(currentOrder(booking), shownStatus(currentOrder(booking)))
 
 export const unpaidOrder = ({ orders }: Booking): Order | undefined => orders.find(({ due }) => due)
 

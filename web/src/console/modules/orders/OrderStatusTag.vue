@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import type { OrderStatus } from '@/api/types'
 import StatusTag from '../../ui/StatusTag.vue'
-import { statusTones } from './orderText'
+import { statusTones, type TagStatus } from './orderText'
 
-defineProps<{ status: OrderStatus }>()
+defineProps<{ status: TagStatus }>()
 </script>
 
 <template>
-  <StatusTag :tone="statusTones[status]">{{ $t(`c.orders.statuses.${status}`) }}</StatusTag>
+  <StatusTag :tone="status === 'unconfirmed' ? 'warn' : statusTones[status]">{{ $t(`c.orders.statuses.${status}`) }}</StatusTag>
 </template>

@@ -10,7 +10,7 @@ import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import CustomerLink from './CustomerLink.vue'
 import OrderStatusTag from './OrderStatusTag.vue'
-import { journeyOf, orderPath, passengerNames, productNames } from './orderText'
+import { journeyOf, orderPath, passengerNames, productNames, tagStatus } from './orderText'
 
 const { hide = [] } = defineProps<{ list?: List<Order, object, unknown>; rows?: Order[]; hide?: string[] }>()
 
@@ -56,9 +56,9 @@ const columns = computed(() => {
         <template v-if="journeyOf(row).others"> · {{ $t(row.legs.length ? 'c.orders.moreLegs' : 'c.orders.moreWishes', journeyOf(row).others) }}</template>
       </span>
       <span v-if="productNames(row)" class="block text-sm text-muted">{{ productNames(row) }}</span>
-      <OrderStatusTag :status="row.status" class="mt-1 sm:hidden" />
+      <OrderStatusTag :status="tagStatus(row)" class="mt-1 sm:hidden" />
     </template>
     <template #customer="{ row }"><CustomerLink :customer="row.customer" /></template>
-    <template #status="{ row }"><OrderStatusTag :status="row.status" /></template>
+    <template #status="{ row }"><OrderStatusTag :status="tagStatus(row)" /></template>
   </DataTable>
 </template>

@@ -24,7 +24,7 @@ export default {
   status: 'Status',
   statuses: {
     INIT: 'Awaiting deposit', RESERVED: 'Awaiting payment', PAID: 'On the waitlist', TICKETED: 'Ticketed',
-    CANCELLED: 'Cancelled', EXPIRED: 'Expired', REFUNDED: 'Refunded', CHANGED: 'Changed',
+    CANCELLED: 'Cancelled', EXPIRED: 'Expired', REFUNDED: 'Refunded', CHANGED: 'Changed', unconfirmed: 'Not confirmed yet',
   },
   total: 'Total',
   test: 'Test order',

@@ -1,6 +1,6 @@
 import type { Order, OrderStatus } from '@/api/types'
 import { validityText } from '@/features/card/cardText'
-import { orderLegs } from '@/features/order/orderLegs'
+import { awaitsConfirmation, orderLegs } from '@/features/order/orderLegs'
 import { nameOf } from '@/features/product/productText'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
@@ -9,6 +9,10 @@ import type { Tone } from '../../ui/StatusTag.vue'
 export const statusTones: Record<OrderStatus, Tone> = {
   RESERVED: 'warn', TICKETED: 'good', INIT: 'warn', PAID: 'warn', CHANGED: 'neutral', REFUNDED: 'neutral', CANCELLED: 'neutral', EXPIRED: 'neutral',
 }
+
+export type TagStatus = OrderStatus | 'unconfirmed'
+
+export const tagStatus = (order: Order, status = order.status): TagStatus => (awaitsConfirmation(order) ? 'unconfirmed' : status)
 
 export const orderPath = ({ order_id }: { order_id: string }) => `/orders/${order_id}`
 

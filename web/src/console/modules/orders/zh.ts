@@ -22,7 +22,7 @@ export default {
   status: '状态',
   statuses: {
     INIT: '候补待支付', RESERVED: '待支付', PAID: '候补中', TICKETED: '已出票',
-    CANCELLED: '已取消', EXPIRED: '已过期', REFUNDED: '已退票', CHANGED: '已改签',
+    CANCELLED: '已取消', EXPIRED: '已过期', REFUNDED: '已退票', CHANGED: '已改签', unconfirmed: '待确认',
   },
   total: '金额',
   test: '测试订单',
