@@ -4,6 +4,7 @@ import { dateOf, epoch, hour, minute } from '../walk/company.mjs'
 import { parseRide } from '../walk/notation.mjs'
 import { Stage, until } from '../walk/stage.mjs'
 import { attempt, World } from '../walk/world.mjs'
+import { lost } from './grpc-client.mjs'
 import { draw, read } from './tickets.mjs'
 
 export const title = 'breakdown: passengers go on from where they are, with the barcode that they have'
@@ -141,6 +142,18 @@ async function commandLine(check, company) {
   check('which are refunded when it closes', await refunded() === 2900)
 }
 
+async function claimByGrpc(check, company) {
+  const reference = await company.buy('ann', '24@1 ELM-BIR')
+  await company.call('dispatcher', 'POST', `admin/departures/${company.id('24@1')}/delay`, { minutes: 15 })
+  await company.stage.restartAt(time(24 + 19, 1), 'stop')
+  const token = await company.stage.token('ann')
+  const call = (method, request) => company.stage.callGrpc(`Bookings.${method}`, { reference, ...request }, { token })
+  const [shown, expected] = [await call('GetCompensation'), await company.call('ann', 'GET', `bookings/${reference}/compensation`)]
+  check('gRPC shows all of a late journey', expected.due.amount === 325 && lost(expected, shown.body).length === 0, shown.text)
+  check('a claim for another amount is refused', (await call('ClaimCompensation', { due: 324 })).problem?.code === 'quote_outdated')
+  check('one for that amount is paid', (await call('ClaimCompensation', { due: 325 })).body?.paid.amount === '325')
+}
+
 export async function drill(check) {
   const stage = new Stage()
   try {
@@ -148,7 +161,7 @@ export async function drill(check) {
     await stage.reset()
     const company = new Company(stage)
     for (const buyer of ['ann', 'bob']) await company.call(buyer, 'PATCH', 'me', { language: 'en' })
-    for (const part of [reliefCoach, spareVehicle, noShow, commandLine]) await part(check, company)
+    for (const part of [reliefCoach, spareVehicle, noShow, commandLine, claimByGrpc]) await part(check, company)
     await stage.stop('stop')
     await stage.command('verify')
   } finally {

@@ -56,6 +56,8 @@ constexpr auto kBindings = std::to_array<binding>({
     {"Bookings.RefundBooking", "POST", "/api/v1/bookings/{id}/refunds"},
     {"Bookings.QuoteBookingChange", "POST", "/api/v1/bookings/{id}/change-quotes"},
     {"Bookings.ChangeBooking", "POST", "/api/v1/bookings/{id}/changes"},
+    {"Bookings.GetCompensation", "GET", "/api/v1/bookings/{id}/compensation"},
+    {"Bookings.ClaimCompensation", "PUT", "/api/v1/bookings/{id}/compensation"},
     {"Sessions.SignIn", "POST", "/api/v1/sessions"},
     {"Sessions.Refresh", "POST", "/api/v1/sessions/refresh"},
     {"Sessions.SignOut", "DELETE", "/api/v1/sessions"},
@@ -132,7 +134,7 @@ result<routed_request> method_table::route(method const& called,
   request.path = TRY(path_of(called, members));
   request.headers = TRY(request_headers(std::move(entries)));
   request.peer = std::move(peer);
-  if (called.verb == "POST") {
+  if (called.verb == "POST" || called.verb == "PUT") {
     request.headers.emplace_back("content-type", "application/json");
     request.body = boost::json::serialize(members);
   } else {
