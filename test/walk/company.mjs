@@ -75,7 +75,7 @@ export const promoCodes = {
 
 export const giftCard = { code: 'gift', amount: 4000 }
 
-/** Passengers have to claim, so that money moves only in a step. */
+/** Passengers have to claim, until a step makes it automatic. */
 export const compensationScheme = {
   enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 15, percent: 25 }, { minutes: 70, percent: 50 }, { minutes: 240, percent: 100 }],
   minimum: 0, claim_days: 90, excused_causes: ['weather'], ignore_announced: false, pass_shares: [],

@@ -2,7 +2,7 @@
 //
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
-import { extrasPrice, sum } from './prices.mjs'
+import { extrasPrice, extrasPriceOf, sum } from './prices.mjs'
 import { isHeld } from './tally.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
@@ -54,6 +54,11 @@ export const exemptions = [
     checks: [floor, floorAfterDisruption, rest],
     margin: ({ booking, settlement }) => (booking.isDisturbed || settlement.hasRight)
       && settlement.unearnedDiscounts + sum(booking.live, (ticket) => ticket.kept) + booking.allowance + Math.max(0, settlement.surplus),
+  },
+  {
+    rule: "An extra comes along at the price that was paid for it, which on a divided ticket is that part's share.",
+    checks: [floor, floorAfterDisruption],
+    margin: ({ given, request }) => request.kind === 'change' && sum(given, (ticket) => extrasPrice(ticket.extras) - extrasPriceOf(ticket, ticket.extras)),
   },
   {
     rule: 'A ticket that was moved or rerouted free of charge is worth what was paid for it.',

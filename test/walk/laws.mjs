@@ -239,6 +239,11 @@ const money = {
     check: ({ booking, claim: { expected, before, due, isPaid } }, { touched }) => differs('returned', touched.get(booking).net - booking.net, isPaid ? due : 0)
       || (expected !== undefined && (before === 0 ? differs('due', due, expected) : above('due', due, expected) || below('due', due, expected - before))),
   },
+  'an automatic scheme pays those who have travelled, and only those who bought under it': {
+    needs: 'paidUnasked',
+    check: ({ paidUnasked }) => first(paidUnasked, ({ booking: { id, compensation }, least, most }) =>
+      below(`booking ${id}`, compensation, least) || above(`booking ${id}`, compensation, most)),
+  },
   'a corrected tender moves what is left of the payment': { needs: 'corrected', check: ({ corrected }) => differs('moved', ...corrected) },
   'a waiver returns the whole price': {
     needs: 'waived',

@@ -14,6 +14,7 @@ const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
 const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides)
   || rides.some((ride, i) => i > 0 && tally.scheduled(ride, ride.from) - tally.scheduled(rides[i - 1], rides[i - 1].to) < connectionMinutes * minute)
 const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => !tally.runs(ride))
+const isOfPastDay = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => ride.day < tally.today && (kind === 'extras' || tally.hasLeft(ride)))
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
 const isAfterSale = (_, { given }) => Boolean(given)
 const leavesLapChild = (_, { booking }) => booking?.tickets.some((ticket) => ticket.lap)
@@ -39,7 +40,10 @@ const reasons = {
   product_not_offered: someRide((_, { fare }, { via }) => via === 'waitlist' && fares[fare]?.product.capacity),
   departed: (world, request) => someRide((tally, ride) => tally.hasLeft(ride))(world, request) || hasLeft(world, request),
   departure_cancelled: isNotRun,
-  past_date: ({ tally }, { kind, given }) => kind === 'extras' && given.some((ticket) => ticket.day < tally.today),
+  past_date: isOfPastDay,
+  // An import may have given its service another key since.
+  unknown_departure: isOfPastDay,
+  too_many_passengers: someRide((tally, ride, { via, party }) => via === 'waitlist' && party.filter((person) => !person.lap).length > tally.seatsOf(ride).length),
   not_served: (world, request) => isNotRun(world, request) || (request.via === 'watch' && request.rides.some(world.tally.hasLeft)),
   not_assigned: someRide((tally, ride) => tally.hasLeft(ride) || ride.day >= tally.today + 7),
   not_on_sale: isBeyondPresale,

@@ -16,6 +16,8 @@ export class Tally {
   delays = new Map()
   /** The realtime feed's last message. Its `minutes` count for its `run` until staff announce others. */
   report = undefined
+  /** The departures that the realtime feed has added. */
+  addedByFeed = new Set()
   /** By departure: the stops between which it still runs, or null if it is cancelled. */
   cuts = new Map()
   /** By departure, then by station: the {arrival, departure} minutes that a breakdown has put in place of its delay. */

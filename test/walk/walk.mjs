@@ -1,4 +1,5 @@
 // One run of the walk: takes steps on a fresh server, and checks the laws after each.
+import { readAutomaticPayments } from './compensation.mjs'
 import { exemptions } from './exemptions.mjs'
 import { checks } from './laws.mjs'
 import { operations } from './operations/index.mjs'
@@ -76,6 +77,7 @@ async function take(world, step, observer) {
   if (!outcome || outcome.ends) return undefined
   await world.settle(outcome.everywhere)
   const event = { step, booking, ...outcome }
+  if (world.beforeAutomatic && (event.byOperator || event.mayCompensate)) event.paidUnasked = await readAutomaticPayments(world)
   if (event.quote) event.settlement = settle(world, event)
   const failure = judge(world, event, observer)
   remember(world, event)

@@ -90,6 +90,10 @@ export class World {
   watchJobs = new Set()
   /** The ids of the tickets that have got compensation. */
   compensated = new Set()
+  /** The ids of the tickets that a driver has marked as absent. */
+  noShows = new Set()
+  /** Once the scheme pays unasked: the bookings from before, which keep their terms. */
+  beforeAutomatic = undefined
   /** By departure: the recorded cause of its delay. */
   causes = new Map()
   /** By departure: its id, which a catalog version may change. */

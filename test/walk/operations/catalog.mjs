@@ -85,7 +85,8 @@ export async function adopt(world, edition, byOperator) {
   return { everywhere: true, keepsSales: true, byOperator, timetable, rosters }
 }
 
-const withShift = ({ edition }, key, shift) => ({ ...edition, shifts: { ...edition.shifts, [key]: shift } })
+export const canAdd = (tally, run) => !tally.exists(run) && run.day <= tally.today + horizon && canRetime(tally, run, 0)
+export const withShift = ({ edition }, key, shift) => ({ ...edition, shifts: { ...edition.shifts, [key]: shift } })
 
 export const catalog = {
   import: {
@@ -167,7 +168,7 @@ export const catalog = {
     plan: (world, random) => ({ run: runOf({ service: extraService.number, day: someDay(world, random) }) }),
     async run(world, { run: text }) {
       const [{ tally }, run] = [world, parseRide(text)]
-      if (tally.exists(run) || run.day > tally.today + horizon || !canRetime(tally, run, 0)) return undefined
+      if (!canAdd(tally, run)) return undefined
       const original = world.departureId({ ...run, service: extraService.copyOf })
       const body = { departs_at: new Date(startOf(run, 0)).toISOString(), number: run.service }
       const { departure_id: id } = await world.call('dispatcher', 'POST', `admin/departures/${original}/copy`, body)

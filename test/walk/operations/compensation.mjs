@@ -1,29 +1,11 @@
 // Operations on late journeys: claims of compensation, and the causes of delays.
-import { compensationScheme, minute, pass, shiftOf } from '../company.mjs'
+import { grpc } from '../channels.mjs'
+import { compensationScheme, minute } from '../company.mjs'
+import { earned, hasArrived, readCompensatedTickets } from '../compensation.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
-import { sum } from '../prices.mjs'
 import { attempt } from '../world.mjs'
 import { corrections } from './corrections.mjs'
 import { operator } from './operator.mjs'
-
-const hasArrived = ({ tally }, ticket) => tally.arrives(ticket) < tally.now()
-
-/** What a booking has earned in all, if it was never changed or retimed and each of its journeys is whole. */
-function earned(world, booking) {
-  const { tally, causes } = world
-  const isAsSold = (ticket) => ticket.status === 'TICKETED' && ticket.shift === shiftOf(tally.edition, ticket)
-  const isWhole = ({ legs }) => legs.every(({ state }) => state === 'valid')
-  if (booking.view.orders.length > 1 || !booking.tickets.every(isAsSold) || !booking.journeys.every(isWhole)) return undefined
-  return sum(booking.journeys, ({ rides, tickets }) => {
-    const last = rides.at(-1)
-    const late = (tally.arrives(last) - tally.scheduled(last, last.to)) / minute
-    const known = rides.flatMap((ride) => causes.get(runOf(ride)) ?? [])
-    const isExcused = known.length > 0 && known.every((cause) => compensationScheme.excused_causes.includes(cause))
-    if (!hasArrived(world, last) || isExcused || booking.via === 'host') return 0
-    const percent = compensationScheme.bands.findLast(({ minutes }) => late >= minutes)?.percent ?? 0
-    return sum(tickets, (ticket) => Math.ceil((ticket.price + (ticket.pass ? pass.product.amount / pass.product.rides : 0)) * percent / 100))
-  })
-}
 
 export const compensation = {
   claim: {
@@ -33,13 +15,15 @@ export const compensation = {
       const wasLate = (ticket) => hasArrived(world, ticket) && (world.tally.delay(ticket) > 0 || !world.tally.runs(ticket))
       const disturbed = travelled.filter(({ tickets, compensation: paid }) => tickets.some(wasLate) && (paid === 0 || random.chance(0.3)))
       const booking = random.pick(random.chance(0.85) ? disturbed : travelled)
-      return booking && { booking: booking.id, atCounter: random.chance(0.3) || undefined }
+      return booking && { booking: booking.id, via: random.pick(['shop', 'shop', 'counter', 'grpc']) }
     },
     async run(world, step, booking) {
       if (booking.unpaidOrder) return undefined
-      const isOwn = booking.owner && !step.atCounter && (!booking.isGuest || world.stage.hasSession(booking.owner))
+      const isOwn = booking.owner && step.via !== 'counter' && (!booking.isGuest || world.stage.hasSession(booking.owner))
       const [user, path] = isOwn ? [booking.owner, 'bookings'] : ['clerk', 'admin/bookings']
-      const request = (method, body) => world.call(user, method, `${path}/${booking.reference}/compensation`, body)
+      const request = (method, body) => (step.via === 'grpc' && isOwn && !booking.isGuest
+        ? grpc(world, user, body ? 'Bookings.ClaimCompensation' : 'Bookings.GetCompensation', { reference: booking.reference, ...body })
+        : world.call(user, method, `${path}/${booking.reference}/compensation`, body))
       await world.read(booking)
       const [expected, shown] = [earned(world, booking), await request('GET')]
       const { answer, refusal } = await attempt(request('PUT', { due: shown.due.amount || undefined }))
@@ -50,10 +34,19 @@ export const compensation = {
       const claim = { expected, before: booking.compensation, due: shown.due.amount, isPaid: Boolean(answer) }
       if (answer) {
         booking.compensation += shown.due.amount
-        const { entries } = await world.call('support', 'GET', `admin/orders/${booking.view.booking_id}/timeline?scope=booking`)
-        for (const id of entries.flatMap((entry) => (entry.kind === 'compensated' ? entry.ticket_ids : []))) world.compensated.add(id)
+        await readCompensatedTickets(world, booking)
       }
       return { claim }
+    },
+  },
+
+  payUnasked: {
+    weight: 0.1,
+    plan: (world) => !world.beforeAutomatic && {},
+    async run(world) {
+      await world.call('finance', 'PUT', 'admin/compensation/scheme', { ...compensationScheme, automatic: true })
+      world.beforeAutomatic ??= new Set(world.bookings.values())
+      return {}
     },
   },
 
@@ -89,7 +82,7 @@ export const compensation = {
       const run = parseRide(text)
       await world.call('dispatcher', 'PUT', `admin/departures/${world.departureId(run)}/cause`, { cause })
       world.causes.set(runOf(run), cause)
-      return {}
+      return { mayCompensate: true }
     },
   },
 }

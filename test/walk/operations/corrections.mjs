@@ -164,7 +164,7 @@ export const corrections = {
         await world.readAll(open.filter(isPending))
         return !open.some(isPending)
       })
-      return {}
+      return { mayCompensate: true }
     },
   },
 }

@@ -103,14 +103,15 @@ export const operator = {
     plan(world, random) {
       const booking = random.pick(world.open)
       const ticket = random.pick(booking?.live.filter((each) => each.day === world.tally.today) ?? [])
-      return ticket && { booking: booking.id, who: ticket.who, on: [rideText(ticket)] }
+      return ticket && { booking: booking.id, who: ticket.who, on: [rideText(ticket)], isAbsent: random.chance(0.25) || undefined }
     },
     async run(world, step, booking) {
       const [ticket] = booking.select(step)
       if (!ticket) return undefined
-      await attempt(world.call('driver', 'POST', 'admin/driver/boarding-marks', { ticket_id: ticket.id, action: 'check_in' }))
+      const { refusal } = await attempt(world.call('driver', 'POST', 'admin/driver/boarding-marks', { ticket_id: ticket.id, action: step.isAbsent ? 'no_show' : 'check_in' }))
+      if (step.isAbsent && !refusal) world.noShows.add(ticket.id)
       await world.read(booking)
-      return {}
+      return { mayCompensate: true }
     },
   },
 

@@ -1,18 +1,42 @@
-// The operation in which a realtime feed sends a full message: one departure is late or early, and all others are dropped.
+// Operations in which a realtime feed sends a full message: one departure is late or early, and some trips are added.
 import { tripUpdate } from '../../drill/realtime-feed.mjs'
-import { dateOf, disguises, feedServices, minute, services } from '../company.mjs'
+import { clockTime, dateOf, disguises, driversOf, extraService, feedServices, minute, services } from '../company.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
 import { until } from '../stage.mjs'
 import { isHeld } from '../tally.mjs'
-import { bookedRide, someRide } from './choices.mjs'
+import { adopt, canAdd, withShift } from './catalog.mjs'
+import { bookedRide, someDay, someRide } from './choices.mjs'
 
 const callsOf = (run) => services[run.service]
 
-function updateOf(tally, run, minutes) {
-  const { keys = 'usual', split } = tally.feed
-  const id = disguises.keys[keys](run.service) + (split && run.day >= split ? '-next' : '')
+const [replacement, duplicated] = [5, 6]
+
+function tripId({ feed: { keys = 'usual', split } }, run) {
+  return disguises.keys[keys](run.service) + (split && run.day >= split ? '-next' : '')
+}
+
+function updateOf(tally, run, { minutes, replaces }) {
   const stops = callsOf(run).map(({ station }) => ({ id: station, time: (tally.scheduled(run, station) + minutes * minute) / 1000 }))
-  return tripUpdate({ id, date: dateOf(run.day), stops })
+  return tripUpdate({ id: tripId(tally, run), date: dateOf(run.day), stops, relationship: replaces && replacement })
+}
+
+const copyOf = (tally, run) => tripUpdate({
+  id: tripId(tally, { ...run, service: extraService.copyOf }),
+  relationship: duplicated,
+  copy: { id: run.service, date: dateOf(run.day), start: `${clockTime(callsOf(run)[0].minutes)}:00` },
+})
+
+/** Sends a message with these updates and the added trips. It drops the last message's delay. */
+async function send({ tally, stage: { realtime: source } }, updates) {
+  await until('a fetch of the realtime feed', () => source.waiting)
+  source.send([...updates, ...[...tally.addedByFeed].map((run) => copyOf(tally, parseRide(run)))])
+  await until('the message to be applied', () => source.waiting)
+  if (tally.report) drop(tally)
+}
+
+function readRuns(world, runs) {
+  const isAffected = (ticket) => isHeld(ticket) && runs.some((run) => run && runOf(run) === runOf(ticket))
+  return world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
 }
 
 /** Until a departure is due, it returns to what staff announced. Later its last times stay. */
@@ -27,24 +51,38 @@ function drop(tally) {
 export const realtime = {
   report: {
     weight: 0.5,
-    plan: (world, random) => ({ run: rideText(bookedRide(world, random) ?? someRide(world, random)), minutes: random.pick([-30, 0, 70, 150]) }),
-    async run(world, { run: text, minutes }) {
-      const { tally, stage: { realtime: source } } = world
-      const run = parseRide(text)
+    plan: (world, random) => ({
+      run: rideText(bookedRide(world, random) ?? someRide(world, random)), minutes: random.pick([-30, 0, 70, 150]), replaces: random.chance(0.3) || undefined,
+    }),
+    async run(world, step) {
+      const [{ tally }, run, { minutes }] = [world, parseRide(step.run), step]
       const isOver = tally.scheduled(run, callsOf(run).at(-1).station) < tally.now()
       if (!(run.service in feedServices) || isOver || tally.cuts.get(runOf(run)) === null) return undefined
-      await until('a fetch of the realtime feed', () => source.waiting)
-      source.send([updateOf(tally, run, minutes)])
-      await until('the message to be applied', () => source.waiting)
-      const addedDelay = minutes - tally.delay(run)
-      const changed = [run, tally.report?.run ?? run].map(runOf)
-      if (tally.report) drop(tally)
+      const [addedDelay, dropped] = [minutes - tally.delay(run), tally.report?.run]
+      await send(world, [updateOf(tally, run, step)])
       tally.report = { run, minutes, beneath: tally.delay(run), stopsBeneath: tally.stopDelays.get(runOf(run)) }
       tally.stopDelays.delete(runOf(run))
       tally.delays.delete(runOf(run))
-      const isAffected = (ticket) => isHeld(ticket) && changed.includes(runOf(ticket))
-      await world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
+      await readRuns(world, [run, dropped])
       return { byOperator: true, everywhere: true, disrupted: run, addedDelay }
+    },
+  },
+
+  /** The trip stays in all later messages. */
+  addTrip: {
+    weight: 0.1,
+    plan: (world, random) => ({ run: runOf({ service: extraService.number, day: someDay(world, random) }) }),
+    async run(world, { run: text }) {
+      const [{ tally }, run] = [world, parseRide(text)]
+      if (!canAdd(tally, run)) return undefined
+      const dropped = tally.report?.run
+      tally.addedByFeed.add(text)
+      await send(world, [])
+      const { journeys } = await world.call(null, 'GET', `journeys?from=ALD&to=BIR&date=${dateOf(run.day)}`)
+      const [{ departure_id: id }] = journeys.map(({ legs }) => legs[0]).filter(({ service }) => service === run.service)
+      await world.call('boss', 'PUT', `admin/departures/${id}/drivers`, { this_day: driversOf(run.service) })
+      await readRuns(world, [dropped])
+      return adopt(world, withShift(tally, text, 0), true)
     },
   },
 }
