@@ -11,14 +11,14 @@ beforeEach(() => void setActivePinia(createPinia()))
 
 const { from, to, departs_at, arrives_at } = sampleTicket(1)
 const late: Schemas['LateJourney'] = {
-  journey_id: 'abc-1', passengers: 1, causes: [], due: yuan(138), paid: yuan(0), automatic: false, claim_until: '2027-03-31T11:40:00+08:00',
+  journey_id: 'abc-1', passengers: 1, causes: [], due: yuan(138), paid: yuan(0), automatic: false, measured_at: 'arrival', claim_until: '2027-03-31T11:40:00+08:00',
   departure: { station: from, booked: departs_at!, actual: departs_at!, delay_minutes: 0 },
   arrival: { station: to, booked: arrives_at!, actual: '2026-12-31T12:55:00+08:00', delay_minutes: 75 },
 }
 const compensation = { order_id: 'abc', reference: 'K7QM2XPD', due: late.due, paid: late.paid, journeys: [late] }
 
-async function shown(booking: Booking, asStaff = false) {
-  vi.spyOn(client, 'get').mockResolvedValue(compensation as never)
+async function shown(booking: Booking, asStaff = false, journey = late) {
+  vi.spyOn(client, 'get').mockResolvedValue({ ...compensation, journeys: [journey] } as never)
   const view = mount(LateJourneys, { props: { booking, asStaff } })
   await flushPromises()
   return view
@@ -55,4 +55,12 @@ it('speaks to staff about the passenger', async () => {
   const text = (await shown(withSecondTicket(free), true)).text()
   expect(text).toMatch(/The passenger is due ¥138.*whether the passenger travelled.*the way the passenger paid/)
   expect(text).not.toMatch(/You are due|you did not travel|you paid/)
+})
+
+it.each([
+  [20, 'Left 20 min late (the departure counts for compensation) · Arrived 1h 15m late'],
+  [0, 'Did not leave late (the departure counts for compensation) · Arrived 1h 15m late'],
+])('names a departure that was %i minutes late, if the scheme measures it', async (delay_minutes, text) => {
+  const journey: typeof late = { ...late, measured_at: 'departure', departure: { ...late.departure, delay_minutes } }
+  expect((await shown(sampleBooking(), false, journey)).text()).toContain(text)
 })

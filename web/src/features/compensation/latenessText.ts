@@ -2,11 +2,20 @@ import type { Schemas } from '@/api/types'
 import { i18n } from '@/i18n'
 import { duration, listText } from '@/i18n/format'
 
-// How late a journey was, and why. A scheme may measure the departure, so that is named where it was the later one.
-export function latenessText({ departure, arrival, causes }: Schemas['LateJourney']): string {
+// The departure is named if the scheme measures it, or if it was later than the arrival.
+function departureText({ departure, arrival, measured_at }: Schemas['LateJourney']): string {
   const { t } = i18n.global
+  const left = departure.delay_minutes > 0 ? t('compensation.left', { delay: duration(departure.delay_minutes) }) : t('compensation.notLeftLate')
+  if (measured_at === 'departure') return t('compensation.departureCounts', { left })
+  return departure.delay_minutes > Math.max(arrival.delay_minutes, 0) ? left : ''
+}
+
+// How late a journey was, and why.
+export function latenessText(journey: Schemas['LateJourney']): string {
+  const { t } = i18n.global
+  const { arrival, causes } = journey
   return [
-    departure.delay_minutes > Math.max(arrival.delay_minutes, 0) && t('compensation.left', { delay: duration(departure.delay_minutes) }),
+    departureText(journey),
     arrival.delay_minutes > 0 && t('compensation.arrived', { delay: duration(arrival.delay_minutes) }),
     listText(causes.map((cause) => t(`compensation.cause.${cause}`))),
   ].filter(Boolean).join(' · ')

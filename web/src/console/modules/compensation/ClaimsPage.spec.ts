@@ -11,9 +11,9 @@ it('gives a late start as the reason for a claim whose journey arrived on time',
   const money = { due: yuan(50), paid: yuan(0) }
   const departure = { station: from, booked: departs_at, actual: '2026-12-31T08:20:00+08:00', delay_minutes: 125 }
   const arrival = { station: to, booked: arrives_at, actual: arrives_at, delay_minutes: 0 }
-  const claim: Claim = { order_id: 'abc', reference: 'K7QM2XPD', ...money, journeys: [{ journey_id: 'abc-1', passengers: 1, causes: ['technical'], automatic: false, departure, arrival, ...money }] }
+  const claim: Claim = { order_id: 'abc', reference: 'K7QM2XPD', ...money, journeys: [{ journey_id: 'abc-1', passengers: 1, causes: ['technical'], automatic: false, measured_at: 'departure', departure, arrival, ...money }] }
   vi.spyOn(compensationApi, 'claims').mockResolvedValue({ rows: [claim] })
   const [row] = (await mountPage(ClaimsPage)).rows()
-  expect(row).toContain('Left 2h 05m late · Technical fault')
+  expect(row).toContain('Left 2h 05m late (the departure counts for compensation) · Technical fault')
   expect(row).not.toContain('Arrived')
 })
