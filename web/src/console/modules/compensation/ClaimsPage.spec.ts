@@ -17,3 +17,14 @@ it('gives a late start as the reason for a claim whose journey arrived on time',
   expect(row).toContain('Left 2h 05m late (the departure counts for compensation) · Technical fault')
   expect(row).not.toContain('Arrived')
 })
+
+it('does not call a claim paid while its cash waits at a counter', async () => {
+  await signInWith('listCompensationClaims')
+  const claim: Claim = { order_id: 'abc', reference: 'K7QM2XPD', due: yuan(0), paid: yuan(50), journeys: [] }
+  vi.spyOn(compensationApi, 'claims').mockResolvedValue({ rows: [{ ...claim, due_at_counter: yuan(30) }, { ...claim, order_id: 'def' }] })
+  const [waiting, settled] = (await mountPage(ClaimsPage)).rows()
+  expect(waiting).toMatch(/To pay out.*¥30\S* still to be paid out at a counter/)
+  expect(waiting).not.toContain('Paid')
+  expect(settled).toContain('Paid')
+  expect(settled).not.toContain('counter')
+})

@@ -22,8 +22,12 @@ const columns = computed<Column<Claim>[]>(() => [
   { id: 'paid', header: t('c.compensation.paid'), numeric: true },
 ])
 
-const tones = { open: 'warn', settled: 'good', lapsed: 'neutral' } as const
-const stateOf = ({ due, paid }: Claim): keyof typeof tones => (due.amount ? 'open' : paid.amount ? 'settled' : 'lapsed')
+const tones = { open: 'warn', atCounter: 'warn', settled: 'good', lapsed: 'neutral' } as const
+function stateOf({ due, paid, due_at_counter }: Claim): keyof typeof tones {
+  if (due.amount) return 'open'
+  if (due_at_counter?.amount) return 'atCounter'
+  return paid.amount ? 'settled' : 'lapsed'
+}
 </script>
 
 <template>
@@ -41,7 +45,10 @@ const stateOf = ({ due, paid }: Claim): keyof typeof tones => (due.amount ? 'ope
         </p>
       </template>
       <template #due="{ row }">{{ money(row.due) }}</template>
-      <template #paid="{ row }">{{ money(row.paid) }}</template>
+      <template #paid="{ row }">
+        {{ money(row.paid) }}
+        <span v-if="row.due_at_counter?.amount" class="block text-sm whitespace-normal text-muted">{{ t('c.compensation.dueAtCounter', { amount: money(row.due_at_counter) }) }}</span>
+      </template>
     </DataTable>
   </ConsolePage>
 </template>

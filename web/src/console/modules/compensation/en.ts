@@ -8,9 +8,11 @@ export default {
   booking: 'Booking',
   journey: 'Journey',
   due: 'Due',
-  paid: 'Paid',
+  paid: 'Granted',
+  dueAtCounter: '{amount} still to be paid out at a counter',
   states: {
     open: 'Open',
+    atCounter: 'To pay out',
     settled: 'Paid',
     lapsed: 'No longer due',
   },

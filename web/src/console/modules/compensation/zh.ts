@@ -6,9 +6,11 @@ export default {
   booking: '预订',
   journey: '行程',
   due: '待领取',
-  paid: '已发放',
+  paid: '已核准',
+  dueAtCounter: '其中 {amount} 尚待窗口支付',
   states: {
     open: '待领取',
+    atCounter: '待窗口支付',
     settled: '已发放',
     lapsed: '已失效',
   },
