@@ -56,10 +56,23 @@ export default async function ({ open, step, t, server }) {
     assert.equal(new Set(rides.map(({ departs_at }) => departs_at.slice(0, 10))).size, 5)
   })
 
-  await step('a buyer on board gets a barcode and a printed ticket', async () => {
+  await step('the driver finds a passenger by typing the reference on the ticket', async () => {
     await page.bringToFront()
     await openDriverShift(driver, { float: '20' })
     await openOwnDeparture(driver, id)
+    const [{ reference }] = (await driver.api('GET', `/admin/driver/departures/${id}`)).passengers
+    await button(d('scan')).click()
+    await field(d('typed.label')).fill('ZZZZZZZZ')
+    await page.keyboard.press('Enter')
+    await visible(page.getByText(d('typed.nobody')))
+    await field(d('typed.label')).fill(reference)
+    await page.keyboard.press('Enter')
+    await visible(page.getByRole('dialog').locator('[data-boarding]').filter({ hasText: 'Müller' }))
+    await driver.inspect('typed')
+    await page.keyboard.press('Escape')
+  })
+
+  await step('a buyer on board gets a barcode and a printed ticket', async () => {
     await button(d('sell')).click()
     await page.locator('[data-tender=cash]').click()
     await visible(page.locator('[data-barcode] svg'))

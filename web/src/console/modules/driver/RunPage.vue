@@ -89,7 +89,7 @@ const lateMinutes = computed(() => (stop.value ? minutesBetween(stop.value.sched
       </div>
       <StopPassengers v-model="stopIndex" :stops="run.stops" :passengers="passengers" />
       <RecentSales v-if="run.voidable_sales.length && offline.isOnline && access.may('voidOnBoardSale')" :run="run" @voided="download.reload" />
-      <ScanDialog v-if="dialog === 'scan'" :run="run" :stop-index="stopIndex" @pass="(scannedPass = $event), (dialog = 'sale')" @close="dialog = undefined" />
+      <ScanDialog v-if="dialog === 'scan'" :run="run" :passengers="passengers" :stop-index="stopIndex" @pass="(scannedPass = $event), (dialog = 'sale')" @close="dialog = undefined" />
       <SaleDialog v-if="dialog === 'sale'" :run="run" :stop-index="stopIndex" :scanned-pass="scannedPass" @changed="download.reload" @close="dialog = undefined" />
       <DelayDialog v-if="dialog === 'delay'" :id="id" :station="stop.station" :announced="Math.max(lateMinutes, 0)" @changed="download.reload" @close="dialog = undefined" />
     </template>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-// The gate's camera and verdict, for one departure and with the passenger's name.
+// The gate's camera and verdict, for one departure and with the passenger's name. What a ticket shows as text is looked up in the list.
 import { computed, onMounted, ref } from 'vue'
 import { networkProblem } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import FormField from '../../ui/FormField.vue'
 import type { DriverDeparture } from '../gate/api'
 import CameraScanner from '../gate/CameraScanner.vue'
@@ -16,8 +17,11 @@ import { verifyTicket } from '../gate/ticketSignature'
 import { useGate } from '../gate/useGate'
 import VerdictPanel from '../gate/VerdictPanel.vue'
 import PassBoarding from './PassBoarding.vue'
+import PassengerList from './PassengerList.vue'
+import { isBarcode, passengersWith } from './typedTicket'
+import type { PassengerRow } from './useRun'
 
-const { run } = defineProps<{ run: DriverDeparture; stopIndex: number }>()
+const { run, passengers } = defineProps<{ run: DriverDeparture; passengers: PassengerRow[]; stopIndex: number }>()
 defineEmits<{ close: []; pass: [barcode: string] }>()
 
 const access = useAccessStore()
@@ -45,10 +49,19 @@ const boardingPass = computed<(ListedPass & { number: number }) | undefined>((sh
 })
 
 const typed = ref('')
+const lookedUp = ref('')
+const found = computed(() => passengersWith(lookedUp.value, passengers))
+
+function check(barcode: string): void {
+  lookedUp.value = ''
+  void scan(barcode)
+}
+
 function enter(): void {
-  const barcode = cleanBarcode(typed.value)
+  const text = cleanBarcode(typed.value)
   typed.value = ''
-  if (barcode) void scan(barcode)
+  if (isBarcode(text)) check(text)
+  else if (text) lookedUp.value = text
 }
 
 onMounted(unlockSound)
@@ -57,15 +70,19 @@ onMounted(unlockSound)
 <template>
   <UiDialog :heading="$t('c.gate.ready')" wide @close="$emit('close')">
     <div class="space-y-3">
-      <CameraScanner @scan="scan" />
-      <p v-if="name" class="text-2xl font-semibold wrap-anywhere"><bdi>{{ name }}</bdi></p>
-      <PassBoarding v-if="boardingPass" :key="boardingPass.number" :run="run" :stop-index="stopIndex" :pass="boardingPass" :barcode="scans[0]!.barcode">
-        <UiButton v-if="mayTakePass" class="w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.other') }}</UiButton>
-      </PassBoarding>
-      <UiButton v-else-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
-      <VerdictPanel v-if="!boardingPass" :scan="scans[0]" @admit="admit(scans[0]!)" />
+      <CameraScanner @scan="check" />
+      <PassengerList v-if="found.length" :heading="$t('c.driver.found', { count: found.length })" :rows="found" shows="both" />
+      <UiNotice v-else-if="lookedUp" tone="warn">{{ $t('c.driver.typed.nobody') }}</UiNotice>
+      <template v-else>
+        <p v-if="name" class="text-2xl font-semibold wrap-anywhere"><bdi>{{ name }}</bdi></p>
+        <PassBoarding v-if="boardingPass" :key="boardingPass.number" :run="run" :stop-index="stopIndex" :pass="boardingPass" :barcode="scans[0]!.barcode">
+          <UiButton v-if="mayTakePass" class="w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.other') }}</UiButton>
+        </PassBoarding>
+        <UiButton v-else-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
+        <VerdictPanel v-if="!boardingPass" :scan="scans[0]" @admit="admit(scans[0]!)" />
+      </template>
       <form @submit.prevent="enter">
-        <FormField v-model="typed" :label="$t('c.gate.barcode')" :hint="$t('c.gate.barcodeHint')" autocomplete="off" autocapitalize="off" spellcheck="false" />
+        <FormField v-model="typed" :label="$t('c.driver.typed.label')" :hint="$t('c.driver.typed.hint')" autocomplete="off" autocapitalize="off" spellcheck="false" />
       </form>
     </div>
   </UiDialog>

@@ -14,6 +14,7 @@ import { useOfflineStore } from '../gate/offlineStore'
 import * as signature from '../gate/ticketSignature'
 import { driverApi } from './api'
 import DriverPage from './DriverPage.vue'
+import ScanDialog from './ScanDialog.vue'
 
 const at = (time: string) => `2026-12-31T${time}:00+08:00`
 const stop = (name: string, time: string) => ({ station: { code: name, name, name_en: name }, scheduled_at: at(time), expected_at: at(time), served: true, boards: true, alights: true })
@@ -158,6 +159,47 @@ it('shows the route and date with the barcode of a sale', async () => {
   const { view, press } = await opened({ voidable_sales: [{ order_id: 'abc', reference: 'KKKK-MMMM', total: { amount: 900, currency: 'EUR' } }] })
   await press('Ticket')
   expect(view.get('[data-barcode]').text()).toMatch(/Beijing South → Shanghai Hongqiao.*G101 · 31 Dec 08:00/)
+})
+
+describe('typing in the scan dialog', () => {
+  const ticket_id = '0123456789abcdef0123456789abcdef-2'
+  const ana = { ...run.passengers[1]!, ticket: sampleBoarding(2, { ticket_id }) }
+  const companion = { ...ana, name: 'Rui', ticket: sampleBoarding(1, { ticket_id: ticket_id.replace('-2', '-1') }) }
+
+  async function typing() {
+    await signInWith('markBoarding', 'scanOnBoard')
+    const scanOnBoard = vi.spyOn(gateApi, 'scanOnBoard').mockReturnValue(new Promise(() => undefined))
+    const page = await opened({ passengers: [run.passengers[0]!, companion, ana] })
+    await page.press('Scan')
+    const dialog = page.view.getComponent(ScanDialog)
+    async function enter(text: string) {
+      await dialog.get('form input').setValue(text)
+      await dialog.get('form').trigger('submit')
+      await flushPromises()
+      return dialog.findAll('[data-boarding] bdi').map((name) => name.text())
+    }
+    return { dialog, enter, scanOnBoard }
+  }
+
+  it('finds passengers offline by what their ticket shows, and checks them in', async () => {
+    const { dialog, enter } = await typing()
+    useOfflineStore().isOnline = false
+    expect(await enter('pppp qqqq')).toEqual(['Rui', '<b>Ana</b>'])
+    expect(await enter(ticket_id)).toEqual(['<b>Ana</b>'])
+    await dialog.findAll('[data-boarding] button').at(-1)!.trigger('click')
+    await flushPromises()
+    expect(dialog.get('[data-boarding]').attributes('data-boarding')).toBe('checked_in')
+  })
+
+  it.each(['ZZZZZZZZ', '1', '-'])('says that nobody has %s, and still checks a barcode', async (typed) => {
+    const { dialog, enter, scanOnBoard } = await typing()
+    expect(await enter(typed)).toEqual([])
+    expect(dialog.text()).toContain('Nobody on this list has that')
+    expect(scanOnBoard).not.toHaveBeenCalled()
+    await enter(`CP1${'A'.repeat(107)}`)
+    expect(scanOnBoard).toHaveBeenCalledOnce()
+    expect(dialog.text()).not.toContain('Nobody on this list')
+  })
 })
 
 describe('a pass without a reservation', () => {

@@ -20,6 +20,11 @@ export default {
   nextStop: 'Next stop',
   search: 'Name, reference or seat',
   found: 'Found: {count}',
+  typed: {
+    label: 'Booking reference or ticket number',
+    hint: 'Type it as it is printed and press Enter, or use a barcode scanner.',
+    nobody: 'Nobody on this list has that reference or ticket number. For a pass, enter its reference under Sell.',
+  },
   boarding: 'Getting on: {count} of {all}',
   alighting: 'Getting off: {count}',
   onBoard: '{count} on board from here',

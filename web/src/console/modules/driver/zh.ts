@@ -18,6 +18,11 @@ export default {
   nextStop: '下一站',
   search: '姓名、订单号或座位',
   found: '找到 {count} 人',
+  typed: {
+    label: '订单号或票号',
+    hint: '按票面输入后按回车，或使用扫码枪。',
+    nobody: '本班次名单中没有该订单号或票号。如为通票，请在“售票”中输入其订单号。',
+  },
   boarding: '本站上车：{count} / {all}',
   alighting: '本站下车：{count} 人',
   onBoard: '离站时车上 {count} 人',

@@ -1,0 +1,16 @@
+import { matchesSearch } from '../departures/passengerSearch'
+import type { PassengerRow } from './useRun'
+
+// The signature of a barcode is this long by itself, and nothing that a ticket shows as text is.
+const barcodeLengthMin = 86
+// Fewer characters would be found in many ticket numbers.
+const referenceLength = 8
+
+export const isBarcode = (typed: string): boolean => typed.length >= barcodeLengthMin
+
+// The passengers whose ticket shows this booking reference or ticket number.
+export function passengersWith(typed: string, passengers: PassengerRow[]): PassengerRow[] {
+  const wanted = typed.replace(/[^a-z\d]/gi, '')
+  if (wanted.length < referenceLength) return []
+  return passengers.filter(({ reference, ticket }) => matchesSearch(wanted, { name: '', references: [reference, ticket.ticket_id], seat: '' }))
+}
