@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "back_office/departure_board/served_delays.h"
 #include "catalog/timetable/position.h"
 #include "platform/base/check.h"
 #include "sales/live_catalog/itinerary_of.h"
@@ -45,7 +46,7 @@ occupancy_sums occupancy_of(departure_record const& departure) {
 }
 
 seconds longest_delay(departure_record const& departure) {
-  auto const& delays = departure.status.delays_s;
+  auto const delays = served_delays(departure);
   auto longest = std::int32_t{0};
   auto earliest = std::int32_t{0};
   for (auto i = position(departure.runs_from);

@@ -319,6 +319,15 @@ TEST_F(departure_board, sorts_the_number_that_was_asked_for_before_longer_ones) 
             (lines{"Z9/G1 day 1 sold 0", "G10 day 1 sold 0"}));
 }
 
+TEST(longest_delay, counts_only_the_arrival_at_the_stop_where_a_departure_ends) {
+  auto run = departure_record{.id = {}, .stops = 3, .runs_to = stop_index{2}};
+  run.status.delays_s = {0, 4860, 4860};
+  run.status.arrival_delays_s = {0, 60, 4860};
+  EXPECT_EQ(longest_delay(run), 81min);
+  run.runs_to = stop_index{1};
+  EXPECT_EQ(longest_delay(run), 1min);
+}
+
 TEST_F(departure_board, a_delayed_train_is_next_until_its_new_time) {
   auto const id = departure_id{kMorning, kToday + 1};
   auto const first = stop_ref{station_id{0}, stop_index{0}};

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string_view>
 
+#include "back_office/departure_board/served_delays.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/service_mode.h"
 #include "platform/base/enum_table.h"
@@ -29,12 +30,8 @@ stop_index last_stop_of(departure_record const& d) {
   return stop_index{static_cast<std::uint16_t>(d.stops - 1)};
 }
 
-// Nothing leaves the stop at which a departure ends early, so only its arrival there can be late.
 departure_record as_served(departure_record d) {
-  if (auto const last = position(d.runs_to); !d.is_cancelled() && last < d.status.delays_s.size()) {
-    d.status.delays_s[last] =
-        static_cast<std::int32_t>(d.status.arrival_delay_at(d.runs_to).count());
-  }
+  d.status.delays_s = served_delays(d);
   return d;
 }
 
