@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "identity/accounts/guest_checkouts.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
@@ -46,6 +47,9 @@ outbound::letter due_email(identity const& accounts,
     until = std::min(until, journey.claim_until());
     is_automatic = is_automatic && journey.terms.is_automatic;
   }
+  if (link.has_token) {
+    until = std::min<instant>(until, journey_end(booking.stored) + kGuestRetention);
+  }
   auto const offset = offset_at(catalog.schedule(), booking.late.front().arrival.actual, until);
   content.blocks.push_back({.text = t("compensation.email.due", sum)});
   content.blocks.push_back({.text = is_automatic
@@ -55,11 +59,16 @@ outbound::letter due_email(identity const& accounts,
   content.blocks.push_back(
       {outbound::block_style::button, t("compensation.email.button"), link.address});
   content.blocks.push_back({.text = t("compensation.email.final")});
+  // The usual note gives the shorter life of a link to a booking that has earned nothing.
+  if (link.has_token) {
+    content.blocks.push_back({.style = outbound::block_style::note,
+                              .text = t("compensation.email.link_note",
+                                        {{"days", std::to_string(kGuestRetention.count())}})});
+  }
 
   auto out = outbound::letter{
       .to = to.address, .in = to.speaks, .kind = kKind, .content = std::move(content)};
   keep_in_order(out, update);
-  if (link.has_token) out.facts[outbound::kOrderLinkFact] = link.address;
   if (booking.stored.orders.front().is_test) out.facts[outbound::kTestFact] = "true";
   return out;
 }

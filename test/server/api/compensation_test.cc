@@ -8,8 +8,10 @@
 
 #include <gtest/gtest.h>
 
+#include "back_office/compensation/due_email.h"
 #include "back_office/drivers/no_shows.h"
 #include "identity/accounts/guest_checkouts.h"
+#include "notify/outbox/letter_text.h"
 #include "platform/base/await_result.h"
 #include "platform/journal/open_journal.h"
 #include "sales/verify/audit.h"
@@ -135,6 +137,23 @@ TEST_F(delay_claims, keep_the_link_of_a_guest_alive) {
   buyer = link.substr(link.find('=') + 1);
   auto const due = outcome(order);
   EXPECT_EQ(at(claim(order), "/paid/amount"), due);
+}
+
+TEST_F(delay_claims, are_announced_to_a_guest_with_the_time_that_the_link_lasts) {
+  use("eu_rail", {{"claim_days", 366}});
+  buyer = at(post("guest-sessions", {{"email", "kim@example.org"}}), "/token");
+  auto const order = buy({ride("G1")});
+  delay("G1", 200);
+  go_to(hours{20});
+  auto const& claims = world.backend().compensations.claims;
+  auto const email =
+      compensation::due_email(claims.with.accounts, *claims.with.catalog.current(),
+                              claims.assess(parse_order_id(at(order, "/order_id")).value()).value(),
+                              {"kim@example.org", language::en});
+  auto const text = outbound::text_of(email, "Test railway").plain;
+  EXPECT_TRUE(text.contains("by Sun 21 Feb 2027, 11:50")) << text;
+  EXPECT_TRUE(text.contains("works until 90 days after your journey")) << text;
+  EXPECT_FALSE(text.contains("30 days")) << text;
 }
 
 TEST_F(delay_claims, follow_the_bands_of_eu_rail) {
