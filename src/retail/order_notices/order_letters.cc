@@ -45,6 +45,17 @@ bool is_still_affected(order_news const& news, stored_order const& order) {
          (news.tickets & ~order.refunded) != 0;
 }
 
+// Bit i: ticket i has lost its place or its train, so that times and platforms mean nothing to it.
+std::uint64_t untravellable_tickets(stored_order const& order) {
+  auto out = std::uint64_t{0};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if (order.tickets[i].place == ticket_place::none || order.routes.at(i).status.cancelled) {
+      out |= std::uint64_t{1} << i;
+    }
+  }
+  return out;
+}
+
 // A guest can still correct a mistyped address before paying, so the link must not go there yet.
 bool is_about_guest_hold(letter const& message, booking_update const& update) {
   return outbound::is_train_change(message.kind) &&
@@ -267,9 +278,11 @@ std::optional<stored_booking> order_letters::impl::booking_of(order_news& news) 
     return std::nullopt;
   }
   auto const order = std::ranges::find(booking->orders, news.order, &stored_order::order);
-  if (order == booking->orders.end() || !is_worth_a_letter(news, *order)) {
-    return std::nullopt;
+  if (order == booking->orders.end()) return std::nullopt;
+  if (news.kind == letter_kind::train_delayed || news.kind == letter_kind::platform_changed) {
+    news.tickets &= ~untravellable_tickets(*order);
   }
+  if (!is_worth_a_letter(news, *order)) return std::nullopt;
   if (news.kind == letter_kind::waitlist_ended) {
     news.amount = order->returned;
   }

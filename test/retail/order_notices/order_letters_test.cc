@@ -220,6 +220,20 @@ TEST_F(letters_about_orders, give_a_delay_and_promise_nothing_else) {
   EXPECT_FALSE(email_says(all[0], "without a fee"));
 }
 
+TEST_F(letters_about_orders, give_no_delay_or_platform_to_a_ticket_that_has_lost_its_place) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto restocked = departure_restocked{};
+  restocked.places.push_back({order_number(1), 0, ticket_place::none, {}, "", ""});
+  happens({restocked});
+  for (auto const change : {order_change::delayed, order_change::platform_changed}) {
+    EXPECT_EQ(told_of({order_affected{order_number(1), change, {0}, {}, true}}).size(), 0U);
+  }
+  EXPECT_EQ(
+      told_of({order_affected{order_number(1), order_change::not_running, {0}, {}, true}}).size(),
+      1U);
+}
+
 TEST_F(letters_about_orders, say_that_a_train_leaves_early) {
   buy(1, kAlice);
   told_of({order_ticketed{order_number(1)}});
