@@ -135,12 +135,21 @@ headline delay_headline(draft const& d, order_news const& news) {
                             : d.say("email.news.delayed", values)};
 }
 
+headline swap_headline(draft const& d) {
+  auto const is_off_schedule = std::ranges::any_of(d.update.news, [&](order_news const& news) {
+    return any_route(d.update, news, [](ticket_route const& route) {
+      return route.status.departure_shift() != seconds{0} ||
+             route.status.arrival_delay != seconds{0};
+    });
+  });
+  return {d.say("email.subject.reseated"),
+          d.say(is_off_schedule ? "email.news.reseated_off_schedule" : "email.news.reseated",
+                {{"reference", d.reference()}})};
+}
+
 headline train_headline(draft const& d, order_news const& news) {
+  if (news.is_swap) return swap_headline(d);
   auto const reference = d.reference();
-  if (news.is_swap) {
-    return {d.say("email.subject.reseated"),
-            d.say("email.news.reseated", {{"reference", reference}})};
-  }
   switch (news.kind) {
     case letter_kind::train_cancelled:
       return cancellation_headline(d, cancellation_settlement(d));

@@ -471,6 +471,19 @@ TEST_F(letters_about_orders, give_the_new_seat_in_other_coaches) {
   EXPECT_TRUE(news_in(test::record_of({restocked})).empty()) << "the same seat";
 }
 
+TEST_F(letters_about_orders, call_the_times_of_another_vehicle_the_same_unless_it_is_late) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto restocked = departure_restocked{};
+  restocked.places.push_back(
+      {order_number(1), 0, ticket_place::seat, {}, "03", "07F", "01", "01A"});
+  EXPECT_TRUE(email_says(told_of({restocked}).at(0), "The times are the same"));
+  happens({departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{1200, 1200}, {}}}});
+  auto const late = told_of({restocked}).at(0);
+  EXPECT_FALSE(email_says(late, "The times are the same"));
+  EXPECT_TRUE(email_says(late, "tickets are still valid"));
+}
+
 TEST_F(letters_about_orders, say_where_a_refund_goes) {
   auto n = std::uint64_t{0};
   for (auto const& [method, place] : {std::pair{payment_method::counter, "ticket office"},
