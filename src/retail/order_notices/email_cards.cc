@@ -70,10 +70,10 @@ void add_card(draft& d, bool has_account) {
        .rows = is_pass ? pass_rows(d, terms)
                        : std::vector<outbound::email_row>{
                              {d.say("email.card.value"), d.money(terms.price)}}});
-  if (is_valid && is_pass && !has_account) {
-    d.add(d.say("email.card.reserve_at_counter"));
+  if (is_valid && is_pass && d.update.products.boards_without_reservation(terms.name.code)) {
+    d.add(d.say(has_account ? "email.card.may_reserve" : "email.card.may_reserve_at_counter"));
   } else if (is_valid && is_pass) {
-    d.add(d.say("email.card.reserve"));
+    d.add(d.say(has_account ? "email.card.reserve" : "email.card.reserve_at_counter"));
   } else if (is_valid) {
     add_voucher_code(d, order.vouchers.voucher);
   }

@@ -933,6 +933,24 @@ TEST_F(letters_about_products, keep_a_lost_discount_apart_from_the_change_fee) {
       email_says(email, "Change fee: ¥1.00\n  Discount that your other tickets lose: ¥0.70"));
 }
 
+TEST_F(letters_about_products, call_a_reservation_optional_if_the_pass_boards_without_one) {
+  buy_card({.name = {"hop", "随到随乘", "Hop on"}, .price = minor_units{9'000}});
+  auto update = update_about({.kind = letter_kind::order_ticketed, .order = order_});
+  update.products = product_book::parse(R"([[product]]
+code = "hop"
+kind = "pass"
+name_en = "Hop on"
+amount = 9000
+valid_days = 30
+without_reservation = true)",
+                                        "products.toml");
+  EXPECT_TRUE(email_says(email_of(update), "You need no reservation"));
+  EXPECT_TRUE(email_says(email_of(update), "ticket office"));
+  buyers_.link = [](auto const&...) { return booking_link{"https://rail.example/orders/1"}; };
+  EXPECT_TRUE(email_says(email_of(update), "You need no reservation"));
+  EXPECT_FALSE(email_says(email_of(update), "ticket office"));
+}
+
 TEST_F(letters_about_products, describe_a_pass_and_its_refund) {
   auto const sale = buy_card({.name = {"ten", "十次卡", "Ten trips"},
                               .price = minor_units{9'000},

@@ -4,6 +4,7 @@ import { computed, ref, watch } from 'vue'
 import type { Order, OrderCard } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { savedPassBarcode } from '@/features/offline/savedTrips'
+import { useProductStore } from '@/features/product/productStore'
 import { productText as pt, nameOf } from '@/features/product/productText'
 import CodePicture from '@/features/ticket/CodePicture.vue'
 import { fetchPassBarcode } from '@/features/ticket/fetchBarcode'
@@ -19,6 +20,10 @@ const saved = useLoad(() => savedPassBarcode(order.order_id))
 const { data: fresh, problem, load } = useLoad(() => fetchPassBarcode(order.order_id))
 const svg = computed(() => fresh.value ?? saved.data.value)
 watch(isPaid, (paid) => paid && void Promise.all([saved.load(), load()]), { immediate: true })
+
+const products = useProductStore()
+if (!products.catalog) void products.load()
+const hint = computed(() => pt(products.find(card.code)?.without_reservation ? 'card.passHintWithoutReservation' : 'card.passHint'))
 
 const large = ref(false)
 const codeLabel = computed(() => pt('card.code', { name: card.holder?.name }))
@@ -52,7 +57,7 @@ const rows = computed(() => [
           <CodePicture :svg="svg ?? ''" :label="codeLabel" class="aspect-square p-2" />
           <span class="mt-1 block">{{ $t('ticket.enlarge') }}</span>
         </button>
-        <p v-if="!isBlocked" class="text-sm text-muted">{{ pt('card.passHint') }}</p>
+        <p v-if="!isBlocked" class="text-sm text-muted">{{ hint }}</p>
       </div>
     </div>
     <UiDialog v-if="large && svg" :heading="$t('ticket.atGate')" @close="large = false">
