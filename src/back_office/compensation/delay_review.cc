@@ -26,6 +26,11 @@ bool is_final(result<void> const& done, char const* step, order_id booking) {
   return !is_temporary(code) && code != refusal_code::change_pending;
 }
 
+bool is_only_credit_due(late_journey const& journey) {
+  return journey.due > minor_units{} &&
+         std::ranges::all_of(journey.totals, &late_journey::ticket_total::is_credit);
+}
+
 }  // namespace
 
 struct delay_review::recent_departure {
@@ -152,6 +157,10 @@ bool delay_review::settle(std::vector<assessed_booking> bookings) {
     claims.push_back({booking.id(), booking.paid() + booking.due()});
     auto& to_pay = unasked.emplace_back(assessed_booking{booking.stored, {}, {}});
     for (auto& journey : std::exchange(booking.late, {})) {
+      // Nobody would hear of the claim, as when a pass has boarded without a reservation.
+      if (is_only_credit_due(journey) && !mail_.recipient_of(booking.owner())) {
+        journey.terms.is_automatic = true;
+      }
       (is_paid_unasked(journey) ? to_pay : booking).late.push_back(std::move(journey));
     }
   }

@@ -68,7 +68,7 @@ outbound::email_content compose(draft email, booking_link const& link) {
   add_void_tickets(email);
   add_itinerary(email);
   add_amounts(email);
-  if (email.update.first_order().card) {
+  if (email.update.readers_booking().orders.front().card) {
     if (link.has_token) {
       email.add(email.say("email.booking.card_link_note"), block_style::note);
     }
@@ -89,7 +89,7 @@ outbound::letter booking_email(booking_update const& update,
                                recipient const& to) {
   auto const& order = update.order(update.news.front().order);
   auto const booking = update.first_order().order;
-  auto const link = buyers.link(update.booking, to.address);
+  auto const link = buyers.link(update.readers_booking(), to.address);
   auto out = outbound::letter{
       .to = to.address,
       .in = to.speaks,
@@ -97,7 +97,8 @@ outbound::letter booking_email(booking_update const& update,
       .facts = {{"order", to_text(order.order)}, {"reference", to_text(reference_of(booking))}},
       .deadline = order.expires_at,
       .content = booking_mail::compose({update, schedule, buyers, to.speaks}, link)};
-  if (link.has_token && !order.card) {  // its note speaks of a journey
+  // Its note speaks of a journey.
+  if (link.has_token && !update.readers_booking().orders.front().card) {
     out.facts[outbound::kOrderLinkFact] = link.address;
   }
   if (order.is_test) {

@@ -25,10 +25,13 @@ struct booking_update {
   std::vector<funding_share> split{};  // of what the news gives back; empty if it is unknown
   bool is_due_at_counter = true;       // false if staff are known to owe nothing
   std::vector<leg_end> unserved{};  // stops of lost tickets that their departure now runs without
-  std::vector<station_facts> run_ends{};  // the first and last stop of that departure by now
+  std::vector<station_facts> run_ends{};       // the first and last stop of that departure by now
+  std::optional<booking_view> pass_booking{};  // if the message goes to the buyer of its pass
 
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }
+  // The booking that the reader owns, and that the link opens.
+  booking_view const& readers_booking() const { return pass_booking ? *pass_booking : booking; }
   order_view const& order(order_id) const;  // throws std::out_of_range
 
   // Nothing if its legs have different modes, or if it has no legs.

@@ -80,6 +80,10 @@ void add_card(draft& d, bool has_account) {
 }
 
 void add_credit(draft& d) {
+  if (auto const& pass = d.update.pass_booking) {
+    d.add(d.say("email.card.ride_on_pass",
+                {{"reference", to_text(reference_of(pass->orders.front().order))}}));
+  }
   for (auto const& news : d.update.news) {
     if (news.credit != voucher_id{} && news.amount > minor_units{}) {
       d.add(d.say("email.card.credit", {{"amount", d.money(news.amount)}}));

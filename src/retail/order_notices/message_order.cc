@@ -32,7 +32,8 @@ std::string topic_of_booking(order_id first_order) {
 }
 
 void keep_in_order(outbound::letter& message, booking_update const& update) {
-  message.facts[outbound::kTopicFact] = topic_of_booking(update.first_order().order);
+  message.facts[outbound::kTopicFact] =
+      topic_of_booking(update.readers_booking().orders.front().order);
   auto states = std::string{};
   for (auto const& each : update.news) {
     auto const state = reported_state(each.kind);

@@ -20,6 +20,7 @@
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
 #include "sales/read_model/begun_payments.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao {
 namespace {
@@ -96,6 +97,7 @@ struct order_letters::impl {
   void add_updates(std::vector<order_news> const&,
                    catalog_snapshot const&,
                    std::vector<addressed_update>&);
+  std::vector<recipient> address(booking_update&) const;
   std::optional<stored_booking> booking_of(order_news&);
   bool awaits_payout(std::vector<addressed_update> const&);
   bool quote_remedies(std::vector<addressed_update>&);
@@ -252,13 +254,33 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
     try {
-      if (auto to = with.who(update.first_order().account, update.kind()); !to.empty()) {
+      if (auto to = address(update); !to.empty()) {
         out.push_back({std::move(update), std::move(to)});
       }
     } catch (corrupt_bytes const& e) {  // the messages of all other accounts go on
       report_failure("reading where to send a message about a booking", e);
     }
   }
+}
+
+// A pass that boards without a reservation rides on a booking without an address, so the credit for
+// its delay goes to the buyer of the pass.
+std::vector<recipient> order_letters::impl::address(booking_update& update) const {
+  auto to = with.who(update.first_order().account, update.kind());
+  auto const credit = std::ranges::find_if(update.news, [](order_news const& news) {
+    return news.is_compensation && news.credit != voucher_id{};
+  });
+  if (!to.empty() || credit == update.news.end()) return to;
+  for (auto const& ticket : update.order(credit->order).tickets) {
+    auto const& used = ticket.offer->pass;
+    auto const pass = used ? with.orders.find_booking(used->pass) : std::nullopt;
+    if (!pass) continue;
+    to = with.who(pass->orders.front().account, update.kind());
+    if (to.empty()) continue;
+    update.pass_booking = booking_view{.orders = {view_of(pass->orders.front())}, .journeys = {}};
+    break;
+  }
+  return to;
 }
 
 // Completes the news from the store. Nothing if it is not worth a message.

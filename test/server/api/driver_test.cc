@@ -1,4 +1,6 @@
+#include <algorithm>
 #include <chrono>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -6,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "identity/accounts/access_book.h"
+#include "notify/outbox/letter_text.h"
 #include "test/server/api/booking_shop.h"
 
 // Dora drives G1 every day. It leaves tomorrow at 08:00, in less than 24 hours.
@@ -471,6 +474,44 @@ TEST_F(driver, records_the_ride_of_a_pass_once_and_hours_later) {
   EXPECT_EQ(at(run, "/passengers/0/ticket/checked_in"), "true");
   EXPECT_EQ(at(run, "/pass_boarding/groups/0/passes/0/rides_left"), "1");
   EXPECT_EQ(outcome_of(sell(sale(1))), "driver_shift_required") << "it has opened no shift";
+}
+
+TEST_F(driver, has_the_credit_for_a_late_pass_ride_sent_to_the_buyer_of_the_pass) {
+  auto scheme = office("admin/compensation/scheme").at("examples").at(2).at("scheme").as_object();
+  ASSERT_EQ(scheme.at("automatic"), false);
+  accepted(send("PUT", "admin/compensation/scheme", scheme, staff));
+  auto const card = object{{"product", "hop"}, {"holder", boost::json::parse(passenger(900))}};
+  auto const pass = staff_post("counter/card-orders",
+                               {{"card", card}, {"email", "otto@example.org"}, {"language", "en"}});
+  staff_post(order_path(pass) + "/payments", {{"method", "counter"}});
+  go_to_departure_plus(hours{0});
+  auto const ticket = at(accepted(with_key("/pass-rides", pass_ride(pass))), "/ticket_id");
+  delay("G1", 45);
+  go_to_departure_plus(hours{4});
+  auto const mail_server = std::make_shared<outbound::test::patient_carrier>();
+  world.backend().notify.post.use_mail(mail_server, {"Test railway", "tickets@example.org"});
+  world.backend().compensations.review.run();
+
+  auto const ride = to_text(parse_ticket_id(ticket).value().order);
+  ASSERT_EQ(at(office("admin/bookings/" + ride + "/compensation"), "/paid/amount"), "375");
+  auto email = outbound::mail{};
+  while (email.about.kind != outbound::letter_kind::order_refunded) {
+    email = mail_server->next({.is = outbound::receipt::outcome::taken, .said = "250 fine"});
+  }
+  EXPECT_EQ(email.to, "otto@example.org");
+  auto const text = outbound::text_of(email.about, "Test railway").plain;
+  EXPECT_TRUE(text.contains("your pass, booking " + at(pass, "/reference"))) << text;
+
+  auto const& blocks = email.about.content.value().blocks;
+  auto const block = [&](outbound::block_style style) {
+    auto const found = std::ranges::find(blocks, style, &outbound::email_block::style);
+    return found != blocks.end() ? *found : outbound::email_block{};
+  };
+  auto const code = block(outbound::block_style::highlight).text;
+  EXPECT_EQ(at(post("voucher-balances", {{"code", code}}), "/balance/amount"), "375") << text;
+  auto const link = block(outbound::block_style::button).detail;
+  auto const opened = post("guest-orders", {{"token", link.substr(link.find('=') + 1)}});
+  EXPECT_EQ(each_of(opened, "/orders", "/order_id"), at(pass, "/order_id"));
 }
 
 TEST_F(driver, gives_a_pass_no_seat_that_was_sold_meanwhile) {
