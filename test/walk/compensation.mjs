@@ -43,16 +43,19 @@ async function runReview({ call }) {
  * Returns what each booking has got so far, with the `least` and the `most` that can be right.
  */
 export async function readAutomaticPayments(world) {
-  await runReview(world)
-  const { tally } = world
-  const payments = []
+  const { tally, beforeAutomatic } = world
+  // Credit for a pass is issued unasked if the booking has no address.
+  const mayBeUnasked = (booking) => beforeAutomatic || (!booking.owner && booking.live.some((ticket) => ticket.pass))
   const mayBeLate = (ticket) => tally.delayAt(ticket, ticket.to, 'arrival') > 0 || ticket.replaces.length > 0 || ticket.shift !== shiftOf(tally.edition, ticket)
-  for (const booking of world.bookings.values()) {
-    if (!booking.live.some((ticket) => hasArrived(world, ticket) && mayBeLate(ticket))) continue
+  const late = [...world.bookings.values()].filter((booking) => mayBeUnasked(booking) && booking.live.some((ticket) => hasArrived(world, ticket) && mayBeLate(ticket)))
+  if (late.length > 0) await runReview(world)
+  const payments = []
+  for (const booking of late) {
     const before = booking.compensation
     booking.compensation = (await world.call('clerk', 'GET', `admin/bookings/${booking.reference}/compensation`)).paid.amount
     if (booking.compensation !== before) await Promise.all([readCompensatedTickets(world, booking), world.read(booking)])
-    const isOver = (own) => !world.beforeAutomatic.has(booking) && tally.arrives(own.at(-1)) + 30 * minute <= tally.now()
+    const isUnasked = (own) => beforeAutomatic?.has(booking) === false || (!booking.owner && own.every((ticket) => ticket.pass))
+    const isOver = (own) => isUnasked(own) && tally.arrives(own.at(-1)) + 30 * minute <= tally.now()
     // A departure may close just after the review.
     const [least, most] = [({ checkedIn }) => checkedIn, (ticket) => ticket.checkedIn || tally.isClosed(ticket)]
       .map((isPaid) => earned(world, booking, (own) => isOver(own) && own.every(isPaid)))

@@ -88,6 +88,11 @@ export const exemptions = [
       .filter((ticket) => ticket.takesNoRide || settlement?.addedPassLegs.includes(ticket)).length,
   },
   {
+    rule: 'A ticket that was compensated for its arrival stays as it is, even if its departure is cancelled afterwards.',
+    checks: ['everybody arrives, or has an offer from where they stand'],
+    margin: ({ booking }, { tally, isKept }) => booking.live.some((ticket) => !tally.carries(ticket) && !isKept(ticket)),
+  },
+  {
     rule: 'A driver sells until an hour after the time at the stop.',
     checks: ['only a coach that runs and has not left is sold'],
     margin: ({ booking: { via, wish } }, { tally }) => via === 'driver' && tally.runs(wish) && tally.timeLeft(wish) > -hour,

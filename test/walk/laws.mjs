@@ -239,7 +239,7 @@ const money = {
     check: ({ booking, claim: { expected, before, due, isPaid } }, { touched }) => differs('returned', touched.get(booking).net - booking.net, isPaid ? due : 0)
       || (expected !== undefined && (before === 0 ? differs('due', due, expected) : above('due', due, expected) || below('due', due, expected - before))),
   },
-  'an automatic scheme pays those who have travelled, and only those who bought under it': {
+  'compensation comes unasked to those who have travelled, and only where it is automatic': {
     needs: 'paidUnasked',
     check: ({ paidUnasked }) => first(paidUnasked, ({ booking: { id, compensation }, least, most }) =>
       below(`booking ${id}`, compensation, least) || above(`booking ${id}`, compensation, most)),

@@ -77,7 +77,7 @@ async function take(world, step, observer) {
   if (!outcome || outcome.ends) return undefined
   await world.settle(outcome.everywhere)
   const event = { step, booking, ...outcome }
-  if (world.beforeAutomatic && (event.byOperator || event.mayCompensate)) event.paidUnasked = await readAutomaticPayments(world)
+  if (event.byOperator || event.mayCompensate) event.paidUnasked = await readAutomaticPayments(world)
   if (event.quote) event.settlement = settle(world, event)
   const failure = judge(world, event, observer)
   remember(world, event)

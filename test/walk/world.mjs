@@ -128,6 +128,9 @@ export class World {
     return [...this.bookings.values()].filter((booking) => booking.unpaidOrder || booking.isWaiting || booking.tickets.some(isAhead))
   }
 
+  /** Whether the ticket cannot be travelled, and is refunded when its departure closes. */
+  isKept = (ticket) => !this.tally.carries(ticket) && !this.compensated.has(ticket.id)
+
   isPassReversed = (passId) => [...this.bookings.values()].some((booking) => booking.reference === passId && booking.isReversed)
 
   ticketsOnPass(passId) {

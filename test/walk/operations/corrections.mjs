@@ -159,7 +159,7 @@ export const corrections = {
       await stage.restartAt(stage.clock.now() + 40 * day, 'kill')
       // Guests who never paid are erased by then.
       for (const { isGuest, owner } of world.bookings.values()) if (isGuest) stage.tokens.delete(owner)
-      const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || !booking.live.every(world.tally.carries)
+      const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept)
       await until('holds, waitlist requests and kept tickets to end', async () => {
         await world.readAll(open.filter(isPending))
         return !open.some(isPending)

@@ -58,7 +58,7 @@ export async function passTime(world, step) {
   await until('holds, waitlist requests and kept tickets to end', async () => {
     await world.readAll(open)
     return !open.some((booking) => isDue(booking.unpaidOrder?.hold_expires_at) || (booking.isWaiting && isDue(booking.view.orders[0].waits_for.ends_at))
-      || booking.live.some((ticket) => !tally.carries(ticket) && tally.isClosed(ticket)))
+      || booking.live.some((ticket) => world.isKept(ticket) && tally.isClosed(ticket)))
   })
   return { everywhere: true, keepsSales: true, byOperator: true }
 }
