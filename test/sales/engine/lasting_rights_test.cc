@@ -111,6 +111,21 @@ TEST_F(lasting_rights, a_code_comes_back_when_the_operator_cancels_and_a_new_rou
   EXPECT_EQ(ask(with_code(hold_of(3, {leg(1, 0, 2)}, 1, kBuyer))), "ok");
 }
 
+TEST_F(lasting_rights, a_code_comes_back_from_several_orders_that_have_lost_its_discount) {
+  auto terms = code_terms(0, 500);
+  terms.minimum_total = minor_units{4000};
+  create_code(terms);
+  buy(with_code(hold_of(1, {leg(0, 0, 2)}, 2, kBuyer)));
+  cost_of(change(1, 2, leg(3, 0, 1)));
+  auto alone = change(2, 3, leg(3, 1, 2));
+  alone.tickets = {0};
+  cost_of(alone);
+  ASSERT_FALSE(order(2).promo || order(3).promo);
+  ASSERT_EQ(code_uses(), 1U);
+  operate(cancel_departure{kNoon, {}});
+  EXPECT_EQ(code_uses(), 0U);
+}
+
 TEST_F(lasting_rights, a_code_stays_used_while_a_ticket_has_its_discount) {
   sell_with_single_use_code({leg(0, 0, 2), leg(2, 0, 2)});
   operate(cancel_departure{kFirst, {}});

@@ -72,8 +72,11 @@ lost_refund refund_lost_tickets(book const& b, sale const& s, ticket_set const& 
   last.returned_code = code_to_return(b, s, slot, lost);
   std::ranges::move(prices.return_reclaimed(settled.restored, refund_cause::disruption),
                     std::back_inserter(out.events));
+  // A code comes back with the booking's last ticket, whichever order has its discount.
+  auto const orders = booking_slots(b, slot);
+  auto const has_code = [&](std::uint32_t each) { return b.promos().use_of(each).has_value(); };
   out.changes_booking = step.reclaimed + step.uncollected != minor_units{} ||
-                        (b.promos().use_of(slot) && booking_slots(b, slot).size() > 1);
+                        (orders.size() > 1 && std::ranges::any_of(orders, has_code));
   return out;
 }
 
