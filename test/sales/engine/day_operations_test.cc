@@ -199,6 +199,15 @@ TEST_F(day_operations, keep_the_refund_deadline_of_a_train_that_leaves_early) {
   EXPECT_TRUE(d.ask(refund_tickets{{0, 1}, account_id{1}, {}}).has_value());
 }
 
+TEST_F(day_operations, notify_the_end_of_early_running_to_those_who_bought_during_it) {
+  effects_of(report_running{kFeeder, {{stop(kFeeder, 0), -minutes{30}, -minutes{30}}}});
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  auto const on_time =
+      effects_of(report_running{kFeeder, {{stop(kFeeder, 0), minutes{0}, minutes{0}}}});
+  ASSERT_EQ(on_time.size(), 1U);
+  EXPECT_EQ(on_time[0].delay, minutes{0});
+}
+
 TEST_F(day_operations, notify_an_early_departure_again_when_it_is_earlier_or_over) {
   auto const leave = [&](int early) {
     auto const by = -minutes{early};

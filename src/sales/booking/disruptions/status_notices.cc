@@ -180,9 +180,10 @@ class status_change {
       return is_notable(late) || (leg.departure_delay >= seconds{0} && now_ < leg.departs());
     }
     if (notified == seconds{0}) {
-      // Somebody who bought during a delay knows it from the confirmation.
+      // Somebody who bought while it was late or early knows that time from the confirmation.
+      auto const was = before_.delay_at(leg.from);
       return is_notable(late) ||
-             (is_notable(before_.delay_at(leg.from)) && now_ < leg.expected_departure());
+             (is_notable(std::chrono::abs(was)) && now_ < leg.expected_departure());
     }
     // Somebody who is on board cannot miss a train that makes up time.
     if (late < notified) return notified - late >= kRenotifyStep && now_ < leg.expected_departure();
