@@ -134,7 +134,7 @@ std::vector<job> daily_jobs(daily_work with) {
                  .at = std::chrono::hours{4},
                  .work = logged("forecasts", with.refresh_forecasts)});
   auto const review_delays = [with] {
-    return fmt::format("{} departures reviewed", with.review_delays());
+    return fmt::format("{} departures had changed since the last review", with.review_delays());
   };
   out.push_back({.name = "compensation",
                  .text_zh = "通知并发放晚点补偿",
