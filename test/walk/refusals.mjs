@@ -13,7 +13,7 @@ const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
 // A connection that only a delay makes possible is not sold.
 const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides)
   || rides.some((ride, i) => i > 0 && tally.scheduled(ride, ride.from) - tally.scheduled(rides[i - 1], rides[i - 1].to) < connectionMinutes * minute)
-const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => !tally.runs(ride))
+const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => !tally.carries(ride))
 const isOfPastDay = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => ride.day < tally.today && (kind === 'extras' || tally.hasLeft(ride)))
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
 const isAfterSale = (_, { given }) => Boolean(given)

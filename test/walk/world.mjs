@@ -179,6 +179,8 @@ export class World {
       ticket.isVeryLate = known.get(ticket.id)?.isVeryLate
       ticket.isOwed = original?.isOwed
       ticket.takesNoRide = original?.takesNoRide || (Boolean(whole?.pass) && !ticket.isContinuation && ticket.to !== whole.to)
+      // The dispatcher's lists give the ids from today on, but an import may also rename yesterday's departures.
+      if (ticket.day < this.tally.today && isHeld(ticket) && this.tally.carries(ticket)) this.ids.set(runOf(ticket), shown.departure_id)
       known.set(ticket.id, ticket)
       this.tally.record(ticket)
       return ticket

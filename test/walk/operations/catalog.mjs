@@ -19,7 +19,10 @@ const startOf = ({ service, day }, shift) => epoch + day * dayLength + (services
 const mapValues = (object, valueOf) => Object.fromEntries(Object.entries(object).map(([key, value]) => [key, valueOf(value, key)]))
 
 /** A coach that has set out runs as it was sold, which the tally does not follow. */
-const canRetime = (tally, run, shift) => Math.min(tally.scheduled(run, services[run.service][0].station), startOf(run, shift)) > tally.now()
+function canRetime(tally, run, shift) {
+  const from = services[run.service][0].station
+  return Math.min(tally.scheduled(run, from), tally.departs({ ...run, from }), startOf(run, shift)) > tally.now()
+}
 
 function planRetiming(tally, random) {
   const shift = random.pick(retimings)
