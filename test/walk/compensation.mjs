@@ -56,8 +56,8 @@ export async function readAutomaticPayments(world) {
     if (booking.compensation !== before) await Promise.all([readCompensatedTickets(world, booking), world.read(booking)])
     const isUnasked = (own) => beforeAutomatic?.has(booking) === false || (!booking.owner && own.every((ticket) => ticket.pass))
     const isOver = (own) => isUnasked(own) && tally.arrives(own.at(-1)) + 30 * minute <= tally.now()
-    // A departure may close just after the review.
-    const [least, most] = [({ checkedIn }) => checkedIn, (ticket) => ticket.checkedIn || tally.isClosed(ticket)]
+    // A check-in after the review waits for the departure to close, which may be just after this review.
+    const [least, most] = [({ id, checkedIn }) => checkedIn && !world.lateCheckIns.has(id), (ticket) => ticket.checkedIn || tally.isClosed(ticket)]
       .map((isPaid) => earned(world, booking, (own) => isOver(own) && own.every(isPaid)))
     if (least !== undefined && !booking.hasFailed) payments.push({ booking, least: booking.isReversed ? 0 : least, most: before + most })
   }

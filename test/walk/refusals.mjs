@@ -62,6 +62,7 @@ const reasons = {
   overlapping_legs: isOutOfOrder,
   return_before_outward: isAfterSale,
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
+  already_refunded: someGiven((tally, ticket) => ticket.status === 'REFUNDED' && tally.isClosed(ticket)),
   change_too_late: hasLeft,
   already_checked_in: someGiven((_, ticket) => ticket.checkedIn),
   ticket_compensated: ({ compensated }, { given = [] }) => given.some(({ id }) => compensated.has(id)),

@@ -92,6 +92,8 @@ export class World {
   compensated = new Set()
   /** The ids of the tickets that a driver has marked as absent. */
   noShows = new Set()
+  /** The ids of those that were checked in only after their arrival. */
+  lateCheckIns = new Set()
   /** Once the scheme pays unasked: the bookings from before, which keep their terms. */
   beforeAutomatic = undefined
   /** By departure: the recorded cause of its delay. */

@@ -110,6 +110,7 @@ export const operator = {
       if (!ticket) return undefined
       const { refusal } = await attempt(world.call('driver', 'POST', 'admin/driver/boarding-marks', { ticket_id: ticket.id, action: step.isAbsent ? 'no_show' : 'check_in' }))
       if (step.isAbsent && !refusal) world.noShows.add(ticket.id)
+      if (!ticket.checkedIn && world.tally.arrives(ticket) < world.tally.now()) world.lateCheckIns.add(ticket.id)
       await world.read(booking)
       return { mayCompensate: true }
     },

@@ -160,7 +160,9 @@ export const reading = {
       figures.push(...staffFigures(world, await report(world, 'staff')))
       for (const { code, uses } of (await call('boss', 'GET', 'admin/promo-codes')).promo_codes) {
         const buyers = bookings.filter(({ view }) => view.orders[0].promo_code === code)
-        const isLost = ({ view: { journeys } }) => journeys.length > 0 && journeys.every(({ status }) => status === 'cancelled')
+        // A ride that has run keeps the use, even if staff refund it weeks later.
+        const hasRun = (ticket) => ticket.status === 'REFUNDED' && world.tally.carries(ticket) && world.tally.isClosed(ticket)
+        const isLost = ({ view: { journeys }, tickets }) => journeys.length > 0 && journeys.every(({ status }) => status === 'cancelled') && !tickets.some(hasRun)
         const [least, most] = [buyers.filter(({ live }) => live.length > 0), buyers.filter((each) => !isLost(each))]
         figures.push([`the uses of ${code}`, uses, Math.min(Math.max(uses, least.length), most.length)])
       }
