@@ -39,10 +39,11 @@ function readRuns(world, runs) {
   return world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
 }
 
-/** Until a departure is due, it returns to what staff announced. Later its last times stay. */
+/** Until a departure is due, it returns to what staff announced. Later, or once it is cancelled, its last times stay. */
 function drop(tally) {
   const { run, beneath, stopsBeneath } = tally.report
-  const isDue = tally.scheduled(run, callsOf(run)[0].station) + Math.min(tally.delayAt(run, callsOf(run)[0].station, 'departure'), 0) * minute <= tally.now()
+  const isDue = tally.cuts.get(runOf(run)) === null
+    || tally.scheduled(run, callsOf(run)[0].station) + Math.min(tally.delayAt(run, callsOf(run)[0].station, 'departure'), 0) * minute <= tally.now()
   if (!tally.delays.has(runOf(run)) && !isDue) tally.stopDelays.set(runOf(run), stopsBeneath)
   if (!tally.delays.has(runOf(run))) tally.delays.set(runOf(run), isDue ? tally.delay(run) : beneath)
   tally.report = undefined
