@@ -22,6 +22,9 @@ HTMLDialogElement.prototype.close = function () {
 }
 enableAutoUnmount(afterEach)
 
+// A request that no spec answers stays open. If it failed, the client's retry would reach the next file's mock.
+globalThis.fetch = () => new Promise(() => undefined)
+
 // The next file runs in the same window.
 const stubs = { ...config.global.stubs }
 afterAll(() => {
