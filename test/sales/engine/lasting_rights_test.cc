@@ -30,6 +30,20 @@ TEST_F(lasting_rights, an_unused_ticket_is_refunded_after_a_very_late_train_has_
   EXPECT_EQ(refunded(1, {0}), 1000);
 }
 
+TEST_F(lasting_rights, stay_when_the_ticket_gets_another_seat_or_an_extra) {
+  sell(1, {leg(0, 0, 2, "saver")});
+  sell(2, {leg(0, 0, 2, "saver")});
+  delay(150);
+  auto other_seat = leg(0, 0, 2);
+  other_seat.seats = {{"01", "02A"}};
+  cost_of(change(1, 3, other_seat));
+  cost_of(change_extras{
+      .order = id(2), .account = kBuyer, .new_order = id(4), .tickets = {{0, {{"bike", 1}}}}});
+  wait_until(10, 45);
+  EXPECT_TRUE(journey(3).remedies.value().is_for_unused);
+  EXPECT_TRUE(journey(4).remedies.value().is_for_unused);
+}
+
 TEST_F(lasting_rights, a_delay_that_is_entered_afterwards_counts_from_the_boarding_stop) {
   sell(1, {leg(0, 0, 2, "saver")});
   sell(2, {leg(0, 1, 2, "saver")});

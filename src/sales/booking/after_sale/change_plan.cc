@@ -194,6 +194,9 @@ class change_planner {
       if (book_.is_fee_free(book_.order(old.order), old.index)) {
         plan_.fee_free.push_back(static_cast<std::uint8_t>(i));
       }
+      if (book_.rights_of(book_.order(old.order), old.index).is_lasting) {
+        plan_.lasting.push_back(static_cast<std::uint8_t>(i));
+      }
     }
   }
 
@@ -224,6 +227,18 @@ void keep_fee_free(order_id order,
                                      .tickets = tickets,
                                      .fee_free = tickets,
                                      .notifies = false});
+}
+
+void keep_lasting_right(order_id order,
+                        std::vector<std::uint8_t> const& tickets,
+                        std::vector<event>& events) {
+  if (tickets.empty()) return;
+  events.emplace_back(order_affected{.order = order,
+                                     .change = order_change::delayed,
+                                     .tickets = {},
+                                     .fee_free = tickets,
+                                     .notifies = false,
+                                     .is_lasting = true});
 }
 
 result<change_plan> plan_change(book const& b,

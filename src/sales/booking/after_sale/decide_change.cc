@@ -44,6 +44,7 @@ result<outcome> decide(book const& b, sale const& s, change_tickets const& asked
     out.events.insert(out.events.end(), planned.restored.begin(), planned.restored.end());
   }
   keep_fee_free(asked.new_order, planned.fee_free, out.events);
+  keep_lasting_right(asked.new_order, planned.lasting, out.events);
   return out;
 }
 

@@ -31,6 +31,7 @@ struct extras_plan {
   minor_units credit{};
   instant pay_by{};
   std::vector<std::uint8_t> fee_free{};  // of the new tickets
+  std::vector<std::uint8_t> lasting{};   // likewise
   quote_view cost{};
 };
 
@@ -198,6 +199,9 @@ class extras_planner {
     if (book_.is_fee_free(book_.order(slot_), index)) {
       plan_.fee_free.push_back(static_cast<std::uint8_t>(plan_.cost.tickets.size()));
     }
+    if (book_.rights_of(book_.order(slot_), index).is_lasting) {
+      plan_.lasting.push_back(static_cast<std::uint8_t>(plan_.cost.tickets.size()));
+    }
     plan_.replaces.difference_fee += fee;
     plan_.cost.lines.push_back({.tickets = ticket_bit(index),
                                 .price = old.price,
@@ -302,6 +306,7 @@ result<outcome> decide(book const& b, sale const& s, change_extras const& reques
     out.events.emplace_back(order_ticketed{id});
   }
   keep_fee_free(id, plan.fee_free, out.events);
+  keep_lasting_right(id, plan.lasting, out.events);
   return out;
 }
 
