@@ -163,5 +163,19 @@ TEST_F(lasting_rights, end_with_compensation) {
   EXPECT_FALSE(journey(1).remedies);
 }
 
+TEST_F(lasting_rights, a_cancellation_settles_the_child_of_a_compensated_adult_once) {
+  auto party = hold_of(1, {leg(0, 0, 2)}, 2, kBuyer);
+  party.passengers.back().type = passenger_type::child;
+  buy(party);
+  wait_until(12, 0);
+  operate(compensate_tickets{{{.order = id(1), .totals = {{0, minor_units{100}}}}}});
+  ASSERT_EQ(ask(cancel_departure{kFirst, {}, true}), "ok");
+  ASSERT_EQ(ask(serve_disruptions{}), "ok");
+  ASSERT_EQ(ask(serve_disruptions{}), "ok");
+  auto const again =
+      sales.machine.decide({.identity = {}, .body = serve_disruptions{}}, sales.clock.now());
+  EXPECT_FALSE(again.value().happened);
+}
+
 }  // namespace
 }  // namespace chepiao::lasting_rights_tests

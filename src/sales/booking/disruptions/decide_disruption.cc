@@ -35,7 +35,9 @@ std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& r
       mask |= !rights.is_kept || rights.may_be_moved ? ticket_bit(i) : 0;
     }
   }
-  return with_companions(b, slot, mask) & ~listed_tickets(b.compensated(slot));
+  // A compensated ticket is never settled, so it must not bring in its companions again and again.
+  auto const open = ~listed_tickets(b.compensated(slot));
+  return with_companions(b, slot, mask & open) & open;
 }
 
 // The check-in stays with the first part of a divided ticket, so any ticket of the order counts.
