@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "agency/service/account_erasure.h"
+#include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
 #include "agency/service/notice_mailer.h"
 #include "agency/service/settings_in_force.h"
@@ -111,7 +112,7 @@ void agency_service::write_down() {
   rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
   try {
-    static_cast<void>(rooms_->fares.credit_refunds());
+    static_cast<void>(cloud::credit_refunds(*rooms_));
   } catch (std::exception const& e) {  // the refunds stay due
     report_failure("crediting refunds to agency users", e);
   }

@@ -10,6 +10,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/member_refusals.h"
+#include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
 #include "agency/service/outcome.h"
 #include "agency/service/reported_amount.h"
@@ -29,32 +30,6 @@ result<agency::fine_units> to_task_units(minor_units amount, currency money) {
   auto const converted = offices::amount_in(amount_text(amount, money));
   if (!converted) return refuse(refusal_code::invalid_field, "fare");
   return *converted;
-}
-
-// The credit comes first: both steps can be repeated, and the payout stays due until the second.
-result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
-  if (payout.method != payment_method::counter) {
-    return {};
-  }
-  auto const task = all.tasks.tasks().find(agency::task_id{payout.payment.low});
-  if (!task || payment_of_task(task->user, task->id) != payout.payment) {
-    return {};
-  }
-  auto const refund =
-      agency::change_funds{.user = task->user,
-                           .why = agency::change_funds::reason::fare_refund,
-                           .amount = TRY(to_task_units(payout.amount, payout.money)),
-                           .task = task->id};
-  auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
-  TRY(await_result<void>([&](auto tell) {
-    all.tasks.money().change(refund, name, task->pnr ? std::string{task->pnr->text()} : "",
-                             std::move(tell));
-  }));
-  return await_result<void>([&](auto tell) {
-    all.with.sales.submit_operation(
-        settle_payout{.payment = payout.payment, .number = payout.number, .reference = "agency"},
-        std::move(tell));
-  });
 }
 
 // Flights are never paid at this server's host, so the sales engine has no say in them.
@@ -174,7 +149,7 @@ result<void> task_fares::correct_ticketing(bureau::task_row const& task,
 }
 
 result<void> task_fares::correct_refund(bureau::task_row const& task, bureau::task_report& said) {
-  TRY(credit_refunds());
+  TRY(credit_refunds(all_));
   auto const ticketed = all_.tasks.tasks().list({.states = {agency::task_state::done},
                                                  .types = {agency::task_type::issue_ticket},
                                                  .office = task.office,
@@ -292,19 +267,6 @@ result<void> task_fares::check_may_ticket(account_id user, agency::locator pnr) 
   auto const funds = all_.tasks.money().balance(user);
   return owed > funds.cash + funds.credit ? refuse(refusal_code::insufficient_balance)
                                           : result<void>{};
-}
-
-result<void> task_fares::credit_refunds() {
-  for (auto from = std::optional{payment_id{}}; from;) {
-    auto const some = TRY(await_result<money_under_way>([&](auto tell) {
-      all_.with.sales.find_money(*from, pipeline::kMoneyAtOnce, std::move(tell));
-    }));
-    for (auto const& payout : some.due) {
-      TRY(credit_payout(all_, payout));
-    }
-    from = some.next;
-  }
-  return {};
 }
 
 }  // namespace chepiao::api::cloud

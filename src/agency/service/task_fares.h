@@ -43,10 +43,6 @@ class task_fares {
   // charge. Refusals: fare_in_review (of this PNR), insufficient_balance.
   result<void> check_may_ticket(account_id user, agency::locator);
 
-  // Credits all refunds that the sales engine owes to tasks' users, once each. What is left after
-  // a refusal stays due until the next call.
-  result<void> credit_refunds();
-
  private:
   struct paid_fare {
     agency::fine_units amount{};
