@@ -581,6 +581,7 @@ schemas:
             branch_funds_short,
             credit_needs_operator,
             pnr_not_yours,
+            currency_mismatch,
             refund_under_way,
             refund_outcome_unknown,
             refund_held,

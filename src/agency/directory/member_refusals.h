@@ -24,6 +24,10 @@ inline constexpr auto kMember = std::to_array<refusal_row>({
      "Only the operator can raise a credit limit"},
     {"pnr_not_yours", 403, "该 PNR 不属于您。如需使用，请联系管理员转给您或与您共享",
      "This PNR is not yours. Ask an administrator to assign it to you or share it with you"},
+    {"currency_mismatch", 409,
+     "车票与代理余额的币种不同，系统不做换算。请超级管理员核对代理设置 money.currency",
+     "The ticket and agency balances are in different currencies, and nothing is converted. Ask a "
+     "super administrator to check the agency setting money.currency"},
 });
 
 inline constexpr auto member_has_funds = refusal_id{kMember, "member_has_funds"};
@@ -34,5 +38,6 @@ inline constexpr auto deduction_too_large = refusal_id{kMember, "deduction_too_l
 inline constexpr auto branch_funds_short = refusal_id{kMember, "branch_funds_short"};
 inline constexpr auto credit_needs_operator = refusal_id{kMember, "credit_needs_operator"};
 inline constexpr auto pnr_not_yours = refusal_id{kMember, "pnr_not_yours"};
+inline constexpr auto currency_mismatch = refusal_id{kMember, "currency_mismatch"};
 
 }  // namespace chepiao::refusal_code

@@ -7,6 +7,7 @@
 #include "agency/directory/amount.h"
 #include "agency/directory/limits.h"
 #include "platform/base/enum_table.h"
+#include "platform/text/ascii.h"
 #include "platform/text/scan.h"
 
 namespace chepiao::offices {
@@ -16,6 +17,18 @@ using kind = setting_row::kind;
 
 constexpr auto kStrategies =
     std::to_array<std::string_view>({"round_robin", "least_tasks", "load_balance"});
+
+constexpr auto kLetterValues = 256;
+
+constexpr std::int64_t value_of(currency money) {
+  return (money.code[0] * kLetterValues + money.code[1]) * kLetterValues + money.code[2];
+}
+
+currency currency_of(std::int64_t value) {
+  return {{static_cast<char>(value / kLetterValues / kLetterValues),
+           static_cast<char>(value / kLetterValues % kLetterValues),
+           static_cast<char>(value % kLetterValues)}};
+}
 
 constexpr auto kTable = std::to_array<setting_row>({
     {.what = setting::strategy,
@@ -174,6 +187,15 @@ constexpr auto kTable = std::to_array<setting_row>({
      .most = 1,
      .help_zh = "在本系统之外生成的 PNR 是否归第一个使用它的用户",
      .help_en = "Whether a PNR made outside this server belongs to the first user who works on it"},
+    {.what = setting::ledger_currency,
+     .key = "money.currency",
+     .type = kind::currency,
+     .standard = value_of(currency{}),
+     .most = value_of(currency{{'Z', 'Z', 'Z'}}),
+     .help_zh =
+         "余额、价格和票款的币种，须与车票一致。更改后所有金额（含历史记录）的数字不变，不做换算",
+     .help_en = "The currency of balances, prices and fares, which must be that of the tickets. "
+                "Changing it converts nothing: every amount, past ones too, keeps its number"},
 });
 static_assert(covers_enum(kTable, &setting_row::what));
 
@@ -199,6 +221,10 @@ std::optional<std::int64_t> read(setting_row const& row, std::string_view text) 
       auto const amount = amount_in(text);
       return amount ? std::optional{agency::count(*amount)} : std::nullopt;
     }
+    case kind::currency:
+      return text.size() == 3 && std::ranges::all_of(text, is_upper)
+                 ? std::optional{value_of(currency{{text[0], text[1], text[2]}})}
+                 : std::nullopt;
   }
   return std::nullopt;
 }
@@ -229,6 +255,8 @@ std::string text_of(setting what, std::int64_t value) {
       return std::string{row.choices[static_cast<std::size_t>(value)]};
     case kind::amount:
       return to_text(agency::fine_units{value});
+    case kind::currency:
+      return std::string{currency_of(value).text()};
   }
   return {};
 }
@@ -249,6 +277,11 @@ setting_book::standing setting_book::find(setting what, scope const& where) cons
       return {.value = row_of(what).standard};
     }
   }
+}
+
+std::optional<currency> setting_book::recorded_currency() const {
+  auto const found = find(setting::ledger_currency);
+  return found.set ? std::optional{currency_of(found.value)} : std::nullopt;
 }
 
 agency::strategy setting_book::strategy_at(scope const& where) const {

@@ -15,6 +15,7 @@
 #include "platform/base/enum_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/base/money.h"
 
 namespace chepiao::offices {
 
@@ -38,6 +39,7 @@ enum class setting : std::uint8_t {
   simple_timeout,
   bill_fares,
   outside_pnrs_allowed,
+  ledger_currency,
 };
 inline constexpr auto kSettings = kEnumCount<setting>;
 
@@ -46,7 +48,8 @@ struct setting_row {
     number,
     yes_or_no,  // "true", "false"
     choice,     // one of `choices`
-    amount,     // "100.0000" CNY
+    amount,     // "100.0000"
+    currency,   // "EUR"; the value holds its three letters
   };
   setting what{};
   std::string_view key;  // "tasks.strategy"; what stands before the point is its group
@@ -93,6 +96,8 @@ struct setting_book {
     return agency::fine_units{value(what, where)};
   }
 
+  // Nothing until money has moved or somebody has set it.
+  std::optional<currency> recorded_currency() const;
   agency::strategy strategy_at(scope const&) const;
   // What the dispatcher goes by; it is told of changes.
   agency::dispatch_rules dispatch_rules() const;

@@ -19,6 +19,14 @@ std::string subject_of(scope const& where) {
   return "settings of " + where.text();
 }
 
+void put_value(
+    sql::connection& db, records& next, setting what, scope const& where, set_value const& value) {
+  store(db, what, where, value);
+  edit(next.settings, [&](setting_book& book) {
+    book.values.at(std::to_underlying(what)).insert_or_assign(where.text(), value);
+  });
+}
+
 }  // namespace
 
 result<change> setting_desk::set(setting what,
@@ -33,11 +41,7 @@ result<change> setting_desk::set(setting what,
   if (!by.over.covers(where)) return refuse(refusal_code::not_allowed, "scope");
   return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const before = described(*next.settings, what, where);
-    auto const made = set_value{.value = *value, .by = by.who, .at = file_.time().now()};
-    store(db, what, where, made);
-    edit(next.settings, [&](setting_book& book) {
-      book.values.at(std::to_underlying(what)).insert_or_assign(where.text(), made);
-    });
+    put_value(db, next, what, where, {.value = *value, .by = by.who, .at = file_.time().now()});
     return difference(subject_of(where), before, described(*next.settings, what, where));
   });
 }
@@ -50,6 +54,18 @@ result<change> setting_desk::clear(setting what, scope const& where, editor cons
     edit(next.settings,
          [&](setting_book& book) { book.values.at(std::to_underlying(what)).erase(where.text()); });
     return difference(subject_of(where), before, described(*next.settings, what, where));
+  });
+}
+
+result<void> setting_desk::record_currency(currency money) {
+  constexpr auto kWhat = setting::ledger_currency;
+  if (file_.now()->settings->recorded_currency()) return {};
+  auto const value = value_in(kWhat, money.text());
+  if (!value) return refuse(refusal_code::invalid_field, "currency");
+  return file_.write([&](sql::connection& db, records& next) -> result<void> {
+    if (next.settings->recorded_currency()) return {};
+    put_value(db, next, kWhat, scope{}, {.value = *value, .at = file_.time().now()});
+    return {};
   });
 }
 

@@ -21,6 +21,8 @@ class setting_desk {
   result<change> set(setting, scope const& where, std::string_view value, editor const&);
   // From then on what is set above holds, or the standard value. Refusal: not_allowed (scope).
   result<change> clear(setting, scope const& where, editor const&);
+  // Sets money.currency in nobody's name, unless it is set.
+  result<void> record_currency(currency);
 
  private:
   record_file& file_;

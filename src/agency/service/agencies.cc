@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 #include <functional>
+#include <stdexcept>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "agency/service/account_erasure.h"
 #include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/notice_mailer.h"
 #include "agency/service/settings_in_force.h"
 #include "agency/tasks/announcement_store.h"
@@ -87,6 +89,10 @@ void agency_service::start() {
   }
   rooms_->tasks.start();
   rooms_->tracer.start([all = rooms_.get()] { return write_traces(*all); });
+  if (auto const recorded = agency::record_currency_of_old_ledger(*rooms_); !recorded) {
+    throw std::runtime_error{fmt::format("cannot record the currency of agency balances: {}",
+                                         row_of(recorded.error().code).text_en)};
+  }
   tell_terms(*rooms_);
   alert_waiting_applicants(*rooms_);
   if (rooms_->with.mail != nullptr) {

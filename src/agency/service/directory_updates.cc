@@ -6,6 +6,7 @@
 
 #include "agency/directory/terminal_refusals.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/settings_in_force.h"
 #include "platform/base/await_result.h"
 
@@ -25,6 +26,7 @@ result<offices::change> save_member(api::agency_cloud& service,
                                     offices::member const& member,
                                     offices::member const* previous,
                                     offices::editor const& editor) {
+  if (member.credit != fine_units{}) TRY(record_ledger_currency(service));
   auto change = TRY(service.back.members.put(member, editor));
   if (auto const applied = apply_member_limits(service, member, editor.who); !applied) {
     if (previous != nullptr) {

@@ -50,6 +50,7 @@ result<void> put_in_force(agency_cloud& all, offices::setting changed) {
     case approval_needed:
     case bill_fares:
     case outside_pnrs_allowed:
+    case ledger_currency:
       return {};  // looked up whenever they count
   }
   std::unreachable();

@@ -12,10 +12,10 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/outcome.h"
 #include "agency/service/reported_amount.h"
 #include "platform/base/await_result.h"
-#include "platform/text/amount_text.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao::api::cloud {
@@ -23,13 +23,6 @@ namespace {
 
 payment_id payment_of_task(account_id user, agency::task_id task) {
   return {.high = std::to_underlying(user), .low = std::to_underlying(task)};
-}
-
-// By way of the text that the host shows, which is also where maxFare comes from.
-result<agency::fine_units> to_task_units(minor_units amount, currency money) {
-  auto const converted = offices::amount_in(amount_text(amount, money));
-  if (!converted) return refuse(refusal_code::invalid_field, "fare");
-  return *converted;
 }
 
 // Flights are never paid at this server's host, so the sales engine has no say in them.
@@ -80,7 +73,8 @@ result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_req
   if (!hold) {
     return std::nullopt;
   }
-  if (TRY(to_task_units(asked.due, all_.with.catalog.current()->schedule().money)) > hold->limit) {
+  if (TRY(agency::to_agency_units(all_, asked.due, all_.with.catalog.current()->schedule().money)) >
+      hold->limit) {
     return refuse(refusal_code::quote_outdated);
   }
   return host::task_payment{.payment = payment_of_task(hold->user, hold->task),
@@ -103,7 +97,7 @@ result<std::optional<task_fares::paid_fare>> task_fares::paid_by(bureau::task_ro
   }
   auto const order = await_result<order_view>(
       [&](auto tell) { sales.find_order(payment->order, std::move(tell)); });
-  return paid_fare{.amount = TRY(to_task_units(payment->amount, payment->money)),
+  return paid_fare{.amount = TRY(agency::to_agency_units(all_, payment->amount, payment->money)),
                    .tickets = static_cast<std::uint8_t>(order ? order->tickets.size() : 0)};
 }
 

@@ -5,6 +5,7 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/tasks/list_limits.h"
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
@@ -40,6 +41,7 @@ result<contract::AgencyBalance> change_funds(request_context const& c,
   if (!is_operator && c.agencies->back.now()->members->find(c.caller) == nullptr) {
     return refuse(refusal_code::branch_funds_short);
   }
+  TRY(agency::record_ledger_currency(*c.agencies));
   auto& money = c.agencies->tasks.money();
   auto const outcome = await_result<void>([&](auto done) {
     is_operator ? money.change(change, key, body.remark, std::move(done))
