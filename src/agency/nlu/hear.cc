@@ -27,6 +27,11 @@ namespace {
 
 using role = named_place::role;
 
+std::string on_one_line(std::string text) {
+  std::ranges::replace(text, '\n', ' ');
+  return text;
+}
+
 // Goes through a text from left to right. Whoever recognises most of what comes next has it; what
 // nobody recognises gathers in a run, which may be names of people.
 class listener {
@@ -35,7 +40,8 @@ class listener {
       : around_{around},
         is_air_{mode == travel_mode::air},
         classes_{around},
-        text_{said},
+        lines_{said},
+        text_{on_one_line(lines_)},
         small_{matching_form(text_)} {}
 
   heard listen() {
@@ -50,6 +56,7 @@ class listener {
     end_run();
     out_.text = text_;
     resolve_senses(out_);
+    out_.text = lines_;
     return std::move(out_);
   }
 
@@ -166,7 +173,8 @@ class listener {
   }
 
   bool take_price() {
-    auto const read = rest().front() == ' ' ? price_match{} : read_price_limit(small());
+    auto const read =
+        rest().front() == ' ' ? price_match{} : read_price_limit(small(), around_.money);
     if (read.length == 0) return false;
     end_run();
     set_once(out_.max_fare, read.amount, sense::price, read.length);
@@ -252,7 +260,7 @@ class listener {
                             text_[at_ - 1] != ' ' && rest().size() > 1 && is_upper(rest()[1]);
     if ((c == '/' || is_in_word) && run_is_latin()) {  // ZHANG/SAN, Peter O'Brien
       run_ += c;
-    } else if (c != ' ' || !run_is_latin() || run_.find('/') != std::string::npos) {
+    } else if (lines_[at_] != ' ' || !run_is_latin() || run_.find('/') != std::string::npos) {
       end_run();
     }
     if (is_pause()) note(sense::pause, at_, first_length(rest()));
@@ -280,7 +288,8 @@ class listener {
       joined += after.substr(0, size);
       after.remove_prefix(size);
     }
-    text_.replace(at_, rest().size() - after.size(), joined);
+    lines_.replace(at_, rest().size() - after.size(), joined);
+    text_ = on_one_line(lines_);
     small_ = matching_form(text_);
   }
 
@@ -570,7 +579,8 @@ class listener {
   surroundings const& around_;
   bool is_air_;
   class_words classes_;
-  std::string text_;
+  std::string lines_;
+  std::string text_;   // the same with blanks for line feeds
   std::string small_;  // as long as the text
   std::size_t at_ = 0;
   std::string run_;

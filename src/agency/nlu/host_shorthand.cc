@@ -61,6 +61,7 @@ std::vector<std::unique_ptr<icu::RegexPattern>> compile_host_patterns() {
 std::string without_host_commands(std::string_view text) {
   static auto const patterns = compile_host_patterns();
   auto words = icu::UnicodeString::fromUTF8(text);
+  words.findAndReplace(u"\n", u" ");
   auto is_command = false;
   for (auto i = std::size_t{0}; i < patterns.size(); ++i) {
     auto status = U_ZERO_ERROR;
@@ -71,10 +72,11 @@ std::string without_host_commands(std::string_view text) {
     require_regex(status);
     is_command = true;
   }
+  if (!is_command) return std::string{text};
   auto out = std::string{};
   words.toUTF8String(out);
   // Hosts ignore case, and here capitals tell codes from words.
-  return is_command ? upper_case(out) : out;
+  return upper_case(out);
 }
 
 }  // namespace chepiao::intents

@@ -55,9 +55,13 @@ std::string plain_text(std::string_view said) {
     auto const character = rest.substr(0, first_length(rest));
     if (auto const sign = narrow(character)) {
       out += sign;
+    } else if (character == "\n") {
+      out += '\n';
     } else if (character == "’") {
       out += '\'';
-    } else if (longest_word(character, "\uFEFF|\uFE0F|\u200B|\u00A0|“|”|「|」|【|】|…") > 0 ||
+    } else if (longest_word(character,
+                            "\uFEFF|\uFE0F|\u200B|\u00A0|\u2005|\u200E|\u202F|“|”|「|」|【|】|…") >
+                   0 ||
                character == kWideBlank || (character.size() == 1 && character[0] < ' ')) {
       out += ' ';
     } else {

@@ -6,7 +6,8 @@
 
 namespace chepiao::intents {
 
-// At most kSaidMax bytes of proper UTF-8, with signs of ASCII where their wide forms stood.
+// At most kSaidMax bytes of proper UTF-8, with signs of ASCII where their wide forms stood, and
+// no control character but the line feed.
 std::string plain_text(std::string_view said);
 
 // A plain text in lower case and simplified characters, with every character at the same position.

@@ -1,11 +1,14 @@
 #include "agency/nlu/price_words.h"
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 
 #include <fmt/format.h>
 
 #include "agency/nlu/number_words.h"
 #include "agency/nlu/word_list.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::intents {
 namespace {
@@ -28,6 +31,26 @@ constexpr auto kAboveWords = std::string_view{"超过|超出|高于|超|over|abo
 constexpr auto kRefusesPrice =
     std::string_view{"不要|不看|不用看|不考虑|不出|别出|不要出|不出票|别出票|不要出票|先别出|算了"};
 
+struct currency_words {
+  std::string_view code;
+  std::string_view signs;  // before an amount
+  std::string_view names;  // after it
+};
+constexpr auto kCurrencyWords = std::to_array<currency_words>({
+    {"CNY", "¥|￥|cny|rmb", "元|块|块钱|元钱|人民币|yuan|rmb|cny|kuai"},
+    {"EUR", "€|eur", "欧元|欧|€|euro|euros|eur"},
+    {"USD", "$|usd", "美元|美金|dollars|usd"},
+    {"GBP", "£|gbp", "英镑|pounds|gbp"},
+    {"HKD", "hk$|hkd", "港币|港元|hkd"},
+    {"JPY", "¥|￥|jpy", "日元|yen|jpy"},
+});
+
+bool is_followed_by_currency(std::string_view text, std::size_t at) {
+  return std::ranges::any_of(kCurrencyWords, [&](currency_words const& each) {
+    return skip_word(text, at, each.names) > at;
+  });
+}
+
 std::size_t skip_all_words(std::string_view text, std::size_t at, std::string_view words) {
   for (auto next = skip_word(text, at, words); next > at; next = skip_word(text, at, words)) {
     at = next;
@@ -36,7 +59,7 @@ std::size_t skip_all_words(std::string_view text, std::size_t at, std::string_vi
 }
 
 // "1,280.50", "一万二", "1.5k".
-price_match read_price_amount(std::string_view text) {
+price_match read_price_amount(std::string_view text, std::string_view unit_names) {
   auto const whole = read_any_number(text);
   if (whole.length == 0) return {};
   auto at = whole.length;
@@ -61,9 +84,10 @@ price_match read_price_amount(std::string_view text) {
   }
   // Less is a count or a time, and a limit of 0 would mean none.
   constexpr auto kLeastFen = std::uint64_t{2'500};
-  auto const end = skip_word(text, at, "元|块|块钱|元钱|人民币|yuan|rmb|cny|kuai");
-  if (fen == 0 || (end == at && fen < kLeastFen) ||
-      skip_word(text, at, "号|日|分钟|公斤|美元|美金|欧元|港币|minutes|usd|dollars|euros") > at) {
+  auto const end = skip_word(text, at, unit_names);
+  auto const is_no_price = fen < kLeastFen || is_followed_by_currency(text, at) ||
+                           skip_word(text, at, "号|日|分钟|公斤|minutes") > at;
+  if (fen == 0 || (end == at && is_no_price)) {
     return {};
   }
   return {
@@ -80,17 +104,19 @@ std::size_t skip_price_refusal(std::string_view text, std::size_t at) {
 
 }  // namespace
 
-price_match read_price_limit(std::string_view text) {
+price_match read_price_limit(std::string_view text, currency money) {
   auto const denial = longest_word(text, "不要|不看|unless|not if");
   auto const lead = skip_all_words(text, denial, kPriceLeads);
   auto const at_most = skip_all_words(text, lead, kAtMostBefore);
   auto const above = skip_word(text, at_most, kAboveWords);
-  auto const begin = skip_any(
-      text,
-      skip_all_words(
-          text, above,
-          above > lead ? "是|为|在|只有|:|¥|￥|the|fare|price|total|of|at|is|to|cny|rmb" : "¥|￥"));
-  auto out = read_price_amount(text.substr(begin));
+  auto const linked =
+      above > lead ? skip_all_words(text, above, "是|为|在|只有|:|the|fare|price|total|of|at|is|to")
+                   : above;
+  auto const code = lower_case(money.text());
+  auto const* const known = std::ranges::find(kCurrencyWords, money.text(), &currency_words::code);
+  auto const words = known != kCurrencyWords.end() ? *known : currency_words{code, code, code};
+  auto const begin = skip_any(text, skip_all_words(text, linked, words.signs));
+  auto out = read_price_amount(text.substr(begin), words.names);
   if (out.length == 0) return {};
   auto const end = begin + out.length;
   if (auto const more = skip_word(text, end, "以上"); above > at_most || more > end) {

@@ -10,6 +10,7 @@
 #include "agency/nlu/question.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
+#include "platform/base/money.h"
 #include "platform/base/service_day.h"
 
 namespace chepiao::intents {
@@ -36,6 +37,7 @@ struct surroundings {
   // What the user's offices book. It decides where the words do not.
   bool books_rail = true;
   bool books_air = false;
+  currency money{};  // of fare limits
 };
 
 constexpr auto kSaidMax = std::size_t{1'000};  // bytes; a longer text is not understood

@@ -8,6 +8,7 @@
 #include <boost/json.hpp>
 
 #include "agency/dispatch/ids.h"
+#include "agency/nlu/chat_headers.h"
 #include "agency/nlu/flight_proposals.h"
 #include "agency/nlu/heard.h"
 #include "agency/nlu/host_shorthand.h"
@@ -236,7 +237,7 @@ interpretation merged(interpretation first, interpretation const& second) {
 
 interpretation propose(std::string_view said, surroundings const& around) {
   if (said.size() > kSaidMax) return {};  // its end might take everything back
-  auto const text = without_host_commands(plain_text(said));
+  auto const text = without_host_commands(without_chat_headers(plain_text(said), around));
   auto const air = hear(text, around, travel_mode::air);
   auto const words = evidence_in(air);
   auto const words_decide = words.air != words.rail;

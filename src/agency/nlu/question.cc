@@ -41,6 +41,11 @@ constexpr auto kQuestionWordings = std::to_array<question_wording>({
      "“{}” is not a date in the coming year. Which day do you mean?"},
     {"not_understood", "没有理解“{}”，它可能改变您的意思。能换个说法，或直接填写表单吗？",
      "“{}” was not understood and may change the meaning. Could you rephrase, or use the form?"},
+    {"unclear_passengers",
+     "无法确定“{}"
+     "”是旅客，还是发消息或收消息的人。要为哪几位旅客办理？请只保留旅客姓名，并写在一起。",
+     "“{}” may include who wrote or received the message. Who are the passengers? Name only "
+     "them, in one list."},
 });
 
 }  // namespace

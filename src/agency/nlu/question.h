@@ -19,6 +19,7 @@ enum class doubt : std::uint8_t {
   unsupported,
   impossible_date,
   not_understood,
+  unclear_passengers,
 };
 
 // What the user is asked in place of a proposal.

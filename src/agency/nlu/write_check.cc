@@ -13,6 +13,7 @@
 #include "agency/nlu/airlines.h"
 #include "agency/nlu/flight_numbers.h"
 #include "agency/nlu/itinerary.h"
+#include "agency/nlu/name_places.h"
 
 namespace chepiao::intents {
 namespace {
@@ -384,7 +385,7 @@ std::optional<question> check_write(task_type type,
   } else if (auto const* const name = name_apart_from_verb(sentence)) {
     return question{doubt::not_understood, {name->text}};
   }
-  return std::nullopt;
+  return check_name_places(sentence, type == task_type::book_pnr);
 }
 
 }  // namespace chepiao::intents

@@ -123,7 +123,8 @@ struct score {
 void score_line(std::string const& line, score& sum) {
   auto const columns = parts_of(line, "\t");
   ASSERT_EQ(columns.size(), 4U) << line;
-  auto const meaning = propose(columns[2], columns[0] == "air" ? air_only() : demo_railway());
+  auto const text = fmt::format("{}", fmt::join(parts_of(columns[2], "\\n"), "\n"));
+  auto const meaning = propose(text, columns[0] == "air" ? air_only() : demo_railway());
   auto const any_label = [&](auto accepts, outcome const& got) {
     return std::ranges::any_of(parts_of(columns[3], " | "), [&](std::string const& each) {
       return accepts(label_of(each), got);
@@ -156,7 +157,7 @@ TEST(labelled_sentences, are_understood_and_never_exceeded) {
     auto const name = file.path().filename().string();
     fmt::print("{}: {}/{} right, {} larger or opposite writes\n", name, sum.right, sum.total,
                sum.excessive_writes);
-    EXPECT_GE(sum.right * 10, sum.total * 9) << name;
+    EXPECT_GE(sum.right * 10, sum.total * (name == "pasted.tsv" ? 10 : 9)) << name;
     EXPECT_EQ(sum.excessive_writes, 0) << name;
     sentences += sum.total;
   }
