@@ -6,8 +6,8 @@
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/published_leg.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/extra_offers.h"
 #include "sales/offer/fares.h"
-#include "sales/offer/product_uses.h"
 #include "server/common/fare_offers.h"
 #include "server/common/product_json.h"
 #include "server/common/stretch.h"
@@ -91,22 +91,19 @@ result<contract::ExtraOffers> list_extras(public_context const& c,
   if (seats == nullptr) return refuse(refusal_code::unknown_class, "class");
   auto const leg =
       published_leg(run, journey_on(schedule, run, departure.id, stops), counts, *seats);
-  auto const ticket =
-      ticket_price{.leg = &leg, .stops = stops, .standard = TRY(standard_fare(at, leg, stops, {}))};
   auto out = contract::ExtraOffers{};
-  for (auto const& each : c.catalog.products.products) {
-    if (each.kind != product_kind::extra || !is_offered_on(at, each, leg, {})) continue;
-    auto const price = extra_price(c.catalog.prices(), each, ticket);
+  for (auto const& offer : extra_offers(at, leg, TRY(standard_fare(at, leg, stops, {})))) {
+    auto const& each = *offer.extra;
     out.extras.push_back({.code = each.name.code,
                           .name = each.name.name_zh,
                           .name_en = each.name.name_en,
                           .category = category_name(each.category),
                           .description = each.description_zh,
                           .description_en = each.description_en,
-                          .price = contract::money(price, schedule.money),
+                          .price = contract::money(offer.price, schedule.money),
                           .per_ticket_max = each.per_ticket_max,
                           .passenger_types = passenger_types_json(each),
-                          .available = units_left(each, counts, stops).transform([](int left) {
+                          .available = offer.left.transform([](int left) {
                             return contract::integer{left};
                           })});
   }
