@@ -40,6 +40,18 @@ answer remove_people(turn const&, std::string_view argument);
 answer split_people(turn const&, std::string_view argument);
 answer reconfirm(turn const&, std::string_view argument);
 
+// products.cc
+answer choose_product(turn const&, std::string_view argument);
+answer choose_passenger_type(turn const&, std::string_view argument);
+answer add_extra(turn const&, std::string_view argument);
+answer set_promo_code(turn const&, std::string_view argument);
+
+// changing.cc
+// Whether trains and extras can be entered: into a new booking, or as a change of the office's own.
+asked<void> check_changeable(turn const&);
+answer choose_tickets(turn const&, std::string_view argument);
+answer reissue(turn const&, std::string_view argument);
+
 // ending.cc
 answer end_transaction(turn const&, std::string_view argument);
 answer ignore(turn const&, std::string_view argument);

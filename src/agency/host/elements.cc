@@ -9,6 +9,7 @@
 #include "agency/host/commands.h"
 #include "agency/host/names.h"
 #include "agency/host/pnr_lines.h"
+#include "agency/host/pnr_segments.h"
 #include "agency/host/words.h"
 #include "identity/accounts/document.h"
 #include "identity/accounts/form.h"
@@ -42,15 +43,6 @@ asked<void> check_own(turn const& t) {
                                                     : asked<void>{};
 }
 
-// Who is number n on the screen, from 1.
-asked<std::size_t> person_called(turn const& t, int number) {
-  auto const all = travelling(t.work());
-  if (number < 1 || std::cmp_greater(number, all.size())) {
-    return no(why_not::element, fmt::format("P{}", number));
-  }
-  return all[static_cast<std::size_t>(number) - 1];
-}
-
 // "1/3" or "1,3".
 asked<std::set<std::size_t>> people_called(turn const& t, std::string_view argument) {
   auto typed = std::string{argument};
@@ -59,7 +51,7 @@ asked<std::set<std::size_t>> people_called(turn const& t, std::string_view argum
   for (auto const each : pieces(typed, '/')) {
     auto const number = number_in(each);
     if (!number) return no(why_not::format);
-    auto const who = person_called(t, *number);
+    auto const who = person_called(t.work(), *number);
     if (!who) return std::unexpected{who.error()};
     out.insert(*who);
   }
@@ -114,7 +106,7 @@ asked<void> set_document(turn const& t, std::string_view text) {
   auto const typed = normal_number(text.substr(begin == std::string_view::npos ? 0 : begin + 1));
   auto const all = travelling(t.work());
   if (number == 0 && all.size() != 1) return no(why_not::element, "P");
-  auto const who = person_called(t, std::max(number, 1));
+  auto const who = person_called(t.work(), std::max(number, 1));
   if (!who) return std::unexpected{who.error()};
   if (typed.size() < 3) return no(why_not::foid);
   auto const document =
@@ -127,9 +119,34 @@ asked<void> set_document(turn const& t, std::string_view text) {
 }
 
 asked<void> set_child(turn const& t, std::string_view text) {
-  auto const who = person_called(t, std::max(take_person(text), 1));
+  auto const who = person_called(t.work(), std::max(take_person(text), 1));
   if (!who) return std::unexpected{who.error()};
   t.work().text.people[*who].type = passenger_type::child;
+  return {};
+}
+
+// Only a segment that is being entered; they come after those that are booked.
+asked<void> remove_leg(turn const& t, std::size_t segment) {
+  auto& work = t.work();
+  auto const booked = segments_of(t, work).size() - work.legs.size();
+  if (segment < booked) return no(why_not::booked);
+  work.quoted.reset();
+  work.legs.erase(work.legs.begin() + static_cast<std::ptrdiff_t>(segment - booked));
+  return {};
+}
+
+// One that is booked goes with the next TRI.
+asked<void> remove_extra(turn const& t, std::size_t index) {
+  if (auto open = check_changeable(t); !open) return open;
+  auto& work = t.work();
+  auto const extra = extras_of(work).at(index);
+  work.quoted.reset();
+  if (extra.train.empty()) {
+    auto& own = work.text.people[extra.person].extras;
+    own.erase(std::ranges::find(own, extra.code, &extra_request::code));
+  } else {
+    work.changing.dropped_extras.emplace_back(extra.ticket, extra.code);
+  }
   return {};
 }
 
@@ -155,9 +172,13 @@ asked<void> remove_element(turn const& t, element const& what) {
     case element_kind::time_limit:
       return {};
     case element_kind::journey:
-      if (t.work().saved) return no(why_not::booked);
+      return remove_leg(t, what.index);
+    case element_kind::extra:
+      return remove_extra(t, what.index);
+    case element_kind::promo:
       t.work().quoted.reset();
-      return drop(t.work().legs);
+      t.work().promo.clear();
+      return {};
     case element_kind::document:
       if (t.work().saved) return no(why_not::booked);
       text.people[what.index].document.reset();
@@ -178,7 +199,7 @@ answer leaving_page(turn const& t) {
   auto out = booking_page(t, t.work());
   for (auto const who : t.work().leaving) {
     out.lines.push_back(fmt::format("   {} LEAVES AT @: {}", t.work().text.people[who].name,
-                                    t.work().order->status == order_status::ticketed
+                                    t.work().booked->status == order_status::ticketed
                                         ? "THE TICKETS ARE REFUNDED"
                                         : "THE SEATS ARE RELEASED"));
   }
@@ -205,7 +226,7 @@ answer add_infant(turn const& t, std::string_view argument) {
   take_person(argument);
   if (!take_word(argument, "IN")) return no(why_not::format);
   auto const people =
-      named_people("1" + std::string{trimmed(argument.substr(0, argument.find("INF")))});
+      named_people("1" + std::string{trimmed(argument.substr(0, argument.rfind("INF")))});
   if (!people) return std::unexpected{people.error()};
   if (people->size() != 1) return no(why_not::format);
   if (work.text.people.size() >= kPeopleMax) return no(why_not::too_much);
@@ -223,7 +244,9 @@ answer add_contact(turn const& t, std::string_view argument) {
 }
 
 answer add_service(turn const& t, std::string_view argument) {
+  if (take_word(argument, "XTRA")) return add_extra(t, argument);
   if (t.work().saved) return no(why_not::booked);
+  if (take_word(argument, "PTC")) return choose_passenger_type(t, argument);
   if (take_word(argument, "FOID")) return shown_after(t, set_document(t, argument));
   if (take_word(argument, "CHLD")) return shown_after(t, set_child(t, argument));
   return no(why_not::not_offered, utf8_prefix(argument, 4));
@@ -234,7 +257,7 @@ answer add_note(turn const& t, std::string_view argument) {
   auto const number = take_person(argument);
   auto note = service_note{};
   if (number != 0) {
-    auto const who = person_called(t, number);
+    auto const who = person_called(t.work(), number);
     if (!who) return std::unexpected{who.error()};
     note.person = static_cast<std::uint8_t>(*who + 1);
   }
@@ -306,7 +329,7 @@ answer remove_people(turn const& t, std::string_view argument) {
   if (!who) return std::unexpected{who.error()};
   auto& work = t.work();
   if (work.saved) {
-    auto const status = work.order->status;
+    auto const status = work.booked->status;
     if (status != order_status::ticketed && status != order_status::reserved) {
       return no(why_not::passenger_unpaid);
     }
@@ -329,7 +352,7 @@ answer split_people(turn const& t, std::string_view argument) {
   auto& work = t.work();
   if (!work.saved) return no(why_not::no_pnr);
   if (auto own = check_own(t); !own) return std::unexpected{own.error()};
-  if (work.order->status != order_status::ticketed) return no(why_not::split_unpaid);
+  if (work.booked->status != order_status::ticketed) return no(why_not::split_unpaid);
   auto const who = people_called(t, argument);
   if (!who) return std::unexpected{who.error()};
   if (who->size() >= travelling(work).size()) return no(why_not::seats_names);

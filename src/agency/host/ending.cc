@@ -7,14 +7,15 @@
 
 #include "agency/host/commands.h"
 #include "agency/host/core.h"
-#include "agency/host/names.h"
 #include "agency/host/once.h"
+#include "agency/host/party.h"
 #include "agency/host/pnr_lines.h"
+#include "agency/host/pnr_segments.h"
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
-#include "identity/accounts/document.h"
 #include "identity/accounts/traveller_type.h"
 #include "platform/base/await_result.h"
+#include "sales/offer/passenger_rules.h"
 
 // The end of a transaction. A new booking is one command to the core. It is written down before
 // that is sent, with the id of the order that it asks for: after a sudden end the core is asked
@@ -43,22 +44,21 @@ asked<void> check_contact(pnr_text const& text) {
   return {};
 }
 
-bool age_fits(turn const& t, draft const& work, person const& who) {
-  auto const holder = traveller{.name = {},
-                                .document = *who.document,
-                                .document_number = normal_number(who.document_number),
-                                .type = who.type};
+bool age_fits(turn const& t, draft const& work, traveller const& holder, bool on_lap) {
   return std::ranges::all_of(work.legs, [&](auto const& leg) {
     auto const day = t.with.schedule.today(leg.way.departs);
-    return check_traveller_age(*t.with.version, holder, who.on_lap, day).has_value();
+    return check_traveller_age(*t.with.version, holder, on_lap, day).has_value();
   });
 }
 
 asked<void> check_documents(turn const& t, draft const& work) {
+  auto const travellers = travellers_of(t, work);
   for (auto i = std::size_t{0}; i < work.text.people.size(); ++i) {
     auto const& who = work.text.people[i];
     if (!who.document) return no(why_not::no_foid, fmt::format("P{}", i + 1));
-    if (!age_fits(t, work, who)) return no(refusal{refusal_code::age_does_not_fit});
+    if (!age_fits(t, work, travellers[i], who.on_lap)) {
+      return no(refusal{refusal_code::age_does_not_fit});
+    }
   }
   return {};
 }
@@ -69,44 +69,39 @@ asked<void> check_complete(turn const& t, draft const& work) {
   return check_documents(t, work);
 }
 
-// Gives the people of the booking their ids.
-result<std::vector<passenger_ref>> known_people(turn const& t, pnr_text& text) {
-  auto travellers = std::vector<traveller>{};
-  for (auto const& who : text.people) {
-    travellers.push_back({.name = plain_name(who.name),
-                          .document = *who.document,
-                          .document_number = who.document_number,
-                          .type = who.type});
-  }
+// The passengers with their real ids.
+result<std::vector<passenger_ref>> known_people(turn const& t, draft const& work) {
   auto const known = TRY(await_result<std::vector<known_traveller>>([&](auto told) {
-    t.with.people.remember(t.office->account, std::move(travellers), std::move(told));
+    t.with.people.remember(t.office->account, travellers_of(t, work), std::move(told));
   }));
-  auto out = std::vector<passenger_ref>{};
+  auto out = passengers_of(t, work);
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
-    auto& who = text.people[i];
-    who.id = known[i].passenger;
-    out.push_back({.passenger = known[i].passenger,
-                   .document = known[i].document_key,
-                   .type = who.type,
-                   .on_lap = who.on_lap});
+    out[i].passenger = known[i].passenger;
+    out[i].document = known[i].document_key;
   }
   return out;
 }
 
+pnr_text text_to_store(pnr_text text, std::vector<passenger_ref> const& people) {
+  for (auto i = std::size_t{0}; i < people.size(); ++i) {
+    auto& who = text.people[i];
+    who.id = people[i].passenger;
+    who.type = people[i].type;
+    who.chosen_type.clear();
+    who.extras.clear();
+  }
+  return text;
+}
+
 // Nothing about people but their ids.
 std::string meaning_of(draft const& work, std::vector<passenger_ref> const& people) {
-  auto out = std::string{};
-  for (auto const& leg : work.legs) {
-    out += fmt::format("{} {} {} {} {}{}\n", to_text(leg.way.departure),
-                       std::to_underlying(leg.way.from), std::to_underlying(leg.way.to),
-                       std::to_underlying(leg.place_class), leg.stands ? "W" : "",
-                       leg.waits ? "LL" : "");
-  }
+  auto out = meaning_of_legs(work);
   for (auto const& who : people) {
-    out += fmt::format("{:x} {:x} {} {}\n", std::to_underlying(who.passenger),
-                       std::to_underlying(who.document), std::to_underlying(who.type), who.on_lap);
+    out += fmt::format("{:x} {:x} {} {}{}{}\n", std::to_underlying(who.passenger),
+                       std::to_underlying(who.document), std::to_underlying(who.type), who.on_lap,
+                       who.category, meaning_of_extras(who.extras));
   }
-  return out;
+  return out + work.promo;
 }
 
 result<reply> submit_booking(turn const& t,
@@ -124,7 +119,9 @@ result<reply> submit_booking(turn const& t,
                                             .place_class = leg.place_class,
                                             .standing = leg.stands,
                                             .stations = leg.stations}},
-                                .passengers = std::move(people)});
+                                .passengers = std::move(people),
+                                .product = leg.product,
+                                .promo = promo_of(work)});
   }
   auto request = order_request_of(work, p.order, p.account, std::move(people));
   request.quoted = work.quoted;
@@ -132,24 +129,28 @@ result<reply> submit_booking(turn const& t,
 }
 
 // What is told of a new booking, also when it is told again.
-answer booked_page(turn const& t, pnr const& made, order_view order) {
-  if (order.status == order_status::expired || order.status == order_status::cancelled) {
+answer booked_page(turn const& t, draft const& work) {
+  auto const status = work.booked->status;
+  if (status == order_status::expired || status == order_status::cancelled) {
     return no(refusal{refusal_code::hold_expired});  // it was booked, and is no more
   }
-  auto const work = draft{.legs = {}, .text = made.text, .saved = made, .order = std::move(order)};
   auto out = booking_page(t, work);
-  out.lines = {fmt::format("{} -EOT SUCCESSFUL", t.names.pnr_code(made.number))};
-  for (auto const& journey : journeys_of(t, work)) {
-    out.lines.push_back(journey.line.text());
+  out.lines = {fmt::format("{} -EOT SUCCESSFUL", t.names.pnr_code(work.saved->number))};
+  for (auto const& segment : segments_of(t, work)) {
+    out.lines.push_back(segment.line.text());
   }
-  if (work.order->status == order_status::reserved || work.order->status == order_status::init) {
-    out.lines.push_back(
-        fmt::format("   TICKET BEFORE {}, OR IT IS RELEASED",
-                    instant_text(work.order->expires_at, t.with.schedule.operator_offset(t.now))));
+  if (status == order_status::reserved || status == order_status::init) {
+    out.lines.push_back(fmt::format(
+        "   TICKET BEFORE {}, OR IT IS RELEASED",
+        instant_text(work.booked->first.expires_at, t.with.schedule.operator_offset(t.now))));
   }
   t.area().work = {};
   t.area().priced.reset();
   return out;
+}
+
+draft draft_of(pnr const& made, pnr_booking booking) {
+  return {.legs = {}, .text = made.text, .saved = made, .booked = std::move(booking)};
 }
 
 page split_page(turn const& t, pnr const& part) {
@@ -177,7 +178,7 @@ answer told_again(turn const& t) {
   if (!old) return no(why_not::no_pnr);
   auto booking = read_booking(t, *old);
   if (!booking) return std::unexpected{std::move(booking).error()};
-  return booked_page(t, *old, *std::move(booking->order));
+  return booked_page(t, *booking);
 }
 
 answer book(turn const& t) {
@@ -185,7 +186,7 @@ answer book(turn const& t) {
   if (std::exchange(work.is_rescheduled, false)) return no(why_not::schedule_change);
   if (work.is_empty()) return told_again(t);
   if (auto fits = check_complete(t, work); !fits) return std::unexpected{fits.error()};
-  auto people = known_people(t, work.text);
+  auto people = known_people(t, work);
   if (!people) return no(people.error());
 
   auto wanted = pnr{.office = t.office->number,
@@ -193,7 +194,7 @@ answer book(turn const& t) {
                     .order = t.with.chance.next_order_id(t.now),
                     .made_at = t.now,
                     .last_day = t.with.schedule.today(work.legs.back().way.arrives),
-                    .text = work.text,
+                    .text = text_to_store(work.text, *people),
                     .made_by = t.at.user};
   auto const content = sales::content_digest({meaning_of(work, *people)});
   auto const name = t.name_of("EOT", to_text(wanted.order));
@@ -209,8 +210,8 @@ answer book(turn const& t) {
   }
   auto const& made = written.what;
   if (written.is_old) {
-    auto order = find_order(t.with, made.order, made.account);
-    if (order) return booked_page(t, made, *std::move(order));
+    auto order = find_booking(t, made);
+    if (order) return booked_page(t, draft_of(made, *std::move(order)));
     // Only of an order that there never was it is certain that it can be asked for again.
     if (order.error().code != refusal_code::unknown_order) return no(order.error());
   }
@@ -226,7 +227,7 @@ answer book(turn const& t) {
     t.records.tie(made.number, answered->order.order);
     written.what.order = answered->order.order;
   }
-  return booked_page(t, written.what, std::move(answered->order));
+  return booked_page(t, draft_of(made, booking_of_order(std::move(answered->order), made)));
 }
 
 // A part of a ticketed booking under a code of its own; the order stays one.
@@ -264,11 +265,10 @@ answer split(turn const& t) {
 // The tickets of those who leave go back, with what the rules keep of them.
 answer refund_leaving(turn const& t) {
   auto const& work = t.work();
-  auto tickets = std::vector<std::uint8_t>{};
+  auto tickets = std::vector<pnr_ticket>{};
   for (auto const who : work.leaving) {
-    std::ranges::copy(tickets_of(*work.order, work.text.people[who]), std::back_inserter(tickets));
+    std::ranges::move(unused_tickets_of(t, *work.booked, who), std::back_inserter(tickets));
   }
-  std::ranges::sort(tickets);
   note_done(t, "XEP", *work.saved);
   auto const done = give_back(t, *work.saved, std::move(tickets), "XEP");
   if (!done) return std::unexpected{done.error()};
@@ -291,13 +291,10 @@ answer release_leaving(turn const& t) {
   auto const& saved = *work.saved;
   auto staying = std::vector<passenger_ref>{};
   for (auto const index : travelling(work)) {
-    auto const& who = work.text.people[index];
-    auto const tickets = tickets_of(*work.order, who);
+    auto const tickets = work.booked->live_tickets_of(index);
     if (!tickets.empty() && std::ranges::count(work.leaving, index) == 0) {
-      staying.push_back({.passenger = who.id,
-                         .document = work.order->tickets[tickets.front()].document,
-                         .type = who.type,
-                         .on_lap = who.on_lap});
+      staying.push_back(passenger_of(tickets.front().sold));
+      staying.back().on_lap = work.text.people[index].on_lap;
     }
   }
   note_done(t, "XEP", saved);
@@ -326,6 +323,7 @@ answer save(turn const& t) {
   auto& work = t.work();
   // It may have been reassigned since it was retrieved.
   if (!is_for_typist(t, *work.saved)) return no(why_not::not_yours);
+  if (work.awaits_reissue()) return no(why_not::change_open);
   auto changed = *work.saved;
   changed.text = work.text;
   auto const is_changed = changed.text != work.saved->text;
@@ -335,7 +333,7 @@ answer save(turn const& t) {
   work.saved = changed;
   if (!work.parting.empty()) return split(t);
   if (!work.leaving.empty()) {
-    return work.order->status == order_status::reserved ? release_leaving(t) : refund_leaving(t);
+    return work.booked->status == order_status::reserved ? release_leaving(t) : refund_leaving(t);
   }
   auto const code = t.names.pnr_code(changed.number);
   t.area().work = {};

@@ -10,6 +10,16 @@
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao::host {
+namespace {
+
+leg_facts expected_leg(leg_facts const& scheduled, leg_status const& status) {
+  auto out = scheduled;
+  out.from.at += status.departure_shift();
+  out.to.at = expected_arrival(scheduled, status);
+  return out;
+}
+
+}  // namespace
 
 std::string shown_way::arrival_text() const {
   auto const later = arrives.day - departs.day;
@@ -66,9 +76,7 @@ std::vector<std::string> change_lines(ticket_route const& route) {
   if (auto const sold = way_shown(route.sold); sold && route.changed) {
     out.push_back(line("SCHEDULE CHANGE - SOLD AS", *sold));
   }
-  auto expected = route.current();
-  expected.from.at += route.status.departure_shift();
-  expected.to.at = expected_arrival(route);
+  auto const expected = expected_leg(route.current(), route.status);
   if (route.status.cancelled) {
     out.emplace_back("TRAIN CANCELLED");
   } else if (auto const late = way_shown(expected); late && expected != route.current()) {
@@ -84,6 +92,23 @@ std::vector<std::string> change_lines(ticket_route const& route) {
     out.emplace_back("REFUND OR CHANGE WITHOUT FEE");
   }
   return out;
+}
+
+std::string_view running_word(leg_status const& status) {
+  if (status.cancelled) return "cancelled";
+  return std::max(status.departure_delay, status.arrival_delay) > seconds{0} ? "delayed"
+                                                                             : "on_time";
+}
+
+void add_expected_times(boost::json::object& out, leg_facts const& leg, leg_status const& status) {
+  if (!status.departure_platform.empty()) out["platform"] = status.departure_platform;
+  auto const expected = expected_leg(leg, status);
+  if (status.cancelled || expected == leg) return;
+  auto const delay = status.departure_shift() != seconds{0} ? status.departure_shift()
+                                                            : status.arrival_delay;
+  out["delay_minutes"] = std::chrono::ceil<std::chrono::minutes>(delay).count();
+  out["expected_departs_at"] = to_rfc3339(expected.from.at, expected.from.utc_offset);
+  out["expected_arrives_at"] = to_rfc3339(expected.to.at, expected.to.utc_offset);
 }
 
 std::string journey_line::text() const {

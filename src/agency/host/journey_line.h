@@ -39,6 +39,11 @@ std::optional<shown_way> way_shown(leg_facts const&);
 // 0700 1129", "DELAYED - EXPECTED G1 25NOV26 0720 1149".
 std::vector<std::string> change_lines(ticket_route const&);
 
+// "on_time", "delayed" or "cancelled".
+std::string_view running_word(leg_status const&);
+// Adds the expected times if they are not those of the timetable, and the platform if it is known.
+void add_expected_times(boost::json::object&, leg_facts const&, leg_status const&);
+
 // One journey of a booking: "  G1    O   WE25NOV26BJPSHH HK2   0700 1129".
 struct journey_line {
   std::optional<shown_way> way;

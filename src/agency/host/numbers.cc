@@ -1,9 +1,12 @@
 #include "agency/host/numbers.h"
 
+#include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "agency/host/words.h"
 #include "platform/text/text.h"
 
 namespace chepiao::host {
@@ -17,7 +20,9 @@ constexpr auto kCodes = kLetters * 32 * 32 * 32 * 32 * 32;
 static_assert(kSigns.size() == 32);
 static_assert(numbers::kPnrsMax < static_cast<std::int64_t>(kCodes));
 
-constexpr auto kSeller = std::string_view{"861"};
+constexpr auto kFirstPrefix = std::size_t{861};
+constexpr auto kLastPrefix = std::size_t{899};
+constexpr auto kPrefixDigits = std::size_t{3};
 constexpr auto kTicketDigits = std::size_t{10};
 
 }  // namespace
@@ -54,15 +59,19 @@ std::optional<std::int64_t> numbers::pnr_in(std::string_view code) const {
 }
 
 std::string numbers::ticket_number(numbered_ticket t) const {
-  auto const number = static_cast<std::uint64_t>(t.series) * kTicketsPerSeries + t.index;
-  return fmt::format("{}-{:010}", kSeller, tickets_.forth(number));
+  auto const number =
+      static_cast<std::uint64_t>(t.series) * kTicketsPerSeries + t.index % kTicketsPerSeries;
+  auto const prefix = std::min(kFirstPrefix + t.index / kTicketsPerSeries, kLastPrefix);
+  return fmt::format("{}-{:010}", prefix, tickets_.forth(number));
 }
 
 std::optional<numbered_ticket> numbers::ticket_in(std::string_view text) const {
-  if (!text.starts_with(kSeller)) {
+  auto const prefix = number_in(text.substr(0, kPrefixDigits));
+  if (!prefix || std::cmp_less(*prefix, kFirstPrefix) || std::cmp_greater(*prefix, kLastPrefix)) {
     return std::nullopt;
   }
-  text.remove_prefix(kSeller.size());
+  auto const earlier = (static_cast<std::size_t>(*prefix) - kFirstPrefix) * kTicketsPerSeries;
+  text.remove_prefix(kPrefixDigits);
   text.remove_prefix(text.starts_with('-') ? 1 : 0);
   if (text.size() != kTicketDigits) {
     return std::nullopt;
@@ -76,7 +85,7 @@ std::optional<numbered_ticket> numbers::ticket_in(std::string_view text) const {
   }
   auto const number = tickets_.back(value);
   return numbered_ticket{.series = static_cast<std::int64_t>(number / kTicketsPerSeries),
-                         .index = static_cast<std::uint8_t>(number % kTicketsPerSeries)};
+                         .index = earlier + number % kTicketsPerSeries};
 }
 
 }  // namespace chepiao::host

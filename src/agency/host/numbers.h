@@ -12,7 +12,7 @@ namespace chepiao::host {
 // One ticket among all that are bought here.
 struct numbered_ticket {
   std::int64_t series = 0;  // the number of the PNR under which it was bought
-  std::uint8_t index = 0;   // in its order
+  std::size_t index = 0;    // pnr_ticket::serial
   friend bool operator==(numbered_ticket const&, numbered_ticket const&) = default;
 };
 
@@ -26,7 +26,7 @@ class numbers {
   std::string pnr_code(std::int64_t number) const;
   std::optional<std::int64_t> pnr_in(std::string_view code) const;
 
-  // "861-0000000101".
+  // "861-0000000101". After each kTicketsPerSeries of a booking, the prefix rises by one.
   std::string ticket_number(numbered_ticket) const;
   // Also without the dash.
   std::optional<numbered_ticket> ticket_in(std::string_view) const;

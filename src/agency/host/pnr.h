@@ -12,6 +12,7 @@
 #include "identity/accounts/identity.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "sales/command/command.h"
 
 namespace chepiao::host {
 
@@ -22,6 +23,9 @@ struct person {
   std::optional<document_type> document{};
   std::string document_number = {};
   passenger_id id{};  // in the order; 0 until it is booked
+  // What is asked for. It is not stored, because the tickets have it.
+  std::string chosen_type = {};  // a code, which replaces `type`
+  std::vector<extra_request> extras = {};
   friend bool operator==(person const&, person const&) = default;
 };
 
@@ -45,18 +49,18 @@ constexpr auto kPeopleMax = std::size_t{16};
 constexpr auto kElementsMax = std::size_t{40};  // of each kind
 constexpr auto kElementBytesMax = std::size_t{256};
 
-// A passenger name record: an office's booking, tied to an order of the core. Whether it is paid,
-// cancelled or ever came to be is asked of the core.
+// A passenger name record: an office's name for some or all passengers of a booking. Their trains,
+// tickets and state are the booking's: see pnr_booking.h.
 struct pnr {
   std::int64_t number = 0;
   agency::office_no office;
   account_id account{};  // as which the office bought it
-  order_id order;
+  order_id order;  // the booking's first
   std::int64_t series = 0;  // under which its tickets are numbered: its own number, or that of the
                             // PNR that it was split from
   std::int64_t version = 1;
   instant made_at{};
-  service_day last_day{};  // of travel
+  service_day last_day{};  // of travel, as last seen
   pnr_text text;
   account_id made_by{};  // the person or terminal that typed it; 0: an earlier release did not say
 };

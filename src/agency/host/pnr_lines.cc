@@ -5,131 +5,17 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "agency/host/pnr_segments.h"
+#include "catalog/fare/fare_names.h"
 #include "identity/accounts/document.h"
+#include "platform/base/order_reference.h"
+#include "platform/text/ascii.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
 namespace {
-
-bool is_gone(order_view const& order, std::size_t ticket) {
-  return (order.refunded >> ticket & 1U) != 0;
-}
-
-// How the seats of a journey stand.
-std::string_view action_of(order_status status) {
-  switch (status) {
-    case order_status::reserved:
-      return "HK";
-    case order_status::ticketed:
-      return "RR";
-    case order_status::init:
-    case order_status::paid:
-      return "HL";
-    case order_status::cancelled:
-    case order_status::expired:
-    case order_status::refunded:
-    case order_status::changed:
-      return "HX";
-  }
-  std::unreachable();
-}
-
-std::string seat_text(held_ticket const& t) {
-  switch (t.place) {
-    case ticket_place::seat:
-    case ticket_place::vacated:
-      return t.coach + "/" + t.label;
-    case ticket_place::standing:
-      return "STANDING";
-    case ticket_place::lap:
-      return "LAP";
-    case ticket_place::none:
-      return "NO PLACE";
-  }
-  std::unreachable();
-}
-
-bool is_of(pnr_text const& text, held_ticket const& t) {
-  return std::ranges::find(text.people, t.passenger, &person::id) != text.people.end();
-}
-
-// By what was sold: a ticket that is gone does not follow later changes.
-bool same_journey(order_view const& order, std::size_t one, std::size_t other) {
-  auto const& a = order.tickets[one];
-  auto const& b = order.tickets[other];
-  return a.leg == b.leg && a.place_class == b.place_class &&
-         order.routes.at(one).sold == order.routes.at(other).sold;
-}
-
-// The ticket that tells how a journey runs: a live one, if there is any.
-ticket_route const& leading_route(order_view const& order, booked_journey const& journey) {
-  auto const live =
-      std::ranges::find_if(journey.tickets, [&](std::size_t i) { return !is_gone(order, i); });
-  return order.routes.at(live != journey.tickets.end() ? *live : journey.tickets.front());
-}
-
-std::vector<std::string> changes_of(draft const& work, booked_journey const& journey) {
-  return journey.tickets.empty() ? std::vector<std::string>{}
-                                 : change_lines(leading_route(*work.order, journey));
-}
-
-// Of a new booking: nothing is held yet.
-std::vector<booked_journey> wanted_journeys(turn const& t, draft const& work) {
-  auto out = std::vector<booked_journey>{};
-  for (auto const& leg : work.legs) {
-    out.push_back(
-        {.line = {.way = way_shown(t.with.schedule, leg.way.departure, leg.way.from, leg.way.to),
-                  .letter = leg.stands ? class_letters::kStanding : t.letters.of(leg.place_class),
-                  .status = leg.waits ? "LL" : "DK",
-                  .people = static_cast<std::size_t>(leg.seats)},
-         .seats = {},
-         .tickets = {}});
-  }
-  return out;
-}
-
-std::vector<booked_journey> waiting_journeys(turn const& t, draft const& work) {
-  auto out = std::vector<booked_journey>{};
-  for (auto const& wish : work.order->waits_for->wishes) {
-    out.push_back({.line = {.way = wish.leg ? way_shown(*wish.leg) : std::nullopt,
-                            .letter = t.letters.of(wish.place_class),
-                            .status = action_of(work.order->status),
-                            .people = work.text.people.size()},
-                   .seats = {},
-                   .tickets = {}});
-  }
-  return out;
-}
-
-std::vector<booked_journey> held_journeys(turn const& t, draft const& work) {
-  auto out = std::vector<booked_journey>{};
-  auto const& order = *work.order;
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    auto const& ticket = order.tickets[i];
-    if (!is_of(work.text, ticket)) {
-      continue;
-    }
-    if (out.empty() || !same_journey(order, out.back().tickets.back(), i)) {
-      out.push_back({.line = {.way = {},
-                              .letter = t.letters.of(ticket.place_class),
-                              .status = action_of(order.status),
-                              .people = 0},
-                     .seats = {},
-                     .tickets = {}});
-    }
-    out.back().tickets.push_back(i);
-    if (!is_gone(order, i)) {
-      ++out.back().line.people;
-      out.back().seats.push_back(seat_text(ticket));
-    }
-  }
-  for (auto& each : out) {
-    each.line.way = way_shown(leading_route(order, each).current());
-    each.line.status = each.line.people == 0 ? "HX" : each.line.status;
-  }
-  return out;
-}
 
 std::string_view letters_of(document_type type) {
   switch (type) {
@@ -162,6 +48,16 @@ std::string_view suffix_of(person const& who) {
   std::unreachable();
 }
 
+// The code of the passenger's type, where the name's suffix does not tell it.
+std::string type_note(draft const& work, std::size_t person) {
+  auto code = work.text.people[person].chosen_type;
+  for (auto const& each :
+       work.booked ? work.booked->live_tickets_of(person) : std::vector<pnr_ticket>{}) {
+    if (!passenger_by_name(each.sold.offer->passenger.code)) code = each.sold.offer->passenger.code;
+  }
+  return code.empty() ? code : fmt::format(" ({})", upper_case(code));
+}
+
 // Collects elements in their order.
 class element_list {
  public:
@@ -177,6 +73,7 @@ class element_list {
     add_limit();
     add_documents();
     add_tickets();
+    add_products();
     add_notes();
     add_remarks();
     if (work_.saved || t_.office) {
@@ -196,16 +93,17 @@ class element_list {
   void add_people() {
     for (auto const i : travelling(work_)) {
       auto const& who = work_.text.people[i];
-      add(element_kind::person, i, who.name + std::string{suffix_of(who)});
+      add(element_kind::person, i, who.name + std::string{suffix_of(who)} + type_note(work_, i));
     }
   }
   void add_journeys() {
-    auto const all = journeys_of(t_, work_);
+    auto const all = segments_of(t_, work_);
     for (auto i = std::size_t{0}; i < all.size(); ++i) {
       auto text = all[i].line.text();
-      for (auto const& seat : all[i].seats) {
-        text += (&seat == all[i].seats.data() ? "  E  " : " ") + seat;
+      if (auto const seats = all[i].seats(); !seats.empty()) {
+        text += fmt::format("  E  {}", fmt::join(seats, " "));
       }
+      if (!all[i].product.empty()) text += "  FB:" + upper_case(all[i].product);
       add(element_kind::journey, i, std::move(text));
     }
   }
@@ -220,18 +118,18 @@ class element_list {
     }
   }
   void add_limit() {
-    if (!work_.order) {
+    if (!work_.booked) {
       return;
     }
-    auto const status = work_.order->status;
+    auto const status = work_.booked->status;
     if (status == order_status::ticketed) {
       add(element_kind::time_limit, 0, "T");
     } else if (status == order_status::reserved || status == order_status::init) {
       add(element_kind::time_limit, 0,
-          fmt::format(
-              "TL/{}/{}",
-              instant_text(work_.order->expires_at, t_.with.schedule.operator_offset(t_.now)),
-              work_.saved->office.text()));
+          fmt::format("TL/{}/{}",
+                      instant_text(work_.booked->first.expires_at,
+                                   t_.with.schedule.operator_offset(t_.now)),
+                      work_.saved->office.text()));
     }
   }
   void add_documents() {
@@ -245,26 +143,33 @@ class element_list {
     }
   }
   void add_tickets() {
-    if (!work_.order || work_.order->status != order_status::ticketed) {
+    if (!work_.booked || work_.booked->status != order_status::ticketed) {
       return;
     }
-    for (auto const& journey : journeys_of(t_, work_)) {
-      for (auto const i : journey.tickets) {
-        if (journey.line.way && !is_gone(*work_.order, i)) {
-          add(element_kind::ticket, i, ticket_text(journey.line, i));
+    for (auto const& segment : segments_of(t_, work_)) {
+      for (auto const& each : segment.tickets) {
+        if (segment.line.way && each.is_live()) {
+          add(element_kind::ticket, each.serial, ticket_text(segment.line, each));
         }
       }
     }
   }
-  std::string ticket_text(journey_line const& line, std::size_t ticket) const {
-    auto const who = work_.order->tickets[ticket].passenger;
-    auto const place = std::ranges::find(work_.text.people, who, &person::id);
-    auto const index = static_cast<std::size_t>(place - work_.text.people.begin());
+  std::string ticket_text(journey_line const& line, pnr_ticket const& ticket) const {
     return fmt::format("SSR TKNE CR HK1 {}{} {} {}{} {}/1/P{}", line.way->from, line.way->to,
                        line.way->train, line.letter, short_date(line.way->departs.day),
-                       t_.names.ticket_number({.series = work_.saved->series,
-                                               .index = static_cast<std::uint8_t>(ticket)}),
-                       number_of(index));
+                       ticket_number_of(t_, work_, ticket), number_of(ticket.person));
+  }
+  void add_products() {
+    auto const extras = extras_of(work_);
+    for (auto i = std::size_t{0}; i < extras.size(); ++i) {
+      auto const& each = extras[i];
+      auto const state = each.train.empty() ? fmt::format("NN{}", each.units)
+                                            : fmt::format("HK{} {}", each.units, each.train);
+      add(element_kind::extra, i,
+          fmt::format("SSR XTRA CR {} {}/P{}", state, upper_case(each.code),
+                      number_of(each.person)));
+    }
+    if (!work_.promo.empty()) add(element_kind::promo, 0, "PROMO " + work_.promo);
   }
   void add_notes() {
     for (auto i = std::size_t{0}; i < work_.text.notes.size(); ++i) {
@@ -313,35 +218,22 @@ boost::json::array names_json(draft const& work) {
 
 boost::json::array journeys_json(turn const& t, draft const& work) {
   auto out = boost::json::array{};
-  for (auto const& journey : journeys_of(t, work)) {
-    auto each = journey.line.way ? journey.line.way->as_json() : boost::json::object{};
-    each["class"] = std::string(1, journey.line.letter);
-    each["status"] = journey.line.status;
-    each["people"] = journey.line.people;
-    auto seats = boost::json::array{};
-    for (auto const& seat : journey.seats) {
-      seats.push_back(boost::json::value(seat));
-    }
-    each["seats"] = std::move(seats);
-    if (auto const changes = changes_of(work, journey); !changes.empty()) {
-      each["changes"] = boost::json::value_from(changes);
-    }
-    out.push_back(std::move(each));
+  for (auto const& segment : segments_of(t, work)) {
+    out.push_back(segment_json(work, segment));
   }
   return out;
 }
 
 boost::json::array tickets_json(turn const& t, draft const& work) {
   auto out = boost::json::array{};
-  for (auto const& journey : journeys_of(t, work)) {
-    for (auto const i : journey.tickets) {
-      auto const who =
-          std::ranges::find(work.text.people, work.order->tickets[i].passenger, &person::id);
-      out.push_back(boost::json::object{
-          {"number", t.names.ticket_number(
-                         {.series = work.saved->series, .index = static_cast<std::uint8_t>(i)})},
-          {"name", who->name},
-          {"status", ticket_status(*work.order, i)}});
+  for (auto const& each : work.booked->tickets) {
+    out.push_back(boost::json::object{{"number", ticket_number_of(t, work, each)},
+                                      {"name", work.text.people[each.person].name},
+                                      {"status", each.status()},
+                                      {"ticket_id", to_text(each.id)}});
+    if (auto const way = way_shown(each.route.current())) {
+      auto const ride = way->as_json();
+      out.back().as_object().insert(ride.begin(), ride.end());
     }
   }
   return out;
@@ -356,14 +248,15 @@ boost::json::object booking_json(turn const& t,
     out["office"] = work.saved->office.text();
     out["order_id"] = to_text(work.saved->order);
   }
-  if (work.order) {
-    out["status"] = status_name(work.order->status);
-    out["total"] = amount_text(work.order->total, work.order->money);
-    out["currency"] = work.order->money.text();
-    if (work.order->status == order_status::reserved) {
-      out["expires_at"] = to_rfc3339_utc(work.order->expires_at);
+  if (auto const& booked = work.booked) {
+    out["booking"] = to_text(reference_of(booked->first.order));
+    out["status"] = status_name(booked->status);
+    out["total"] = amount_text(booked->total, booked->first.money);
+    out["currency"] = booked->first.money.text();
+    if (booked->status == order_status::reserved) {
+      out["expires_at"] = to_rfc3339_utc(booked->first.expires_at);
     }
-    if (work.order->status == order_status::ticketed) {
+    if (booked->status == order_status::ticketed) {
       out["tickets"] = tickets_json(t, work);
     }
   }
@@ -376,7 +269,7 @@ boost::json::object booking_json(turn const& t,
 }
 
 bool is_over(draft const& work) {
-  return work.order && action_of(work.order->status) == "HX";
+  return work.booked && action_of(work.booked->status) == "HX";
 }
 
 }  // namespace
@@ -384,43 +277,26 @@ bool is_over(draft const& work) {
 std::vector<std::size_t> travelling(draft const& work) {
   auto out = std::vector<std::size_t>(work.text.people.size());
   std::iota(out.begin(), out.end(), std::size_t{0});
-  if (!work.order || work.order->tickets.empty()) {
+  if (!work.booked || work.booked->tickets.empty()) {
     return out;
   }
-  auto const has_left = [&](std::size_t i) {
-    return tickets_of(*work.order, work.text.people[i]).empty();
-  };
+  auto const has_left = [&](std::size_t i) { return work.booked->live_tickets_of(i).empty(); };
   if (!std::ranges::all_of(out, has_left)) {
     std::erase_if(out, has_left);
   }
   return out;
 }
 
-std::vector<std::uint8_t> tickets_of(order_view const& order, person const& who) {
-  auto out = std::vector<std::uint8_t>{};
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if (order.tickets[i].passenger == who.id && !is_gone(order, i)) {
-      out.push_back(static_cast<std::uint8_t>(i));
-    }
+asked<std::size_t> person_called(draft const& work, int number) {
+  auto const all = travelling(work);
+  if (number < 1 || std::cmp_greater(number, all.size())) {
+    return no(why_not::element, fmt::format("P{}", number));
   }
-  return out;
+  return all[static_cast<std::size_t>(number) - 1];
 }
 
-bool is_issued(order_view const& order) {
-  return order.status == order_status::ticketed || order.status == order_status::refunded ||
-         order.status == order_status::changed;
-}
-
-std::string_view ticket_status(order_view const& order, std::size_t ticket) {
-  if ((order.changed >> ticket & 1U) != 0) return "EXCHANGED";
-  if (is_gone(order, ticket)) return "REFUNDED";
-  return (order.checked_in >> ticket & 1U) != 0 ? "CHECKED IN" : "OPEN FOR USE";
-}
-
-std::vector<booked_journey> journeys_of(turn const& t, draft const& work) {
-  if (!work.order) return wanted_journeys(t, work);
-  return work.order->tickets.empty() && work.order->waits_for ? waiting_journeys(t, work)
-                                                              : held_journeys(t, work);
+std::string ticket_number_of(turn const& t, draft const& work, pnr_ticket const& ticket) {
+  return t.names.ticket_number({.series = work.saved->series, .index = ticket.serial});
 }
 
 std::vector<element> elements_of(turn const& t, draft const& work) {
@@ -432,10 +308,10 @@ page booking_page(turn const& t, draft const& work) {
   auto out = page{.lines = {}, .data = booking_json(t, work, all)};
   if (is_over(work)) {
     out.lines.emplace_back("*THIS PNR WAS ENTIRELY CANCELLED*");
-  } else if (work.order && work.order->status == order_status::ticketed) {
+  } else if (work.booked && work.booked->status == order_status::ticketed) {
     out.lines.emplace_back(" **ELECTRONIC TICKET PNR**");
   }
-  auto const journeys = journeys_of(t, work);
+  auto const segments = segments_of(t, work);
   auto names = std::string{};
   for (auto i = std::size_t{0}; i < all.size(); ++i) {
     if (all[i].kind == element_kind::person) {
@@ -448,13 +324,16 @@ page booking_page(turn const& t, draft const& work) {
     }
     out.lines.push_back(fmt::format("{:>2}.{}", i + 1, all[i].text));
     if (all[i].kind == element_kind::journey) {
-      for (auto const& change : changes_of(work, journeys.at(all[i].index))) {
+      for (auto const& change : segments.at(all[i].index).changes()) {
         out.lines.push_back("     " + change);
       }
     }
   }
   if (!names.empty()) {
     out.lines.push_back(std::move(names));
+  }
+  if (work.awaits_reissue()) {
+    out.lines.emplace_back("   NOT CHANGED YET: TRI QUOTES THE CHANGE, TRI:D REISSUES");
   }
   return out;
 }

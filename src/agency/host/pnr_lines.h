@@ -19,6 +19,8 @@ enum class element_kind : std::uint8_t {
   time_limit,
   document,
   ticket,
+  extra,
+  promo,
   note,
   core_order,
   remark,
@@ -37,21 +39,11 @@ std::vector<element> elements_of(turn const&, draft const&);
 // The whole booking: what RT shows.
 page booking_page(turn const&, draft const&);
 
-// A journey of the booking with its seats.
-struct booked_journey {
-  journey_line line;
-  std::vector<std::string> seats;
-  std::vector<std::size_t> tickets;  // of the order
-};
-std::vector<booked_journey> journeys_of(turn const&, draft const&);
-
 // Who still travels on it, by their places among its people; all when nobody does.
 std::vector<std::size_t> travelling(draft const&);
-// The tickets that somebody has in the order and has not given back.
-std::vector<std::uint8_t> tickets_of(order_view const&, person const&);
-// Were there ever any? Of seats that are only held there are none.
-bool is_issued(order_view const&);
-// "OPEN FOR USE", "REFUNDED" ...
-std::string_view ticket_status(order_view const&, std::size_t ticket);
+// Who is number n on the screen, from 1.
+asked<std::size_t> person_called(draft const&, int number);
+
+std::string ticket_number_of(turn const&, draft const&, pnr_ticket const&);
 
 }  // namespace chepiao::host

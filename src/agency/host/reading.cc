@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "agency/host/core.h"
-#include "agency/host/pnr_lines.h"
+#include "agency/host/corrected_names.h"
 
 namespace chepiao::host {
 namespace {
@@ -16,26 +16,20 @@ bool may_read(turn const& t, pnr const& p) {
          t.with.offices.may_see(reader, p.office);
 }
 
-bool has_ticket(draft const& booking, std::uint8_t index) {
-  auto const& tickets = booking.order->tickets;
-  return index < tickets.size() && std::ranges::find(booking.text.people, tickets[index].passenger,
-                                                     &person::id) != booking.text.people.end();
-}
-
 // Follows the replacements of a cancelled order, and records the last one in the PNR.
-result<order_view> current_order(turn const& t, pnr& booking) {
-  auto order = TRY(find_order(t.with, booking.order, booking.account));
-  while (order.status == order_status::cancelled) {
-    auto next = find_order(t.with, successor_of(order.order), booking.account);
+result<pnr_booking> current_booking(turn const& t, pnr& saved) {
+  auto booking = TRY(find_booking(t, saved));
+  while (booking.status == order_status::cancelled) {
+    auto const next = find_order(t.with, successor_of(saved.order), saved.account);
     if (!next) {
       if (next.error().code == refusal_code::unknown_order) break;
-      return next;
+      return std::unexpected{next.error()};
     }
-    order = *std::move(next);
-    booking.order = order.order;
-    t.records.tie(booking.number, order.order);
+    saved.order = next->order;
+    t.records.tie(saved.number, saved.order);
+    booking = TRY(find_booking(t, saved));
   }
-  return order;
+  return booking;
 }
 
 }  // namespace
@@ -53,16 +47,19 @@ bool is_for_typist(turn const& t, pnr const& p) {
 }
 
 asked<draft> read_booking(turn const& t, pnr found) {
-  auto order = current_order(t, found);
-  if (!order) {
-    auto const is_unknown = order.error().code == refusal_code::unknown_order;
-    return is_unknown ? no(why_not::no_pnr) : no(order.error());
+  auto booking = current_booking(t, found);
+  if (!booking) {
+    auto const is_unknown = booking.error().code == refusal_code::unknown_order;
+    return is_unknown ? no(why_not::no_pnr) : no(booking.error());
   }
   if (!may_read(t, found)) return no(why_not::needs_authority);
   if (!is_for_typist(t, found)) return no(why_not::not_yours);
+  apply_corrected_names(t, found);
   auto text = found.text;
-  return draft{
-      .legs = {}, .text = std::move(text), .saved = std::move(found), .order = *std::move(order)};
+  return draft{.legs = {},
+               .text = std::move(text),
+               .saved = std::move(found),
+               .booked = *std::move(booking)};
 }
 
 asked<draft> read_booking(turn const& t, std::string_view code) {
@@ -78,8 +75,10 @@ asked<found_ticket> find_ticket(turn const& t, std::string_view number) {
   for (auto& each : t.records.of_series(wanted->series)) {
     auto booking = read_booking(t, std::move(each));
     if (!booking) return std::unexpected{std::move(booking).error()};
-    if (is_issued(*booking->order) && has_ticket(*booking, wanted->index)) {
-      return found_ticket{.booking = *std::move(booking), .index = wanted->index};
+    auto const& tickets = booking->booked->tickets;
+    auto const found = std::ranges::find(tickets, wanted->index, &pnr_ticket::serial);
+    if (booking->booked->is_issued() && found != tickets.end()) {
+      return found_ticket{.booking = *booking, .ticket = *found};
     }
   }
   return no(why_not::no_ticket);

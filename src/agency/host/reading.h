@@ -20,7 +20,7 @@ asked<draft> read_booking(turn const&, std::string_view code);
 // A ticket and the booking that it is in now. Refusal: no_ticket.
 struct found_ticket {
   draft booking;
-  std::uint8_t index = 0;  // in the order
+  pnr_ticket ticket;
 };
 asked<found_ticket> find_ticket(turn const&, std::string_view number);
 

@@ -1,29 +1,47 @@
 #include "agency/host/refunds.h"
 
+#include <algorithm>
+#include <iterator>
 #include <string>
 #include <utility>
 
 #include "agency/host/core.h"
+#include "sales/command/expected_times.h"
 
 namespace chepiao::host {
 
+std::vector<pnr_ticket> unused_tickets_of(turn const& t,
+                                          pnr_booking const& booking,
+                                          std::size_t person) {
+  auto out = booking.live_tickets_of(person);
+  auto const is_used = [&](pnr_ticket const& each) {
+    return !each.route.fee_free &&
+           (each.state == ticket_state::checked_in || expected_departure(each.route) <= t.now);
+  };
+  if (!std::ranges::all_of(out, is_used)) std::erase_if(out, is_used);
+  return out;
+}
+
+refund_tickets refund_of(pnr const& from, std::span<pnr_ticket const> tickets) {
+  auto out =
+      refund_tickets{.order = tickets.front().id.order, .account = from.account, .tickets = {}};
+  std::ranges::transform(tickets, std::back_inserter(out.booking_tickets), &pnr_ticket::id);
+  return out;
+}
+
 asked<std::optional<quote_view>> give_back(turn const& t,
                                            pnr const& from,
-                                           std::vector<std::uint8_t> tickets,
+                                           std::vector<pnr_ticket> tickets,
                                            std::string_view verb) {
+  if (tickets.empty()) return no(why_not::no_ticket);
+  std::ranges::sort(tickets, {}, &pnr_ticket::serial);
   auto meaning = to_text(from.order);
-  for (auto const each : tickets) {
-    meaning += " " + std::to_string(each);
+  for (auto const& each : tickets) {
+    meaning += " " + std::to_string(each.serial);
   }
-  auto wanted =
-      refund_tickets{.order = from.order, .account = from.account, .tickets = std::move(tickets)};
+  auto wanted = refund_of(from, tickets);
   auto const cost = cost_of(t.with, wanted);
-  if (cost) {
-    wanted.quoted = quoted_cost{.to_pay = cost->to_pay,
-                                .to_return = cost->to_return,
-                                .fee = cost->fee,
-                                .valid_until = cost->asked_at + t.with.limits.quote_lifetime};
-  }
+  if (cost) wanted.quoted = quoted_of(t, *cost);
   // Also when it can be refunded no more: it may have been this that did it.
   auto const done =
       submit(t.with, command_key(t.name_of(verb, meaning), meaning), std::move(wanted));

@@ -1,7 +1,8 @@
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -9,11 +10,17 @@
 
 namespace chepiao::host {
 
+// What a refund of this passenger takes: their tickets, without the used ones if they have others.
+std::vector<pnr_ticket> unused_tickets_of(turn const&, pnr_booking const&, std::size_t person);
+
+// Requires at least one ticket.
+refund_tickets refund_of(pnr const&, std::span<pnr_ticket const>);
+
 // Gives tickets of the booking back at what that costs now, once under the session's key. Nothing
 // is told of the cost when it had been done before.
 asked<std::optional<quote_view>> give_back(turn const&,
                                            pnr const&,
-                                           std::vector<std::uint8_t> tickets,
+                                           std::vector<pnr_ticket> tickets,
                                            std::string_view verb);
 
 }  // namespace chepiao::host

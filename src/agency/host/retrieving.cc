@@ -4,7 +4,10 @@
 #include <fmt/format.h>
 
 #include "agency/host/commands.h"
+#include "agency/host/core.h"
+#include "agency/host/corrected_names.h"
 #include "agency/host/pnr_lines.h"
+#include "agency/host/pnr_segments.h"
 #include "agency/host/reading.h"
 #include "agency/host/words.h"
 #include "platform/text/ascii.h"
@@ -15,7 +18,7 @@ namespace {
 
 constexpr auto kFoundMax = std::size_t{50};
 
-bool travels_on(booked_journey const& journey,
+bool travels_on(pnr_segment const& journey,
                 std::string_view train,
                 std::optional<service_day> day) {
   auto const& way = journey.line.way;
@@ -30,7 +33,7 @@ std::vector<draft> bookings_of(turn const& t,
   auto out = std::vector<draft>{};
   for (auto& each : found) {
     auto booking = read_booking(t, std::move(each));
-    if (booking && std::ranges::any_of(journeys_of(t, *booking), [&](booked_journey const& j) {
+    if (booking && std::ranges::any_of(segments_of(t, *booking), [&](pnr_segment const& j) {
           return travels_on(j, train, day);
         })) {
       out.push_back(*std::move(booking));
@@ -51,6 +54,12 @@ marked_bookings find_marked(turn const& t, mark by, std::string_view text) {
   if (out.more) {
     out.newest.pop_back();
   }
+  if (by != mark::name) return out;
+  for (auto& each : pnrs_with_corrected_name(t, text)) {
+    if (std::ranges::count(out.newest, each.number, &pnr::number) == 0) {
+      out.newest.push_back(std::move(each));
+    }
+  }
   return out;
 }
 
@@ -65,12 +74,12 @@ page list_page(turn const& t, std::vector<draft> const& all) {
   auto found = boost::json::array{};
   for (auto const& each : all) {
     auto const code = t.names.pnr_code(each.saved->number);
-    auto const journeys = journeys_of(t, each);
+    auto const journeys = segments_of(t, each);
     out.lines.push_back(fmt::format("{:>3} {}  {} {}", out.lines.size() + 1, code,
                                     each.text.people.empty() ? "" : each.text.people.front().name,
                                     journeys.empty() ? "" : journeys.front().line.text()));
     found.push_back(
-        boost::json::object{{"pnr", code}, {"status", status_name(each.order->status)}});
+        boost::json::object{{"pnr", code}, {"status", status_name(each.booked->status)}});
   }
   out.data = {{"found", std::move(found)}};
   return out;
@@ -110,7 +119,7 @@ answer retrieve_by_name(turn const& t, std::string_view argument) {
 
 struct shown_ticket {
   draft const& booking;
-  std::size_t index = 0;
+  pnr_ticket const& ticket;
 };
 
 void add_panel(turn const& t,
@@ -118,16 +127,15 @@ void add_panel(turn const& t,
                bool with_document,
                page& out,
                boost::json::array& tickets) {
-  auto const& order = *what.booking.order;
-  auto const& ticket = order.tickets[what.index];
-  auto const& who = *std::ranges::find(what.booking.text.people, ticket.passenger, &person::id);
-  auto const number = t.names.ticket_number(
-      {.series = what.booking.saved->series, .index = static_cast<std::uint8_t>(what.index)});
+  auto const& order = what.booking.booked->first;
+  auto const& ticket = what.ticket.sold;
+  auto const& who = what.booking.text.people[what.ticket.person];
+  auto const number = ticket_number_of(t, what.booking, what.ticket);
   auto const code = t.names.pnr_code(what.booking.saved->number);
-  auto const& route = order.routes.at(what.index);
+  auto const& route = what.ticket.route;
   auto const way = way_shown(route.current());
   auto const changes = change_lines(route);
-  auto const status = ticket_status(order, what.index);
+  auto const status = what.ticket.status();
   auto const price = amount_text(ticket.price, order.money);
   out.lines.push_back(fmt::format("ISSUED BY: {:<24} ORG/DST: {}/{}", t.with.schedule.name,
                                   way ? way->from : "", way ? way->to : ""));
@@ -148,6 +156,7 @@ void add_panel(turn const& t,
   out.lines.push_back(fmt::format("TOTAL: {:>12}{}|TKTN: {}", order.money.text(), price, number));
   auto each = way ? way->as_json() : boost::json::object{};
   each["number"] = number;
+  each["ticket_id"] = to_text(what.ticket.id);
   each["pnr"] = code;
   each["name"] = who.name;
   each["status"] = status;
@@ -163,13 +172,11 @@ answer ticket_page(turn const& t, std::vector<draft> const& bookings, bool with_
   auto out = page{};
   auto tickets = boost::json::array{};
   for (auto const& booking : bookings) {
-    if (!is_issued(*booking.order)) {
+    if (!booking.booked->is_issued()) {
       continue;
     }
-    for (auto const& journey : journeys_of(t, booking)) {
-      for (auto const index : journey.tickets) {
-        add_panel(t, {.booking = booking, .index = index}, with_document, out, tickets);
-      }
+    for (auto const& each : booking.booked->tickets) {
+      add_panel(t, {.booking = booking, .ticket = each}, with_document, out, tickets);
     }
   }
   if (tickets.empty()) return no(why_not::no_ticket);
@@ -192,7 +199,8 @@ answer retrieve(turn const& t, std::string_view argument) {
     return booking_page(t, t.work());
   }
   if (auto const order = parse_order_id(lower_case(order_text_in(argument)))) {
-    return take_up(t, bookings_of(t, t.records.of_order(*order), {}, {}));
+    auto found = pnrs_of_order(t, *order);
+    return found ? take_up(t, bookings_of(t, *std::move(found), {}, {})) : no(found.error());
   }
   return retrieve_by_name(t, argument);
 }
@@ -215,7 +223,7 @@ answer show_ticket(turn const& t, std::string_view argument) {
     if (!found) return std::unexpected{found.error()};
     auto out = page{};
     auto tickets = boost::json::array{};
-    add_panel(t, {.booking = found->booking, .index = found->index}, with_document, out, tickets);
+    add_panel(t, {.booking = found->booking, .ticket = found->ticket}, with_document, out, tickets);
     out.data = {{"tickets", std::move(tickets)}};
     return out;
   }

@@ -1,23 +1,22 @@
 #include <algorithm>
-#include <set>
-#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "agency/host/commands.h"
 #include "agency/host/journey_line.h"
+#include "agency/host/offers.h"
 #include "agency/host/place.h"
 #include "agency/host/rides.h"
 #include "agency/host/seats_left.h"
 #include "agency/host/words.h"
-#include "catalog/fare/refusals.h"
 #include "catalog/timetable/english_name.h"
 #include "catalog/timetable/local_dates.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
+#include "sales/availability/live_status.h"
 #include "sales/availability/published_leg.h"
-#include "sales/offer/fares.h"
+#include "sales/live_catalog/itinerary_of.h"
 #include "sales/offer/sale_start.h"
 #include "sales/pipeline/pipeline.h"
 
@@ -103,30 +102,12 @@ std::string classes_text(turn const& t,
   return out;
 }
 
-std::optional<minor_units> adult_price(turn const& t,
-                                       direct_journey const& way,
-                                       class_left const& left) {
-  return adult_price({t.with.rules, {sales_channel::agency, t.now}},
-                     published_leg(*t.with.schedule.find(way.departure.service), way,
-                                   t.with.sales.seats().find(way.departure), *left.seats));
-}
-
-boost::json::array classes_json(turn const& t,
-                                direct_journey const& way,
-                                std::vector<class_left> const& all) {
-  auto out = boost::json::array{};
-  for (auto const& each : all) {
-    auto const id = each.seats->place_class;
-    out.push_back(
-        boost::json::object{{"letter", std::string(1, t.letters.of(id))},
-                            {"class", t.with.schedule.place_classes[std::to_underlying(id)].code},
-                            {"free", each.free},
-                            {"standing", each.standing}});
-    if (auto const price = adult_price(t, way, each)) {
-      out.back().get_object()["fare"] = amount_text(*price, t.with.schedule.money);
-    }
-  }
-  return out;
+// Below a train that does not run as in the timetable.
+std::vector<std::string> running_lines(turn const& t, direct_journey const& way) {
+  auto const& run = *t.with.schedule.find(way.departure.service);
+  auto const status = status_of(t.with.sales.seats().find(way.departure), run, way.from, way.to);
+  return change_lines({.sold = leg_of(t.with.schedule, run, way.departure.day, way.from, way.to),
+                       .status = status.leg});
 }
 
 std::string_view equipment(timetable const& schedule, service const& run) {
@@ -151,11 +132,14 @@ void add_journey(turn const& t,
                                   equipment(schedule, run), stops));
   out.lines.push_back(fmt::format(">               {:02}H{:02}M  ALL STOPS: FF:{}", minutes / 60,
                                   minutes % 60, number));
+  for (auto const& line : running_lines(t, way)) {
+    out.lines.push_back("                " + line);
+  }
   auto each = shown->as_json();
   each["line"] = number;
   each["minutes"] = minutes;
   each["stops"] = stops;
-  each["classes"] = classes_json(t, way, left);
+  add_offers(t, way, left, each);
   lines.push_back(std::move(each));
 }
 
@@ -178,6 +162,7 @@ answer show_question(turn const& t, availability_question const& q) {
   }
   out.data = {
       {"date", to_text(q.day)}, {"from", q.from}, {"to", q.to}, {"lines", std::move(lines)}};
+  out.data["passenger_types"] = passenger_types_json(t);
   if (more) {
     out.lines.emplace_back("MORE TRAINS NOT SHOWN - ADD A TIME OR A KIND OF TRAIN");
     out.data["more"] = true;
@@ -197,6 +182,7 @@ answer show_one_train(turn const& t, std::string_view number, service_day day) {
     add_journey(t, found[i], i + 1, out, lines);
   }
   out.data = {{"date", to_text(day)}, {"lines", std::move(lines)}};
+  out.data["passenger_types"] = passenger_types_json(t);
   keep_lines(t, found);
   t.area().question.reset();
   return out;
@@ -383,28 +369,7 @@ answer show_fares(turn const& t, std::string_view argument) {
     if (!q) return std::unexpected{q.error()};
     journeys = find_journeys(t, *q);
   }
-  auto const& schedule = t.with.schedule;
-  auto fares = std::set<std::tuple<std::string, char, std::int64_t>>{};  // each once
-  for (auto const& way : journeys) {
-    auto const& run = *schedule.find(way.departure.service);
-    for (auto const& left : seats_left(t, way)) {
-      if (auto const price = adult_price(t, way, left)) {
-        fares.emplace(run.kind, t.letters.of(left.seats->place_class), count(*price));
-      }
-    }
-  }
-  if (fares.empty()) return no(refusal{refusal_code::no_fare});
-  auto out = page{};
-  auto lines = boost::json::array{};
-  for (auto const& [kind, letter, amount] : fares) {
-    auto const text = amount_text(minor_units{amount}, schedule.money);
-    out.lines.push_back(fmt::format("{:02} {:<3}/{}/ {} {:>9}", out.lines.size() + 1, kind, letter,
-                                    schedule.money.text(), text));
-    lines.push_back(
-        boost::json::object{{"kind", kind}, {"letter", std::string(1, letter)}, {"amount", text}});
-  }
-  out.data = {{"currency", schedule.money.text()}, {"fares", std::move(lines)}};
-  return out;
+  return fares_page(t, journeys);
 }
 
 answer show_stations(turn const& t, std::string_view argument) {

@@ -54,7 +54,8 @@ asked<wanted_leg> leg_of(turn const& t, direct_journey const& way, wanted_seats 
   }
   if (found == nullptr) return no(why_not::place_class);
   auto const left = stands ? found->standing : found->free;
-  if (!wanted.waits && std::cmp_less(left, wanted.seats))
+  // The tickets that a change gives up may make room.
+  if (!wanted.waits && !t.work().saved && std::cmp_less(left, wanted.seats))
     return no(refusal{refusal_code::sold_out});
   return wanted_leg{ride_of(t.with.schedule, way), found->seats->place_class, wanted.seats, stands,
                     wanted.waits};
@@ -74,7 +75,9 @@ asked<void> check_beside(wanted_leg const& leg, std::vector<wanted_leg> const& o
 
 answer sell(turn const& t, direct_journey const& way, wanted_seats const& wanted) {
   auto& work = t.work();
-  if (work.saved) return no(why_not::booked);
+  if (auto open = check_changeable(t); !open) return std::unexpected{open.error()};
+  if (work.saved && wanted.waits) return no(why_not::booked);
+  if (work.saved && work.adds_extras()) return no(why_not::change_open);
   if (std::cmp_greater(wanted.seats, t.with.limits.passengers_per_order_max)) {
     return no(refusal{refusal_code::too_many_passengers});
   }
@@ -89,6 +92,7 @@ answer sell(turn const& t, direct_journey const& way, wanted_seats const& wanted
   work.quoted.reset();
   t.area().priced.reset();
   auto out = booking_page(t, work);
+  if (work.saved) return out;
   out.lines.push_back(
       wanted.waits
           ? std::string{"   @ JOINS THE WAITLIST"}

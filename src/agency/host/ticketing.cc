@@ -8,13 +8,13 @@
 #include "agency/host/commands.h"
 #include "agency/host/core.h"
 #include "agency/host/once.h"
+#include "agency/host/party.h"
+#include "agency/host/payment.h"
 #include "agency/host/pnr_lines.h"
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
 #include "agency/host/words.h"
 #include "catalog/fare/refusals.h"
-#include "platform/base/bytes.h"
-#include "platform/crypto/hash.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
@@ -40,32 +40,16 @@ std::string_view type_letters(passenger_type type) {
   std::unreachable();
 }
 
-// The price does not depend on who it is, so the documents may still be missing.
-sales::order_request priced_party(turn const& t, draft const& work) {
-  auto passengers = std::vector<passenger_ref>{};
-  for (auto const& who : work.text.people) {
-    auto const number = passengers.size() + 1;
-    passengers.push_back({.passenger = passenger_id{number},
-                          .document = document_hash{number},
-                          .type = who.type,
-                          .on_lap = who.on_lap});
-  }
-  return order_request_of(work, t.with.chance.next_order_id(t.now), t.office->account,
-                          std::move(passengers));
-}
-
 // What its people pay, ticket by ticket.
 result<std::vector<held_ticket>> priced_tickets(turn const& t, draft const& work) {
-  if (!work.order) {
-    return TRY(cost_of(t.with, priced_party(t, work))).tickets;
+  if (!work.booked) {
+    return TRY(cost_of(t.with, order_request_of(work, t.with.chance.next_order_id(t.now),
+                                                t.office->account, passengers_of(t, work))))
+        .tickets;
   }
   auto out = std::vector<held_ticket>{};
-  for (auto const& journey : journeys_of(t, work)) {
-    for (auto const i : journey.tickets) {
-      if ((work.order->refunded >> i & 1U) == 0) {
-        out.push_back(work.order->tickets[i]);
-      }
-    }
+  for (auto const& each : work.booked->tickets) {
+    if (each.is_live()) out.push_back(each.sold);
   }
   return out;
 }
@@ -104,66 +88,28 @@ page fare_page(turn const& t, std::vector<held_ticket> const& tickets, minor_uni
   return out;
 }
 
-// The same for whoever pays the same order under the same name.
-payment_id payment_named(order_id order, std::string_view name) {
-  auto const digest = sha256{}.update("host ").update(to_text(order)).update(name).finish();
-  auto in = byte_reader{digest};
-  auto const high = in.get<std::uint64_t>();
-  return {high, in.get<std::uint64_t>()};
-}
-
-// A task's user has prepaid the fare to the operator, so the sales engine takes it as money
-// received at a counter. Everything else is paid from the office's balance.
-result<reply> pay_booking(turn const& t, draft const& booking) {
-  auto const& saved = *booking.saved;
-  auto const name = t.name_of("ETDZ", to_text(saved.order));
-  auto wanted = pay_order{.order = saved.order,
-                          .account = saved.account,
-                          .method = payment_method::balance,
-                          .payment = payment_named(saved.order, name)};
-  auto by_task = std::optional<task_payment>{};
-  if (t.with.paying_task && booking.order->status == order_status::reserved) {
-    by_task = TRY(
-        t.with.paying_task({.typist = t.at.user,
-                            .pnr = agency::locator::parse(t.names.pnr_code(saved.number)).value(),
-                            .buyer = saved.account,
-                            .due = booking.order->total}));
-  }
-  if (by_task) {
-    wanted.method = payment_method::counter;
-    wanted.payment = by_task->payment;
-    wanted.staff = by_task->payer;
-  }
-  return submit(t.with, command_key(name, to_text(saved.order)), wanted);
-}
-
 page issued_page(turn const& t, draft const& booking) {
   auto const code = t.names.pnr_code(booking.saved->number);
-  auto const paid = booking.order->due > minor_units{} && booking.order->tickets.empty()
-                        ? booking.order->due
-                        : booking.order->total;
-  auto out =
-      page{.lines = {fmt::format("{}      {}", money_text(paid, booking.order->money), code)}};
+  auto const& order = booking.booked->first;
+  auto const paid = order.due > minor_units{} && order.tickets.empty() ? order.due : order.total;
+  auto out = page{.lines = {fmt::format("{}      {}", money_text(paid, order.money), code)}};
   auto numbers = boost::json::array{};
-  for (auto const& journey : journeys_of(t, booking)) {
-    for (auto const index : journey.tickets) {
-      auto const number = t.names.ticket_number(
-          {.series = booking.saved->series, .index = static_cast<std::uint8_t>(index)});
-      if (numbers.size() % 2 == 0) {
-        out.lines.push_back(number);
-      } else {
-        out.lines.back() += "         " + number;
-      }
-      numbers.push_back(boost::json::value(number));
+  for (auto const& each : booking.booked->tickets) {
+    auto const number = ticket_number_of(t, booking, each);
+    if (numbers.size() % 2 == 0) {
+      out.lines.push_back(number);
+    } else {
+      out.lines.back() += "         " + number;
     }
+    numbers.push_back(boost::json::value(number));
   }
   if (numbers.empty()) {
     out.lines.emplace_back("DEPOSIT PAID - THE SEATS ARE WAITED FOR");
   }
   out.data = {{"pnr", code},
-              {"status", status_name(booking.order->status)},
-              {"total", amount_text(paid, booking.order->money)},
-              {"currency", booking.order->money.text()},
+              {"status", status_name(booking.booked->status)},
+              {"total", amount_text(paid, order.money)},
+              {"currency", order.money.text()},
               {"tickets", std::move(numbers)}};
   return out;
 }
@@ -171,17 +117,17 @@ page issued_page(turn const& t, draft const& booking) {
 page cancelled_page(turn const& t, draft const& booking) {
   auto const code = t.names.pnr_code(booking.saved->number);
   return {.lines = {fmt::format("PNR CANCELLED {}", code)},
-          .data = {{"pnr", code}, {"status", status_name(booking.order->status)}}};
+          .data = {{"pnr", code}, {"status", status_name(booking.booked->status)}}};
 }
 
 bool is_given_up(order_status status) {
   return status == order_status::cancelled || status == order_status::expired;
 }
 
-// Tickets that are to go back, all of one order.
+// Tickets that are to go back, all of one booking.
 struct returned_tickets {
   draft booking;
-  std::vector<std::uint8_t> tickets;
+  std::vector<pnr_ticket> tickets;
   bool is_meant = false;  // not only asked about
 };
 
@@ -195,7 +141,7 @@ asked<void> add_returned(turn const& t, std::string_view word, returned_tickets&
   if (!out.tickets.empty() && found->booking.saved->order != out.booking.saved->order) {
     return no(why_not::format);
   }
-  out.tickets.push_back(found->index);
+  out.tickets.push_back(std::move(found->ticket));
   out.booking = std::move(found->booking);
   return {};
 }
@@ -208,8 +154,9 @@ asked<returned_tickets> returned_in(turn const& t, std::string_view argument) {
   if (words.size() > 1 && words.front() == "CN") {
     auto booking = own_booking(t, words[1]);
     if (!booking) return std::unexpected{std::move(booking).error()};
-    for (auto const& who : booking->text.people) {
-      std::ranges::copy(tickets_of(*booking->order, who), std::back_inserter(out.tickets));
+    for (auto who = std::size_t{0}; who < booking->text.people.size(); ++who) {
+      std::ranges::move(unused_tickets_of(t, *booking->booked, who),
+                        std::back_inserter(out.tickets));
     }
     out.booking = *std::move(booking);
   }
@@ -217,8 +164,8 @@ asked<returned_tickets> returned_in(turn const& t, std::string_view argument) {
     if (auto done = add_returned(t, word, out); !done) return std::unexpected{done.error()};
   }
   if (out.tickets.empty()) return no(why_not::no_ticket);
-  std::ranges::sort(out.tickets);
-  auto const doubles = std::ranges::unique(out.tickets);
+  std::ranges::sort(out.tickets, {}, &pnr_ticket::serial);
+  auto const doubles = std::ranges::unique(out.tickets, {}, &pnr_ticket::serial);
   out.tickets.erase(doubles.begin(), doubles.end());
   return out;
 }
@@ -232,6 +179,8 @@ page cost_page(turn const& t, quote_view const& cost, std::string_view ending) {
           .data = {{"total", amount_text(total, cost.money)},
                    {"fee", amount_text(cost.fee, cost.money)},
                    {"refund", amount_text(cost.to_return, cost.money)},
+                   {"lost_discount", amount_text(cost.reclaimed, cost.money)},
+                   {"currency", cost.money.text()},
                    {"office", t.office->number.text()}}};
 }
 
@@ -255,8 +204,8 @@ answer refunded_page(turn const& t, returned_tickets const& what) {
 answer price(turn const& t, std::string_view argument) {
   if (argument.find_first_not_of("A*CHIN:") != std::string_view::npos) return no(why_not::format);
   auto const& work = t.work();
-  if (!work.order && work.legs.empty()) return no(why_not::no_segment);
-  if (!work.order && work.text.people.empty()) return no(why_not::seats_names);
+  if (!work.booked && work.legs.empty()) return no(why_not::no_segment);
+  if (!work.booked && work.text.people.empty()) return no(why_not::seats_names);
   auto const tickets = priced_tickets(t, work);
   if (!tickets) return no(tickets.error());
   if (tickets->empty()) return no(refusal{refusal_code::no_fare});
@@ -294,12 +243,12 @@ answer issue_tickets(turn const& t, std::string_view argument) {
     if (!booking) return std::unexpected{std::move(booking).error()};
   }
   note_done(t, "ETDZ", *booking->saved);
-  auto paid = pay_booking(t, *booking);
+  auto paid = pay_for(t, *booking->saved, booking->booked->first, "ETDZ");
   if (!paid) {
-    auto const is_ticketed = booking->order->status == order_status::ticketed;
+    auto const is_ticketed = booking->booked->status == order_status::ticketed;
     return is_ticketed ? answer{no(why_not::ticketed_already)} : answer{no(paid.error())};
   }
-  booking->order = std::move(paid->order);
+  booking->booked = booking_of_order(std::move(paid->order), *booking->saved);
   t.area().work = {};
   return issued_page(t, *booking);
 }
@@ -309,7 +258,7 @@ answer cancel_booking(turn const& t, std::string_view argument) {
   auto booking = own_booking(t, argument);
   if (!booking) return std::unexpected{std::move(booking).error()};
   auto const& saved = *booking->saved;
-  auto const status = booking->order->status;
+  auto const status = booking->booked->status;
   if (status == order_status::ticketed) return no(why_not::ticketed);
   if (!is_given_up(status)) {
     auto done =
@@ -320,7 +269,7 @@ answer cancel_booking(turn const& t, std::string_view argument) {
                     : find_order(t.with, saved.order, saved.account);
     if (!now || !is_given_up(now->status))
       return no(done ? refusal{refusal_code::not_cancellable} : done.error());
-    booking->order = *std::move(now);
+    booking->booked = booking_of_order(*std::move(now), saved);
   }
   if (t.work().saved && t.work().saved->number == saved.number) {
     t.area().work = {};
@@ -336,10 +285,7 @@ answer refund(turn const& t, std::string_view argument) {
                                      : answer{std::unexpected{what.error()}};
   }
   if (what->is_meant) return refunded_page(t, *what);
-  auto const& saved = *what->booking.saved;
-  auto const cost = cost_of(
-      t.with,
-      refund_tickets{.order = saved.order, .account = saved.account, .tickets = what->tickets});
+  auto const cost = cost_of(t.with, refund_of(*what->booking.saved, what->tickets));
   if (!cost) return no(cost.error());
   return cost_page(t, *cost, fmt::format(">TRFD:{}/D", argument));
 }

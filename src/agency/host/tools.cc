@@ -6,6 +6,7 @@
 
 #include "agency/host/commands.h"
 #include "agency/host/core.h"
+#include "agency/host/core.h"
 #include "agency/host/pnr_lines.h"
 #include "agency/host/verbs.h"
 #include "agency/host/words.h"
@@ -28,7 +29,7 @@ std::string_view word_of(money_move what) {
 }
 
 std::string code_of_order(turn const& t, order_id order) {
-  auto const found = t.records.of_order(order);
+  auto const found = pnrs_of_order(t, order).value_or(std::vector<pnr>{});
   return found.empty() ? std::string{"------"} : t.names.pnr_code(found.front().number);
 }
 

@@ -89,6 +89,15 @@ constexpr auto kTroubles = std::to_array<trouble_row>({
      "Too many sessions are open"},
     {why_not::failed, "failed", "SYSTEM ERROR - RETRIEVE BEFORE YOU REPEAT",
      "系统出错，重复之前请先查询", "Something broke: look before you repeat it"},
+    {why_not::passenger_type, "passenger_type", "NO SUCH PASSENGER TYPE - SEE FD",
+     "没有这个旅客类型", "There is no such passenger type"},
+    {why_not::change_open, "change_open", "CHANGE ENTERED - REISSUE WITH TRI, OR IG",
+     "改签尚未完成，请用 TRI 办理或用 IG 放弃",
+     "A change has been entered: carry it out with TRI, or drop it with IG"},
+    {why_not::which_segment, "which_segment", "WHICH SEGMENT OR PASSENGER? - SEE HELP:TRI",
+     "无法确定要更改的行程，请指明行程或旅客，或分次办理",
+     "It is unclear which tickets are meant: name the segment or passenger, or change them one by "
+     "one"},
 });
 
 struct core_line {

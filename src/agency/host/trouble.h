@@ -53,6 +53,9 @@ enum class why_not : std::uint8_t {
   busy,
   too_many_sessions,
   failed,
+  passenger_type,
+  change_open,
+  which_segment,
 };
 
 struct trouble_row {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -18,6 +19,7 @@
 #include "agency/host/host.h"
 #include "agency/host/numbers.h"
 #include "agency/host/pnr.h"
+#include "agency/host/pnr_booking.h"
 #include "agency/host/pnr_records.h"
 #include "agency/host/queue_records.h"
 #include "agency/host/trouble.h"
@@ -48,22 +50,44 @@ struct wanted_leg : ride {
   int seats = 1;
   bool stands = false;
   bool waits = false;  // on the waitlist
+  std::string product = {};
+};
+
+// Which tickets a change gives up. An empty set leaves the choice open.
+struct changed_tickets {
+  std::set<std::size_t> people = {};
+  std::set<std::size_t> segments = {};  // by pnr_segment::number
+  std::vector<std::pair<ticket_id, std::string>> dropped_extras = {};
+
+  bool drops(ticket_id ticket, std::string const& extra) const {
+    return std::ranges::count(dropped_extras, std::pair{ticket, extra}) > 0;
+  }
 };
 
 // The booking at hand: a new one, or one that was retrieved and what is to become of it.
 struct draft {
-  std::vector<wanted_leg> legs;           // of a new one
+  std::vector<wanted_leg> legs;           // of a new one, or of a change
   pnr_text text;                          // as it will be
   std::optional<pnr> saved = {};          // as it was retrieved
-  std::optional<order_view> order = {};   // likewise
+  std::optional<pnr_booking> booked = {};  // likewise
   std::vector<std::size_t> leaving = {};  // people whose tickets go back at the end
   std::vector<std::size_t> parting = {};  // people who get a PNR of their own at the end
+  changed_tickets changing = {};
+  std::string promo = {};
   std::optional<quoted_cost> quoted = {};
   bool is_rescheduled = false;  // a leg was retimed or dropped, and the agent has not been warned
 
   bool is_empty() const { return !saved && legs.empty() && text == pnr_text{}; }
+  bool adds_extras() const {
+    return std::ranges::any_of(text.people, [](person const& who) { return !who.extras.empty(); });
+  }
+  // Other trains or extras have been entered into a booking that exists.
+  bool awaits_reissue() const {
+    return saved && (!legs.empty() || !changing.dropped_extras.empty() || adds_extras());
+  }
   bool is_changed() const {
-    return saved ? text != saved->text || !leaving.empty() || !parting.empty() : !is_empty();
+    return saved ? text != saved->text || awaits_reissue() || !leaving.empty() || !parting.empty()
+                 : !is_empty();
   }
 };
 

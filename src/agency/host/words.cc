@@ -44,17 +44,29 @@ bool take_word(std::string_view& text, std::string_view word) {
   return true;
 }
 
-int take_person(std::string_view& text) {
-  auto const at = text.rfind("/P");
+namespace {
+
+int take_number_after(std::string_view mark, std::string_view& text) {
+  auto const at = text.rfind(mark);
   if (at == std::string_view::npos) {
     return 0;
   }
-  auto const number = number_in(trimmed(text.substr(at + 2)));
+  auto const number = number_in(trimmed(text.substr(at + mark.size())));
   if (!number) {
     return 0;
   }
   text = trimmed(text.substr(0, at));
   return *number;
+}
+
+}  // namespace
+
+int take_person(std::string_view& text) {
+  return take_number_after("/P", text);
+}
+
+int take_segment(std::string_view& text) {
+  return take_number_after("/S", text);
 }
 
 }  // namespace chepiao::host

@@ -17,5 +17,7 @@ std::optional<int> number_in(std::string_view);
 bool take_word(std::string_view& text, std::string_view word);
 // What follows the last "/P" with its digits: the passenger; taken off. 0: none is named.
 int take_person(std::string_view& text);
+// The same for "/S": the segment.
+int take_segment(std::string_view& text);
 
 }  // namespace chepiao::host

@@ -164,6 +164,7 @@ class host_desk {
   std::vector<std::move_only_function<void()>>
       waiting;  // what is done later: when the test does it
 
+  identity& accounts() const { return *people_; }
   std::filesystem::path const& folder() const { return folder_.path(); }
 
  private:
@@ -188,8 +189,9 @@ class host_desk {
                         .snapshot_folder = (folder_.path() / "snapshots").string()},
         options);
     sales->add_listener(*projected_, orders_->applied_seq());
-    sales->start();
     catalog.emplace(catalog_of(world));
+    sales->use_catalog(catalog->current());
+    sales->start();
     desk = std::make_unique<host::sessions>(
         host::parts{.data_folder = folder_.path(),
                     .catalog = *catalog,

@@ -63,6 +63,7 @@ TEST(numbers, refuse_what_is_no_code) {
 TEST(numbers, give_every_ticket_one_that_leads_back) {
   auto const names = numbers{some_key()};
   for (auto const& each : {numbered_ticket{1, 0}, numbered_ticket{1, 63}, numbered_ticket{77, 5},
+                           numbered_ticket{77, 64}, numbered_ticket{77, 1000},
                            numbered_ticket{numbers::kPnrsMax, 63}}) {
     auto const text = names.ticket_number(each);
     EXPECT_EQ(text.size(), 14U);

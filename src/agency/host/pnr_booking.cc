@@ -1,0 +1,107 @@
+#include "agency/host/pnr_booking.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+#include "platform/base/enum_table.h"
+
+namespace chepiao::host {
+namespace {
+
+constexpr auto kStatusTexts = std::to_array<std::string_view>(
+    {"OPEN FOR USE", "CHECKED IN", "REFUNDED", "REFUNDED", "EXCHANGED"});
+
+// In the sequence of issue, so that a change that is paid late renumbers no ticket.
+std::vector<order_view const*> numbered_orders(booking_view const& booking,
+                                               std::span<money_line const> money) {
+  auto out = std::vector{&booking.orders.front()};
+  for (auto const& each : std::span{booking.orders}.subspan(1)) {
+    if (has_issued(each)) out.push_back(&each);
+  }
+  std::ranges::stable_sort(std::span{out}.subspan(1), {}, [&](order_view const* order) {
+    auto issued = order->created_at;
+    for (auto const& line : money) {
+      if (line.order == order->order && line.what == money_move::paid) issued = line.at;
+    }
+    return issued;
+  });
+  return out;
+}
+
+bool is_lost(booking_view const& booking, ticket_id ticket) {
+  return std::ranges::any_of(booking.journeys, [&](party_journey const& journey) {
+    return std::ranges::any_of(journey.legs, [&](journey_leg const& leg) {
+      return leg.state == leg_state::lost && std::ranges::count(leg.tickets, ticket) > 0;
+    });
+  });
+}
+
+ticket_state state_of(booking_view const& booking, order_view const& order, std::uint8_t index) {
+  auto const is_in = [&](std::uint64_t mask) { return (mask >> index & 1U) != 0; };
+  if (is_in(order.changed)) return ticket_state::exchanged;
+  if (is_in(order.refunded)) {
+    return is_lost(booking, {order.order, index}) ? ticket_state::lost : ticket_state::refunded;
+  }
+  return is_in(order.checked_in) ? ticket_state::checked_in : ticket_state::open;
+}
+
+}  // namespace
+
+bool has_issued(order_view const& order) {
+  return order.status == order_status::ticketed || order.status == order_status::refunded ||
+         order.status == order_status::changed;
+}
+
+std::string_view pnr_ticket::status() const {
+  return enum_entry(kStatusTexts, state);
+}
+
+std::vector<pnr_ticket> pnr_booking::live_tickets_of(std::size_t person) const {
+  auto out = std::vector<pnr_ticket>{};
+  std::ranges::copy_if(tickets, std::back_inserter(out), [&](pnr_ticket const& each) {
+    return each.person == person && each.is_live();
+  });
+  return out;
+}
+
+pnr_booking booking_of_pnr(booking_view const& booking,
+                           std::span<money_line const> money,
+                           std::span<person const> people) {
+  auto const& first = booking.orders.front();
+  auto out = pnr_booking{.first = first, .status = first.status, .tickets = {}};
+  auto serial = std::size_t{0};
+  for (auto const* const order : numbered_orders(booking, money)) {
+    out.total += order->total;
+    for (auto i = std::size_t{0}; i < order->tickets.size(); ++i, ++serial) {
+      auto const index = static_cast<std::uint8_t>(i);
+      auto const& sold = order->tickets[i];
+      auto const state = state_of(booking, *order, index);
+      if (state == ticket_state::exchanged) out.total = out.total - sold.price;
+      auto const holder = std::ranges::find(people, sold.passenger, &person::id);
+      if (holder == people.end()) continue;
+      out.tickets.push_back({.id = {order->order, index},
+                             .serial = serial,
+                             .person = static_cast<std::size_t>(holder - people.begin()),
+                             .sold = sold,
+                             .route = order->routes.at(i),
+                             .state = state});
+    }
+  }
+  std::ranges::stable_sort(out.tickets, {}, [](pnr_ticket const& each) {
+    return std::tuple{each.state == ticket_state::exchanged, each.route.sold.from.at};
+  });
+  if (has_issued(first)) {
+    auto const has_ticket = std::ranges::any_of(out.tickets, &pnr_ticket::is_live);
+    out.status = has_ticket ? order_status::ticketed : order_status::refunded;
+  }
+  return out;
+}
+
+pnr_booking booking_of_order(order_view order, pnr const& saved) {
+  return booking_of_pnr({.orders = {std::move(order)}, .journeys = {}}, {}, saved.text.people);
+}
+
+}  // namespace chepiao::host
